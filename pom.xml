@@ -21,6 +21,7 @@
     <module>week7-raft</module>
     <module>week9-cluster</module>
     <module>week10-production</module>
+    <module>week11-transactions</module>
     <module>embedded</module>
     <module>client</module>
     <module>cli</module>
@@ -147,6 +148,11 @@
       <dependency>
         <groupId>kvstore</groupId>
         <artifactId>week7-raft</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>week11-transactions</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -44,6 +44,10 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>week11-transactions</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>week9-cluster</artifactId>
     </dependency>
     <dependency>
@@ -108,6 +112,7 @@
                   <include>kvstore:crash-lab</include>
                   <include>kvstore:site</include>
                   <include>kvstore:week7-raft</include>
+                  <include>kvstore:week11-transactions</include>
                   <include>org.apache.commons:*</include>
                   <include>org.commonmark:*</include>
                 </includes>

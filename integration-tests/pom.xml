@@ -44,6 +44,10 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>week11-transactions</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>week9-cluster</artifactId>
     </dependency>
     <dependency>

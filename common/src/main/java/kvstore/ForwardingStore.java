@@ -7,7 +7,12 @@ import kvstore.explain.Trace;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 
-/** Forwards every call to another store. Subclasses override some of them. */
+/**
+ * Forwards calls to another store. Subclasses override some of them.
+ *
+ * <p>{@link #writeIf} and {@link #deleteRange} are not forwarded, because they would bypass a subclass that intercepts
+ * {@link #write}. A subclass supports transactions by overriding {@code writeIf}.
+ */
 public abstract class ForwardingStore implements KeyValueStore {
     protected final KeyValueStore store;
 

@@ -1,6 +1,7 @@
 package kvstore;
 
 import java.util.Arrays;
+import kvstore.codec.Printable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +9,15 @@ import org.jspecify.annotations.Nullable;
  * copied arrays.
  */
 public final class KeyRange {
+    /** The smallest key. */
+    private static final byte[] FIRST_KEY = {0};
+
     private static final KeyRange ALL = new KeyRange(null, null);
+
+    /** A range without keys. */
+    static final KeyRange NONE = new KeyRange(FIRST_KEY, FIRST_KEY);
+
+    private static final int DESCRIBED_BYTES = 64;
 
     private final byte @Nullable [] from;
     private final byte @Nullable [] to;
@@ -41,6 +50,11 @@ public final class KeyRange {
         return new KeyRange(prefix.clone(), firstAfterPrefix(prefix));
     }
 
+    /** Returns the range that contains only this key. */
+    public static KeyRange only(byte[] key) {
+        return new KeyRange(key.clone(), Arrays.copyOf(key, key.length + 1));
+    }
+
     /** The lower bound, or {@code null}. */
     public byte @Nullable [] from() {
         return from == null ? null : from.clone();
@@ -54,6 +68,61 @@ public final class KeyRange {
     public boolean contains(byte[] key) {
         return (from == null || Arrays.compareUnsigned(key, from) >= 0)
                 && (to == null || Arrays.compareUnsigned(key, to) < 0);
+    }
+
+    /** Returns whether the range cannot contain any key. */
+    public boolean isEmpty() {
+        return to != null && Arrays.compareUnsigned(start(), to) >= 0;
+    }
+
+    /** Returns the key if the range contains {@linkplain #only only that key}, and otherwise {@code null}. */
+    public byte @Nullable [] onlyKey() {
+        boolean single = from != null
+                && to != null
+                && from.length > 0
+                && from.length <= Limits.MAX_KEY_BYTES
+                && to.length == from.length + 1
+                && to[from.length] == 0
+                && Arrays.equals(from, 0, from.length, to, 0, from.length);
+        return single ? from() : null;
+    }
+
+    /** Returns the keys that are in both ranges. */
+    public KeyRange intersection(KeyRange other) {
+        KeyRange both = new KeyRange(startsBefore(other) ? other.from : from, endsBefore(other) ? to : other.to);
+        return both.isEmpty() ? NONE : both;
+    }
+
+    /** Returns the smallest range that contains both ranges. */
+    KeyRange span(KeyRange other) {
+        return new KeyRange(startsBefore(other) ? from : other.from, endsBefore(other) ? other.to : to);
+    }
+
+    /** Returns the smallest key at or after the lower bound. The caller must not modify the array. */
+    byte[] start() {
+        return from == null || from.length == 0 ? FIRST_KEY : from;
+    }
+
+    private boolean startsBefore(KeyRange other) {
+        return Arrays.compareUnsigned(start(), other.start()) < 0;
+    }
+
+    private boolean endsBefore(KeyRange other) {
+        return to != null && (other.to == null || Arrays.compareUnsigned(to, other.to) < 0);
+    }
+
+    /** Describes the range for a message, such as {@code the key "a"} or {@code the range from "a" to "b"}. */
+    public String describe() {
+        byte[] key = onlyKey();
+        return key != null
+                ? "the key " + quoted(key)
+                : "the range from " + (from == null ? "the start" : quoted(from)) + " to "
+                        + (to == null ? "the end" : quoted(to));
+    }
+
+    private static String quoted(byte[] key) {
+        String shown = Printable.of(key, 0, Math.min(key.length, DESCRIBED_BYTES));
+        return '"' + shown + (key.length > DESCRIBED_BYTES ? "…" : "") + '"';
     }
 
     @Override

@@ -58,6 +58,67 @@ public interface KeyValueStore extends Reader, Closeable {
         }
     }
 
+    /**
+     * Deletes all keys of a range.
+     *
+     * <p>An embedded {@code leveled} store does this atomically and in constant time, and reclaims the space in the
+     * background. Other stores scan the range and delete its keys in small batches. Readers may then see a part of the
+     * range deleted, keys inserted during the call may remain, and after a failure the call must be repeated. For an
+     * atomic deletion on those stores, use {@link WriteBatch#deleteRange}.
+     */
+    default void deleteRange(KeyRange range) throws IOException {
+        RangeDeletes.deleteInBatches(this, range, this::write);
+    }
+
+    /** Runs a transaction with the {@linkplain StoreTransaction#DEFAULT_TIMEOUT default timeout}. */
+    default <T extends @Nullable Object> T transact(StoreTransaction.Body<T> body) throws IOException {
+        return transact(StoreTransaction.DEFAULT_TIMEOUT, body);
+    }
+
+    /**
+     * Runs the body in a transaction, commits it, and returns the body's result. After a conflict, runs the body again
+     * following a random backoff. Any other exception is propagated without a retry, so a transaction never commits
+     * twice. If the body throws, nothing is written.
+     *
+     * @param timeout the limit for all attempts together
+     * @throws TransactionTimeoutException if no attempt reached its commit in time; nothing was written
+     */
+    default <T extends @Nullable Object> T transact(Duration timeout, StoreTransaction.Body<T> body)
+            throws IOException {
+        Objects.requireNonNull(body, "body");
+        return Transactions.retry(timeout, remaining -> {
+            try (StoreTransaction transaction = beginTransaction(remaining)) {
+                T result = body.run(transaction);
+                transaction.commit();
+                return result;
+            }
+        });
+    }
+
+    /** Begins a transaction with the {@linkplain StoreTransaction#DEFAULT_TIMEOUT default timeout}. */
+    default StoreTransaction beginTransaction() throws IOException {
+        return beginTransaction(StoreTransaction.DEFAULT_TIMEOUT);
+    }
+
+    /** Begins a transaction, which the caller commits, retries and closes. {@link #transact} does all three. */
+    default StoreTransaction beginTransaction(Duration timeout) throws IOException {
+        return Transactions.begin(this, this::snapshot, timeout);
+    }
+
+    /**
+     * Applies a batch atomically if the ranges of the read set are unchanged since its snapshot. Transactions commit
+     * through this method, and it is the only one that a store must implement to support them. An empty batch is not
+     * validated, because reads from one snapshot are consistent.
+     *
+     * @throws ConflictException if a range has changed; nothing was written
+     * @throws IllegalArgumentException if the ranges and the batch span shards; nothing was written
+     * @throws UnsupportedOperationException if this store does not support transactions
+     */
+    default void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+        throw new UnsupportedOperationException(
+                "this store does not support transactions: class=" + getClass().getName());
+    }
+
     /** A view of the data as committed now. Close it, because it retains memory and disk space. */
     Snapshot snapshot() throws IOException;
 

@@ -3,7 +3,7 @@ package kvstore;
 import java.time.Duration;
 import kvstore.codec.ExpiringValue;
 
-/** Size limits of keys, values and batches. They are checked before anything is written. */
+/** Size limits of keys, values, batches and transactions. They are checked before anything is written. */
 public final class Limits {
     /** The maximum key size: 64 KiB. The minimum is 1 byte. */
     public static final int MAX_KEY_BYTES = 64 << 10;
@@ -19,6 +19,9 @@ public final class Limits {
      * stored with it.
      */
     public static final int MAX_EXPIRING_VALUE_BYTES = MAX_VALUE_BYTES - ExpiringValue.HEADER_BYTES;
+
+    /** The maximum number of entries that a transaction reads. A get or scan that finds nothing counts as one. */
+    public static final int MAX_TRANSACTION_READS = 10_000;
 
     private static final Duration LONGEST = Duration.ofMillis(ExpiringValue.MOST_MILLIS);
 
@@ -49,6 +52,14 @@ public final class Limits {
         if (value.length > MAX_EXPIRING_VALUE_BYTES) {
             throw new IllegalArgumentException("a value that expires has at most " + MAX_EXPIRING_VALUE_BYTES
                     + " bytes: valueBytes=" + value.length);
+        }
+    }
+
+    /** Rejects a transaction that reads too many entries. */
+    public static void checkTransactionReads(long entries) {
+        if (entries > MAX_TRANSACTION_READS) {
+            throw new IllegalArgumentException("a transaction reads at most " + MAX_TRANSACTION_READS
+                    + " entries; split it, or read through unchecked() or a snapshot: entries=" + entries);
         }
     }
 

@@ -1,13 +1,12 @@
 package kvstore;
 
 import java.io.IOException;
-import java.util.Arrays;
 import kvstore.explain.Action;
 import kvstore.explain.Outcome;
 import kvstore.explain.Trace;
 import org.jspecify.annotations.Nullable;
 
-/** A readable view of the data: the live store, or a {@link Snapshot} of it. */
+/** A readable view of the data: the live store, a {@link Snapshot} or a {@link StoreTransaction}. */
 public interface Reader {
     /**
      * Returns the value of a key, or {@code null} if the key is missing or deleted. An empty array is a value.
@@ -22,7 +21,7 @@ public interface Reader {
      */
     default @Nullable Entry find(byte[] key) throws IOException {
         Limits.checkKey(key);
-        try (Cursor cursor = scan(KeyRange.of(key, Arrays.copyOf(key, key.length + 1)))) {
+        try (Cursor cursor = scan(KeyRange.only(key))) {
             return cursor.next() ? new Entry(cursor.value(), cursor.expiry(), cursor.timeToLive()) : null;
         }
     }

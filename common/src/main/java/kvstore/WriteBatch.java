@@ -2,11 +2,12 @@ package kvstore;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import kvstore.codec.ExpiringValue;
 import kvstore.codec.Operations;
 
 /**
- * Puts and deletes that are applied atomically. If a batch has several operations for a key, the last one wins.
+ * Puts, deletes and range deletions that are applied atomically and in order, so the last operation on a key wins.
  *
  * <p>Keys and values are copied, so their arrays may be reused. A batch may be written several times. {@link #clear}
  * empties it, and keeps its memory for new operations.
@@ -80,6 +81,30 @@ public final class WriteBatch {
         Limits.checkKey(key);
         checkRoom(key.length);
         operations.delete(key);
+        return this;
+    }
+
+    /**
+     * Deletes all keys of a range, including those that this batch has put so far.
+     *
+     * <p>An embedded {@code leveled} store writes a single range tombstone. Other stores delete the keys one by one in a
+     * {@linkplain StoreTransaction transaction}, so they reject a batch whose ranges have more than {@link
+     * Limits#MAX_TRANSACTION_READS} keys or span shards.
+     *
+     * @throws IllegalArgumentException if a bound is longer than a key and a zero byte, or the batch is too large
+     */
+    public WriteBatch deleteRange(KeyRange range) {
+        byte[] from = range.start();
+        byte[] to = Objects.requireNonNullElse(range.to(), new byte[0]);
+        int boundBytes = Math.max(from.length, to.length);
+        if (boundBytes > Limits.MAX_KEY_BYTES + 1) {
+            throw new IllegalArgumentException("a bound of a deleted range has at most " + (Limits.MAX_KEY_BYTES + 1)
+                    + " bytes: boundBytes=" + boundBytes);
+        }
+        if (!range.isEmpty()) {
+            checkRoom((long) from.length + to.length);
+            operations.deleteRange(from, to);
+        }
         return this;
     }
 

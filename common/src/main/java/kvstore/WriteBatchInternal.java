@@ -1,5 +1,6 @@
 package kvstore;
 
+import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
 
 /**
@@ -12,6 +13,19 @@ public final class WriteBatchInternal {
     /** Returns a live view of the batch's operations in their log encoding. */
     public static Operations operations(WriteBatch batch) {
         return batch.operations;
+    }
+
+    /** Returns whether the batch has a range deletion. */
+    public static boolean hasRanges(WriteBatch batch) {
+        return batch.operations.hasRanges();
+    }
+
+    /** Returns the keys that an operation writes: its key, or the range that it deletes. */
+    public static KeyRange range(OperationCursor operation) {
+        return switch (operation.kind()) {
+            case PUT, DELETE -> KeyRange.only(operation.key());
+            case DELETE_RANGE -> KeyRange.of(operation.key(), operation.valueLength() == 0 ? null : operation.value());
+        };
     }
 
     /** Adds a value in the stored form found in another batch's {@link #operations}, including its TTL. */

@@ -4,15 +4,17 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sequence of puts and deletes in their log encoding. A batch is encoded once, by the thread that fills it; the log
+ * A sequence of writes in their log encoding. A batch is encoded once, by the thread that fills it; the log
  * copies the bytes, and the memtable reads them through an {@link OperationCursor}.
  *
  * <pre>
- * put     [1 u8][key_len varint][key][value_len varint][value]
- * delete  [2 u8][key_len varint][key]
+ * put           [1 u8][key_len varint][key][value_len varint][value]
+ * delete        [2 u8][key_len varint][key]
+ * delete range  [3 u8][from_len varint][from][to_len varint][to]
  * </pre>
  *
- * <p>A value that expires is an {@link ExpiringValue}.
+ * <p>A value that expires is an {@link ExpiringValue}. A range includes {@code from} and excludes {@code to}; an
+ * empty {@code to} means no upper bound.
  *
  * <p>Kind 0 is not used, so that zeroed bytes never look like an operation.
  */
@@ -23,7 +25,10 @@ public final class Operations {
      */
     public enum Kind {
         PUT(1, true),
-        DELETE(2, false);
+        DELETE(2, false),
+
+        /** The key is the lower bound of the range, and the value is its upper bound. */
+        DELETE_RANGE(3, true);
 
         private final byte code;
         private final boolean hasValue;
@@ -38,12 +43,20 @@ public final class Operations {
             return hasValue;
         }
 
+        /** Returns the exception for code that must never receive this kind. */
+        public IllegalArgumentException unsupported() {
+            return new IllegalArgumentException("this kind of operation is not supported here: kind=" + this);
+        }
+
         /** Returns the kind that an operation's first byte encodes, or {@code null} if the byte is invalid. */
         static @Nullable Kind of(byte code) {
             if (code == PUT.code) {
                 return PUT;
             }
-            return code == DELETE.code ? DELETE : null;
+            if (code == DELETE.code) {
+                return DELETE;
+            }
+            return code == DELETE_RANGE.code ? DELETE_RANGE : null;
         }
     }
 
@@ -60,6 +73,9 @@ public final class Operations {
     /** Whether any value is an {@link ExpiringValue}. */
     private boolean expiring;
 
+    /** Whether any operation is a range deletion. */
+    private boolean ranges;
+
     /** Offsets of the values whose TTL is relative to the time of the write. */
     private int[] timed = new int[0];
 
@@ -71,8 +87,12 @@ public final class Operations {
     private boolean counted;
 
     public void put(byte[] key, byte[] value) {
+        add(Kind.PUT, key, value);
+    }
+
+    private void add(Kind kind, byte[] key, byte[] value) {
         ensureRoom(key.length + value.length + MAX_OVERHEAD_BYTES);
-        int at = putKey(Kind.PUT, key);
+        int at = putKey(kind, key);
         at = Varint.put(bytes, at, value.length);
         System.arraycopy(value, 0, bytes, at, value.length);
         byteSize = at + value.length;
@@ -156,6 +176,21 @@ public final class Operations {
         count++;
     }
 
+    /**
+     * Adds a range deletion.
+     *
+     * @param to the exclusive upper bound, or an empty array if there is none
+     */
+    public void deleteRange(byte[] from, byte[] to) {
+        add(Kind.DELETE_RANGE, from, to);
+        ranges = true;
+    }
+
+    /** Returns whether any operation is a range deletion. */
+    public boolean hasRanges() {
+        return ranges;
+    }
+
     public int count() {
         return count;
     }
@@ -180,6 +215,7 @@ public final class Operations {
         byteSize = 0;
         count = 0;
         expiring = false;
+        ranges = false;
         timedCount = 0;
         counted = false;
     }

@@ -39,6 +39,7 @@ class OperationsTest {
         switch (kind) {
             case PUT -> operations.put(bytes("k"), new byte[0]);
             case DELETE -> operations.delete(bytes("k"));
+            case DELETE_RANGE -> operations.deleteRange(bytes("k"), new byte[0]);
         }
         OperationCursor cursor = new OperationCursor().reset(operations);
 

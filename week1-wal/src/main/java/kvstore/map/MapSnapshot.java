@@ -71,6 +71,11 @@ final class MapSnapshot implements Snapshot {
         return MapSteps.cursor(openCursor(range, true), trace);
     }
 
+    /** Returns whether this is a snapshot of the map, and the map has had no write since. */
+    boolean isLatestOf(VersionedMap current) {
+        return map == current && moment == map.visibleSequence();
+    }
+
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {

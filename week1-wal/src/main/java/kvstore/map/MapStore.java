@@ -11,6 +11,8 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
+import kvstore.RangeDeletes;
+import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
 import kvstore.StoreStats;
@@ -27,6 +29,7 @@ import kvstore.directory.InventoryFile;
 import kvstore.explain.Trace;
 import kvstore.io.Closing;
 import kvstore.wal.CommitSteps;
+import kvstore.wal.CommitValidator;
 import kvstore.wal.Committer;
 import kvstore.wal.FailureLatch;
 import kvstore.wal.FirstLog;
@@ -48,9 +51,11 @@ final class MapStore implements KeyValueStore {
     private final StoreOptions options;
     private final VersionedMap map = new VersionedMap();
     private final FailureLatch latch = new FailureLatch();
-    private final Committer committer = new Committer(latch, this::checkOpen, this::commitGroup);
+    private final Committer committer = new Committer(latch, this::checkOpen, this::validateAndCommit);
+    private final Committer.Target validGroups = this::commitGroup;
     private final OperationCursor cursor = new OperationCursor();
     private final Expiry expiry;
+    private final CommitValidator validator;
     private final InventoryFile inventory;
     private final long tornTailBytes;
     private final @Nullable IntervalSync intervalSync;
@@ -65,6 +70,7 @@ final class MapStore implements KeyValueStore {
         this.directory = directory;
         this.options = options;
         this.expiry = Expiry.open(directory, options.timeSource());
+        this.validator = new CommitValidator(this, expiry);
         this.rewriter = new RewriteScheduler(directory, options, map, expiry, committer, latch, new Slot());
         MapRecovery recovery = MapRecovery.recover(directory, map, options.memtableBytes());
         this.log = recovery.log();
@@ -161,13 +167,24 @@ final class MapStore implements KeyValueStore {
     public void write(WriteBatch batch, @Nullable Trace trace) throws IOException {
         checkOpen();
         Operations operations = WriteBatchInternal.operations(batch);
-        if (operations.isExpiring()) {
+        if (operations.hasRanges()) {
+            RangeDeletes.write(this, this::snapshot, batch);
+        } else if (operations.isExpiring()) {
             expiry.write(operations, () -> committer.commit(operations, trace));
         } else if (batch.size() > 0) {
             committer.commit(operations, trace);
         }
         if (batch.size() > 0) {
             CommitSteps.unforced(trace, options.durability());
+        }
+    }
+
+    @Override
+    public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+        if (WriteBatchInternal.hasRanges(batch)) {
+            RangeDeletes.writeIf(this, reads, batch);
+        } else {
+            validator.writeIf(reads, batch, () -> reads.snapshot() instanceof MapSnapshot own && own.isLatestOf(map));
         }
     }
 
@@ -272,6 +289,10 @@ final class MapStore implements KeyValueStore {
             }
         }
         checkDurable();
+    }
+
+    private void validateAndCommit(List<Operations> group, @Nullable Trace trace) throws IOException {
+        validator.commit(group, trace, validGroups);
     }
 
     /** Called only by the group commit leader. */

@@ -102,6 +102,7 @@ final class VersionedMap {
             byte[] value = switch (operations.kind()) {
                 case PUT -> operations.value();
                 case DELETE -> null;
+                case DELETE_RANGE -> throw operations.kind().unsupported();
             };
             set(operations.key(), value, sequence++);
         }

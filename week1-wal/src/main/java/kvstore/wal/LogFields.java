@@ -201,6 +201,7 @@ public final class LogFields {
             String kind = switch (operations.kind()) {
                 case PUT -> "a put";
                 case DELETE -> "a delete";
+                case DELETE_RANGE -> throw operations.kind().unsupported();
             };
             cutter.field(1, "kind", FieldType.U8, kind);
             cutter.field(operations.keyOffset() - from - 1, "key length", FieldType.VARINT);

@@ -65,6 +65,7 @@ public final class LogInspector {
             String line = switch (operations.kind()) {
                 case PUT -> "  put " + key + " = " + shownValue(operations);
                 case DELETE -> "  delete " + key;
+                case DELETE_RANGE -> throw operations.kind().unsupported();
             };
             lines.accept(line);
         }

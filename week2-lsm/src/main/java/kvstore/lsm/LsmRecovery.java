@@ -185,6 +185,7 @@ final class LsmRecovery {
                             operation.valueOffset(),
                             operation.valueLength());
                 case DELETE -> memtable.delete(sequence, bytes, operation.keyOffset(), operation.keyLength());
+                case DELETE_RANGE -> throw operation.kind().unsupported();
             }
             sequence++;
         }

@@ -78,6 +78,11 @@ final class LsmSnapshot implements Snapshot {
         return openCursor(range, true, trace);
     }
 
+    /** Returns whether this is a snapshot of the write path's store, and the store has had no write since. */
+    boolean isLatestOf(WritePath current) {
+        return writes == current && sequence == writes.visibleSequence();
+    }
+
     @Override
     public synchronized void close() {
         if (!closed) {

@@ -12,6 +12,8 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.LocalStore;
+import kvstore.RangeDeletes;
+import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
 import kvstore.StoreResources;
@@ -26,6 +28,7 @@ import kvstore.directory.Expiry;
 import kvstore.directory.ReadTime;
 import kvstore.explain.Trace;
 import kvstore.io.Closing;
+import kvstore.wal.CommitValidator;
 import kvstore.wal.ThreadBatch;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +46,7 @@ public final class LsmStore implements LocalStore {
     private final Expiry expiry;
     private final CurrentView view;
     private final TableLayer tables;
+    private final CommitValidator validator;
     private final WritePath writes;
     private final long tornTailBytes;
 
@@ -60,7 +64,8 @@ public final class LsmStore implements LocalStore {
         this.tables = tables;
         this.view = new CurrentView(
                 new ReadView(recovered.active(), List.of(), tables.tables(), recovered.flushedOperation()));
-        this.writes = new WritePath(directory, options, tables, view, recovered.log());
+        this.validator = new CommitValidator(this, expiry);
+        this.writes = new WritePath(directory, options, tables, view, validator, recovered.log());
         this.tornTailBytes = recovered.tornTailBytes();
     }
 
@@ -230,11 +235,23 @@ public final class LsmStore implements LocalStore {
     @Override
     public void write(WriteBatch batch, @Nullable Trace trace) throws IOException {
         Operations operations = WriteBatchInternal.operations(batch);
-        if (operations.isExpiring()) {
+        if (operations.hasRanges()) {
+            RangeDeletes.write(this, this::snapshot, batch);
+        } else if (operations.isExpiring()) {
             writes.checkOpen();
             expiry.write(operations, () -> writes.write(batch, trace));
         } else {
             writes.write(batch, trace);
+        }
+    }
+
+    @Override
+    public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+        if (WriteBatchInternal.hasRanges(batch)) {
+            RangeDeletes.writeIf(this, reads, batch);
+        } else {
+            validator.writeIf(
+                    reads, batch, () -> reads.snapshot() instanceof LsmSnapshot own && own.isLatestOf(writes));
         }
     }
 

@@ -15,6 +15,7 @@ import kvstore.directory.FileNames;
 import kvstore.explain.Trace;
 import kvstore.memtable.Memtable;
 import kvstore.wal.CommitSteps;
+import kvstore.wal.CommitValidator;
 import kvstore.wal.Committer;
 import kvstore.wal.FailureLatch;
 import kvstore.wal.IntervalSync;
@@ -45,6 +46,7 @@ final class WritePath {
     private final StoreOptions options;
     private final TableLayer tables;
     private final CurrentView view;
+    private final CommitValidator validator;
     private final FailureLatch latch = new FailureLatch();
     private final Committer committer = new Committer(latch, this::checkOpen, new Groups());
     private final OperationCursor operation = new OperationCursor();
@@ -61,11 +63,18 @@ final class WritePath {
     private volatile boolean closed;
 
     /** @param log the log, ready for appends; the view holds all earlier operations */
-    WritePath(DataDirectory directory, StoreOptions options, TableLayer tables, CurrentView view, LogWriter log) {
+    WritePath(
+            DataDirectory directory,
+            StoreOptions options,
+            TableLayer tables,
+            CurrentView view,
+            CommitValidator validator,
+            LogWriter log) {
         this.directory = directory;
         this.options = options;
         this.tables = tables;
         this.view = view;
+        this.validator = validator;
         this.log = log;
         this.visibleSequence = log.nextSequence() - 1;
         this.requests =
@@ -119,9 +128,11 @@ final class WritePath {
 
     /** Callbacks from the {@link Committer}. */
     private final class Groups implements Committer.Target {
+        private final Committer.Target validGroups = WritePath.this::commitGroup;
+
         @Override
         public void commit(List<Operations> group, @Nullable Trace trace) throws IOException {
-            commitGroup(group, trace);
+            validator.commit(group, trace, validGroups);
         }
 
         @Override

@@ -33,6 +33,7 @@ final class Batches {
             byte[] value = switch (cursor.kind()) {
                 case PUT -> cursor.value();
                 case DELETE -> null;
+                case DELETE_RANGE -> throw cursor.kind().unsupported();
             };
             operations.add(cursor.key(), value);
         }

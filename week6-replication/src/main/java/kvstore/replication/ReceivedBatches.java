@@ -53,6 +53,7 @@ record ReceivedBatches(List<WriteBatch> each, WriteBatch all) {
             switch (operations.kind()) {
                 case PUT -> WriteBatchInternal.putStored(batch, operations.key(), operations.value());
                 case DELETE -> batch.delete(operations.key());
+                case DELETE_RANGE -> throw operations.kind().unsupported();
             }
         }
         if (operations.malformed() || batch.size() - before != message.getCount()) {

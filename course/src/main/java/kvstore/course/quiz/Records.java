@@ -76,6 +76,7 @@ final class Records {
                     switch (operations.kind()) {
                         case PUT -> "put " + key + "=" + EngineFixture.text(operations.value());
                         case DELETE -> "delete " + key;
+                        case DELETE_RANGE -> throw operations.kind().unsupported();
                     });
         }
         return words;

@@ -64,6 +64,7 @@ public final class Writes {
                     switch (operations.kind()) {
                         case PUT -> change.setValue(ByteString.copyFrom(bytes, valueOffset + header, valueLength));
                         case DELETE -> change.setKind(Change.Kind.DELETE);
+                        case DELETE_RANGE -> throw operations.kind().unsupported();
                     });
         }
         return write;

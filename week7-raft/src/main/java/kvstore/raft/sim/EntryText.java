@@ -35,6 +35,7 @@ final class EntryText {
                 switch (cursor.kind()) {
                     case PUT -> key + "=" + new String(cursor.value(), UTF_8);
                     case DELETE -> "-" + key;
+                    case DELETE_RANGE -> throw cursor.kind().unsupported();
                 });
     }
 }

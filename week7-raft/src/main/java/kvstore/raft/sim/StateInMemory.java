@@ -36,6 +36,7 @@ final class StateInMemory implements KeyValueStore {
             byte[] value = switch (cursor.kind()) {
                 case PUT -> cursor.value();
                 case DELETE -> null;
+                case DELETE_RANGE -> throw cursor.kind().unsupported();
             };
             byte[] before = value == null ? entries.remove(key) : entries.put(key, value);
             hash += hash(key, value) - hash(key, before);

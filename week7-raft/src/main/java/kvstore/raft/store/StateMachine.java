@@ -74,6 +74,7 @@ public final class StateMachine {
             switch (cursor.kind()) {
                 case PUT -> batch.put(cursor.key(), cursor.value());
                 case DELETE -> batch.delete(cursor.key());
+                case DELETE_RANGE -> throw cursor.kind().unsupported();
             }
         }
         if (cursor.malformed()) {

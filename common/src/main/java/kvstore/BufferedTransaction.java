@@ -1,0 +1,231 @@
+package kvstore;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import kvstore.WriteBuffer.Write;
+import kvstore.io.Closing;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The transaction of every kind of store. Reads a snapshot, buffers the writes, and records the ranges that were read.
+ * The store validates those ranges and applies the writes in {@link KeyValueStore#writeIf}.
+ */
+final class BufferedTransaction implements StoreTransaction {
+    private final KeyValueStore store;
+    private final Snapshot snapshot;
+    private final Duration timeout;
+    private final long startNanos = System.nanoTime();
+    private final Thread owner = Thread.currentThread();
+    private final WriteBuffer writes = new WriteBuffer();
+    private final View checked = new View(true);
+    private final Map<KeyRange, ReadSet.Read> reads = new LinkedHashMap<>();
+    private final List<TransactionCursor> scans = new ArrayList<>(0);
+    private final List<TransactionCursor> openCursors = new ArrayList<>(0);
+    private int readCount;
+
+    /** Volatile so that another thread can close a transaction that has ended. */
+    private volatile boolean ended;
+
+    BufferedTransaction(KeyValueStore store, Snapshot snapshot, Duration timeout) {
+        this.store = store;
+        this.snapshot = snapshot;
+        this.timeout = timeout;
+    }
+
+    @Override
+    public byte @Nullable [] get(byte[] key) throws IOException {
+        return checked.get(key);
+    }
+
+    @Override
+    public @Nullable Entry find(byte[] key) throws IOException {
+        return checked.find(key);
+    }
+
+    @Override
+    public Cursor scan(KeyRange range) throws IOException {
+        return checked.scan(range);
+    }
+
+    @Override
+    public Cursor scanReverse(KeyRange range) throws IOException {
+        return checked.scanReverse(range);
+    }
+
+    @Override
+    public Reader unchecked() {
+        checkOpen();
+        return new View(false);
+    }
+
+    @Override
+    public void put(byte[] key, byte[] value) throws IOException {
+        checkActive();
+        writes.put(key, value);
+    }
+
+    @Override
+    public void put(byte[] key, byte[] value, Duration timeToLive) throws IOException {
+        checkActive();
+        writes.put(key, value, timeToLive);
+    }
+
+    @Override
+    public void delete(byte[] key) throws IOException {
+        checkActive();
+        writes.delete(key);
+    }
+
+    @Override
+    public void deleteRange(KeyRange range) throws IOException {
+        checkActive();
+        writes.deleteRange(range);
+    }
+
+    @Override
+    public void commit() throws IOException {
+        checkOpen();
+        try (BufferedTransaction ending = this) {
+            ending.checkActive();
+            for (TransactionCursor scan : scans) {
+                scan.forEachRead(read -> reads.put(read.range(), read));
+            }
+            store.writeIf(new ReadSet(snapshot, List.copyOf(reads.values())), writes.batch());
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (ended) {
+            return;
+        }
+        checkOpen();
+        try (snapshot) {
+            closeCursors();
+        } finally {
+            ended = true;
+        }
+    }
+
+    private void closeCursors() throws IOException {
+        try {
+            while (!openCursors.isEmpty()) {
+                openCursors.get(openCursors.size() - 1).close();
+            }
+        } catch (IOException | RuntimeException e) {
+            List.copyOf(openCursors).forEach(cursor -> Closing.after(e, cursor));
+            throw e;
+        }
+    }
+
+    /** Called by a cursor before it closes. */
+    void closing(TransactionCursor cursor) {
+        checkOpen();
+        openCursors.remove(openCursors.lastIndexOf(cursor));
+    }
+
+    /** Adds to the number of entries that the commit must validate, unless that would exceed the limit. */
+    void countReads(int more) {
+        Limits.checkTransactionReads((long) readCount + more);
+        readCount += more;
+    }
+
+    /** Returns the expiry time that a buffered write would have if it were committed now. */
+    Optional<Instant> expiry(Write write) {
+        return Optional.ofNullable(write.timeToLive).map(left -> store.time().plus(left));
+    }
+
+    void checkActive() throws TransactionTimeoutException {
+        checkOpen();
+        if (Duration.ofNanos(System.nanoTime() - startNanos).compareTo(timeout) >= 0) {
+            throw new TransactionTimeoutException(timeout);
+        }
+    }
+
+    void checkOpen() {
+        if (ended) {
+            throw new IllegalStateException("the transaction has been committed or closed; begin a new one");
+        }
+        if (Thread.currentThread() != owner) {
+            throw new IllegalStateException("a transaction must be used by the thread that began it: owner="
+                    + owner.getName() + ", caller=" + Thread.currentThread().getName());
+        }
+    }
+
+    /** The snapshot overlaid with the buffered writes. */
+    private final class View implements Reader {
+        private final boolean validated;
+
+        View(boolean validated) {
+            this.validated = validated;
+        }
+
+        @Override
+        public byte @Nullable [] get(byte[] key) throws IOException {
+            Write own = buffered(key);
+            if (own != null) {
+                return own.value == null ? null : own.value.clone();
+            }
+            byte[] value = snapshot.get(key);
+            recordRead(key, value != null);
+            return value;
+        }
+
+        @Override
+        public @Nullable Entry find(byte[] key) throws IOException {
+            Write own = buffered(key);
+            if (own != null) {
+                return own.value == null
+                        ? null
+                        : new Entry(own.value.clone(), expiry(own), Optional.ofNullable(own.timeToLive));
+            }
+            Entry entry = snapshot.find(key);
+            recordRead(key, entry != null);
+            return entry;
+        }
+
+        private @Nullable Write buffered(byte[] key) throws IOException {
+            checkActive();
+            Limits.checkKey(key);
+            return writes.get(key);
+        }
+
+        private void recordRead(byte[] key, boolean found) {
+            if (validated) {
+                reads.computeIfAbsent(KeyRange.only(key), range -> {
+                    countReads(1);
+                    return new ReadSet.Read(range, found ? 1 : 0);
+                });
+            }
+        }
+
+        @Override
+        public Cursor scan(KeyRange range) throws IOException {
+            return open(range, false);
+        }
+
+        @Override
+        public Cursor scanReverse(KeyRange range) throws IOException {
+            return open(range, true);
+        }
+
+        private Cursor open(KeyRange range, boolean descending) throws IOException {
+            Objects.requireNonNull(range, "range");
+            checkActive();
+            TransactionCursor cursor =
+                    new TransactionCursor(BufferedTransaction.this, snapshot, writes, range, descending, validated);
+            openCursors.add(cursor);
+            if (validated) {
+                scans.add(cursor);
+            }
+            return cursor;
+        }
+    }
+}

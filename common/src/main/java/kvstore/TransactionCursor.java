@@ -1,0 +1,214 @@
+package kvstore;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import kvstore.WriteBuffer.Write;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A transaction's cursor: merges the snapshot with the buffered writes, and records which part of the snapshot the
+ * caller has seen. Ranges that the transaction has deleted are not read from the snapshot at all.
+ */
+final class TransactionCursor implements Cursor {
+    private final BufferedTransaction transaction;
+    private final Snapshot snapshot;
+    private final WriteBuffer writes;
+    private final KeyRange range;
+    private final boolean descending;
+    private final boolean checked;
+    private final int sequence;
+
+    /** The parts of the range to read from the snapshot, in scan order. */
+    private final List<KeyRange> parts;
+
+    /** For each part, the number of its entries up to {@link #reached}. */
+    private final int[] entries;
+
+    private int part = -1;
+    private @Nullable Cursor stored;
+
+    /** The key of {@link #stored}, if that entry has not been consumed yet. */
+    private byte @Nullable [] nextStored;
+
+    private @Nullable Write nextWrite;
+
+    /** The last key that was returned or skipped. */
+    private byte @Nullable [] reached;
+
+    /** The current entry if it is buffered; {@code null} if it is the entry of {@link #stored}. */
+    private @Nullable Write current;
+
+    private boolean onEntry;
+    private boolean exhausted;
+    private boolean closed;
+
+    /** @param checked whether the reads count towards the transaction's limit */
+    TransactionCursor(
+            BufferedTransaction transaction,
+            Snapshot snapshot,
+            WriteBuffer writes,
+            KeyRange range,
+            boolean descending,
+            boolean checked) {
+        this.transaction = transaction;
+        this.snapshot = snapshot;
+        this.writes = writes;
+        this.range = range;
+        this.descending = descending;
+        this.checked = checked;
+        this.sequence = writes.sequence();
+        this.parts = writes.undeletedParts(range);
+        this.entries = new int[parts.size()];
+        this.nextWrite = writes.next(range, descending, null, sequence);
+        if (descending) {
+            Collections.reverse(parts);
+        }
+        if (checked) {
+            transaction.countReads(parts.size());
+        }
+    }
+
+    @Override
+    public boolean next() throws IOException {
+        transaction.checkActive();
+        if (closed) {
+            throw new IllegalStateException("the cursor is closed");
+        }
+        onEntry = false;
+        while (!onEntry && !exhausted) {
+            advance();
+        }
+        return onEntry;
+    }
+
+    /** Consumes the next key from the snapshot, the buffer or both. A buffered write hides the snapshot's entry. */
+    private void advance() throws IOException {
+        byte[] key = peekStored();
+        Write write = nextWrite;
+        if (key == null && write == null) {
+            exhausted = true;
+            return;
+        }
+        int order = key == null ? 1 : write == null ? -1 : compareInScanOrder(key, write.key);
+        if (order <= 0) {
+            if (checked && entries[part] > 0) { // the first entry was counted with the part
+                transaction.countReads(1);
+            }
+            entries[part]++;
+            nextStored = null;
+            reached = key;
+            current = null;
+            onEntry = true;
+        }
+        if (order >= 0 && write != null) {
+            nextWrite = writes.next(range, descending, write.key, sequence);
+            reached = write.key;
+            current = write;
+            onEntry = write.value != null;
+        }
+    }
+
+    private int compareInScanOrder(byte[] one, byte[] other) {
+        return descending ? Arrays.compareUnsigned(other, one) : Arrays.compareUnsigned(one, other);
+    }
+
+    /** Returns the snapshot's next key without consuming it, or {@code null} after the last part. */
+    private byte @Nullable [] peekStored() throws IOException {
+        while (nextStored == null && (stored != null || part + 1 < parts.size())) {
+            if (stored == null) {
+                KeyRange next = parts.get(part + 1);
+                stored = descending ? snapshot.scanReverse(next) : snapshot.scan(next);
+                part++;
+            }
+            if (stored.next()) {
+                nextStored = stored.key();
+            } else {
+                closeStored();
+            }
+        }
+        return nextStored;
+    }
+
+    /** Reports the ranges of the snapshot that the results so far depend on. */
+    void forEachRead(Consumer<ReadSet.Read> action) {
+        KeyRange seen = seen();
+        for (int i = 0; i < parts.size(); i++) {
+            KeyRange read = parts.get(i).intersection(seen);
+            if (!read.isEmpty()) {
+                action.accept(new ReadSet.Read(read, entries[i]));
+            }
+        }
+    }
+
+    private KeyRange seen() {
+        if (exhausted) {
+            return KeyRange.all();
+        }
+        if (reached == null) {
+            return KeyRange.NONE;
+        }
+        return descending
+                ? KeyRange.of(reached, null)
+                : KeyRange.of(null, KeyRange.only(reached).to());
+    }
+
+    @Override
+    public byte[] key() {
+        checkOnEntry();
+        return current == null ? storedEntry().key() : current.key.clone();
+    }
+
+    @Override
+    public byte[] value() {
+        checkOnEntry();
+        return current == null || current.value == null ? storedEntry().value() : current.value.clone();
+    }
+
+    @Override
+    public Optional<Duration> timeToLive() {
+        checkOnEntry();
+        return current == null ? storedEntry().timeToLive() : Optional.ofNullable(current.timeToLive);
+    }
+
+    @Override
+    public Optional<Instant> expiry() {
+        checkOnEntry();
+        return current == null ? storedEntry().expiry() : transaction.expiry(current);
+    }
+
+    private Cursor storedEntry() {
+        return Objects.requireNonNull(stored);
+    }
+
+    private void checkOnEntry() {
+        transaction.checkOpen();
+        if (!onEntry) {
+            throw new IllegalStateException("the cursor is not on an entry: call next() first");
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (!closed) {
+            transaction.closing(this);
+            closed = true;
+            onEntry = false;
+            closeStored();
+        }
+    }
+
+    private void closeStored() throws IOException {
+        Cursor open = stored;
+        stored = null;
+        if (open != null) {
+            open.close();
+        }
+    }
+}

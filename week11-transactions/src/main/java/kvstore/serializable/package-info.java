@@ -1,0 +1,5 @@
+/** A serializability checker for transaction histories. */
+@NullMarked
+package kvstore.serializable;
+
+import org.jspecify.annotations.NullMarked;
