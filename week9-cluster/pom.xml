@@ -40,6 +40,11 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week6-replication</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The course's Raft is test-only, so that no real node can select it. -->
     <dependency>
       <groupId>kvstore</groupId>
