@@ -24,7 +24,11 @@ final class WriteBuffer {
         private final @Nullable Write older;
 
         private Write(
-                byte[] key, byte @Nullable [] value, @Nullable Duration timeToLive, int sequence, @Nullable Write older) {
+                byte[] key,
+                byte @Nullable [] value,
+                @Nullable Duration timeToLive,
+                int sequence,
+                @Nullable Write older) {
             this.key = key;
             this.value = value;
             this.timeToLive = timeToLive;

@@ -104,7 +104,8 @@ class TransactionModelTest {
     private static void replay(List<Step> steps, NavigableMap<byte[], String> model) {
         for (Step step : steps) {
             assertThat(step.result())
-                    .as(() -> step.name() + " in " + steps.stream().map(Step::name).toList())
+                    .as(() -> step.name() + " in "
+                            + steps.stream().map(Step::name).toList())
                     .isEqualTo(step.onModel().apply(model));
         }
     }

@@ -54,6 +54,7 @@ public final class CommitValidator {
         final KeyRangeSet reads = new KeyRangeSet();
         Instant validUntil = Instant.MAX;
         boolean decided;
+
         @Nullable
         KeyRange changed;
     }
@@ -133,11 +134,10 @@ public final class CommitValidator {
         for (Pending transaction : pending.values()) {
             operation.reset(batch);
             while (!transaction.decided && transaction.changed == null && operation.next()) {
-                boolean conflicts =
-                        switch (operation.kind()) {
-                            case PUT, DELETE -> transaction.reads.contains(operation.key());
-                            case DELETE_RANGE -> transaction.reads.overlaps(WriteBatchInternal.range(operation));
-                        };
+                boolean conflicts = switch (operation.kind()) {
+                    case PUT, DELETE -> transaction.reads.contains(operation.key());
+                    case DELETE_RANGE -> transaction.reads.overlaps(WriteBatchInternal.range(operation));
+                };
                 if (conflicts) {
                     transaction.changed = WriteBatchInternal.range(operation);
                 }

@@ -41,17 +41,16 @@ enum StoreKind {
      * @param opened receives everything that must be closed, the last one first
      */
     KeyValueStore start(TestCluster shared, Path directory, Deque<AutoCloseable> opened) throws Exception {
-        KeyValueStore store =
-                switch (this) {
-                    case MAP -> open("map", options());
-                    case LSM -> open("lsm", options());
-                    case LEVELED -> open("leveled", options());
-                    case SERVER -> TestCluster.connect(server(opened));
-                    case SERVER_WITH_STANDBY -> TestCluster.connect(serverWithStandby(opened));
-                    case SHARDED_SERVERS -> ShardedStore.connect(server(opened) + "," + server(opened));
-                    case CLUSTER -> shared.client();
-                    case SHARDED_CLUSTER -> shardedCluster(directory, opened).client();
-                };
+        KeyValueStore store = switch (this) {
+            case MAP -> open("map", options());
+            case LSM -> open("lsm", options());
+            case LEVELED -> open("leveled", options());
+            case SERVER -> TestCluster.connect(server(opened));
+            case SERVER_WITH_STANDBY -> TestCluster.connect(serverWithStandby(opened));
+            case SHARDED_SERVERS -> ShardedStore.connect(server(opened) + "," + server(opened));
+            case CLUSTER -> shared.client();
+            case SHARDED_CLUSTER -> shardedCluster(directory, opened).client();
+        };
         return keep(store, opened);
     }
 
@@ -74,7 +73,8 @@ enum StoreKind {
     private static String serverWithStandby(Deque<AutoCloseable> opened) throws IOException {
         StoreOptions options = options();
         LeaderOptions synchronous = LeaderOptions.defaults().withConfirmations(1);
-        LeadingStore primary = keep(LeadingStore.open(open("leveled", options), DIRECTORY, options, synchronous), opened);
+        LeadingStore primary =
+                keep(LeadingStore.open(open("leveled", options), DIRECTORY, options, synchronous), opened);
         QuorumReads service = new QuorumReads(keep(new ServedStore(primary, "leveled"), opened), primary);
         ReplicationEndpoint endpoint = new ReplicationEndpoint(primary);
         KvServer server = keep(KvServer.start(service, "127.0.0.1", 0, endpoint), opened);
