@@ -116,15 +116,18 @@ final class PublishCommand implements Callable<Integer> {
         return results;
     }
 
-    /** Measures the README table with the default configuration, which uses compression. */
+    /** Measures the README table with the default compression, and also inserts it into the results page. */
     private Results publishTable(Path file) throws IOException {
         ExternalCpuLoad others = ExternalCpuLoad.since();
         Plan plan = plan(ReadmeTable.WORKLOADS).with(TableOptions.DEFAULTS.compression(), COMPRESSIBLE_PERCENT, 0);
         Results results = measure(plan, headlineStores(), rounds);
         common.show(MarkdownReport.of(results, "", ""));
         others.require();
-        ReadmeTable table = new ReadmeTable(results, rounds + " rounds of " + Provenance.by("benchmarks/run readme"));
-        Files.writeString(file, table.putInto(Files.readString(file)));
+        String command = page == null ? "benchmarks/run readme" : "benchmarks/run publish";
+        ReadmeTable table = new ReadmeTable(results, rounds + " rounds of " + Provenance.by(command));
+        for (Path target : page == null ? List.of(file) : List.of(file, page)) {
+            Files.writeString(target, table.putInto(Files.readString(target)));
+        }
         return results;
     }
 

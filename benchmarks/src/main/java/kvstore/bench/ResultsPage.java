@@ -10,6 +10,7 @@ import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Table;
 import kvstore.bench.sidebyside.Metric;
+import kvstore.bench.sidebyside.ReadmeTable;
 import kvstore.bench.sidebyside.Results;
 import kvstore.bench.sidebyside.StoreColumns;
 import kvstore.bench.workload.Keys;
@@ -57,6 +58,10 @@ public final class ResultsPage {
                 String.join(" ", results.jvmArguments())));
         rounds();
         results.failures().forEach(failure -> page.paragraph("**Failed:** " + failure));
+        page.heading("With compression");
+        page.paragraph("`leveled` compresses by default. This is the table of the README; the other sections are without"
+                + " compression.");
+        page.paragraph(ReadmeTable.BEGIN + "\n" + ReadmeTable.END);
         page.heading("Operations a second");
         page.paragraph(
                 "Only the fillsync rows wait for an fsync. In the others, a write survives the end of the process, but not"

@@ -17,7 +17,7 @@ import kvstore.bench.workload.Workload;
  */
 public record ReadmeTable(Results results, String origin) {
     public static final String BEGIN = "<!-- made by benchmarks/run: begin -->";
-    static final String END = "<!-- made by benchmarks/run: end -->";
+    public static final String END = "<!-- made by benchmarks/run: end -->";
 
     /** The stores that are shown, if they were measured. */
     public static final List<String> STORES = List.of("leveled", Targets.ROCKSDB_FILTERED, "lmdb");
