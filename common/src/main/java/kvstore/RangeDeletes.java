@@ -86,8 +86,8 @@ public final class RangeDeletes {
             while (cursor.next()) {
                 if (cost + ++entries > Limits.MAX_TRANSACTION_READS) {
                     throw new IllegalArgumentException("this store deletes at most " + Limits.MAX_TRANSACTION_READS
-                            + " keys atomically, less any that the transaction has read; KeyValueStore.deleteRange"
-                            + " deletes more in steps: range=" + range.describe());
+                            + " keys atomically, including those that the transaction has read, and "
+                            + range.describe() + " has more; KeyValueStore.deleteRange deletes it in steps");
                 }
                 expanded.delete(cursor.key());
             }
