@@ -88,8 +88,7 @@ public final class CommonOptions {
         if (report != null) {
             new ReportDirectory(report).check(file, readme);
         } else if (readme != null) {
-            throw new IllegalArgumentException(
-                    "--readme needs --report DIR, where the figures are kept that the table is made of");
+            throw new IllegalArgumentException("--readme needs --report DIR, which stores the results for the table");
         }
     }
 

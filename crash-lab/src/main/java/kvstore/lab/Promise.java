@@ -29,12 +29,14 @@ public enum Promise {
     P16("Directory validation", "The store refuses data that is not its own, and leaves foreign files alone."),
     P17(
             "Fault tolerance",
-            "A cluster works, with all that it has acknowledged, while a majority of each group's nodes is sound."),
+            "A cluster stays available and keeps all acknowledged writes while each Raft group has a healthy quorum."),
     P18("Actionable diagnostics", "If something is wrong, `kv cluster status` names a command that helps."),
-    P19("Idempotent commands", "A command of `kv cluster` ends, affects what it names, and can be repeated."),
+    P19(
+            "Idempotent commands",
+            "A `kv cluster` command terminates, acts on the target that it names, and is safe to rerun."),
     P20(
             "Cluster consistency",
-            "Whatever happens to the nodes, no write is lost, invented or done twice, and no read is old."),
+            "Despite node failures, no write is lost, fabricated or applied twice, and no read is stale."),
     P21(
             "Access control",
             "A user reads and writes only keys with a permitted prefix; any other request is rejected, never filtered."),

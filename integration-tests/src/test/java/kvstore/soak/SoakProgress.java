@@ -88,7 +88,7 @@ final class SoakProgress {
     private void save() throws IOException {
         Path whole = file.resolveSibling(file.getFileName() + ".tmp");
         try (Writer writer = Files.newBufferedWriter(whole)) {
-            properties.store(writer, "What mvn verify -Psoak has done so far. Remove this file to begin anew.");
+            properties.store(writer, "What mvn verify -Psoak has done so far. Remove this file to start over.");
         }
         Files.move(whole, file, StandardCopyOption.ATOMIC_MOVE);
     }

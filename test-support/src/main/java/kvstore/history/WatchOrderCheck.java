@@ -99,7 +99,8 @@ final class WatchOrderCheck {
 
     private Optional<Violation> follow(long revision, Map<String, Change> changes, Notification notification) {
         if (revision <= heard) {
-            return Optional.of(Violation.of("Rule 12: version " + revision + " was told again", last, notification));
+            return Optional.of(
+                    Violation.of("Rule 12: version " + revision + " was delivered again", last, notification));
         }
         Optional<Violation> missing = missing(revision, notification);
         if (missing.isEmpty() && !changes.equals(timeline.all().get(revision))) {

@@ -271,7 +271,7 @@ class RulesTest {
         put(1, 2, "a", "1", 1);
         watch(told(3, Change.put(1, "a", "1")), told(4, Change.put(1, "a", "1")));
 
-        assertWrong("Rule 12: version 1 was told again");
+        assertWrong("Rule 12: version 1 was delivered again");
     }
 
     @Test

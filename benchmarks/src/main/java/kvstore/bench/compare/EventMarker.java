@@ -20,8 +20,8 @@ record EventMarker(Kind kind, double fromMillis, double toMillis, int count, dou
     enum Kind {
         FLUSH("flushes"),
         COMPACTION("compactions"),
-        REWRITE("the log anew"),
-        STALL("writers wait"),
+        REWRITE("log rewrites"),
+        STALL("write stalls"),
         COLLECTION("garbage collector");
 
         private final String title;

@@ -25,8 +25,8 @@ final class ReliabilityWarnings {
         }
         java(outcome, doubts);
         if (outcome.runs() < ENOUGH_RUNS) {
-            doubts.add(ReportLabels.counted(outcome.runs(), "run tells", "runs tell")
-                    + " little of how much the figures vary: --runs 3 or more.");
+            doubts.add(ReportLabels.counted(outcome.runs(), "run is", "runs are")
+                    + " too few to estimate how much the results vary: use --runs 3 or more.");
         }
         spread(outcome, doubts);
         length(outcome, doubts);
@@ -42,7 +42,7 @@ final class ReliabilityWarnings {
                 .flatMap(run -> run.found().javaArguments().stream())
                 .filter(argument -> argument.equals("-Xint") || argument.startsWith("-XX:TieredStopAtLevel"))
                 .findFirst()
-                .ifPresent(argument -> doubts.add("the engines ran without Java's better compiler: start Java without "
+                .ifPresent(argument -> doubts.add("the engines ran without Java's optimising compiler: start Java without "
                         + argument + " (JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS)."));
     }
 
@@ -64,7 +64,7 @@ final class ReliabilityWarnings {
             doubts.add("the runs differ by ±" + ReportLabels.percent(largest) + " in " + worst
                     + (others == 0
                             ? ""
-                            : ", and much in " + ReportLabels.counted(others, "other figure", "other figures"))
+                            : ", and widely in " + ReportLabels.counted(others, "other result", "other results"))
                     + ". A quieter machine, more runs or more keys would help.");
         }
     }
@@ -77,7 +77,7 @@ final class ReliabilityWarnings {
                 .toList();
         if (!brief.isEmpty()) {
             doubts.add(ReportLabels.list(brief)
-                    + " took less than a twentieth of a second, too little to tell: raise --num.");
+                    + " took less than a twentieth of a second, too short to measure reliably: raise --num.");
         }
     }
 }

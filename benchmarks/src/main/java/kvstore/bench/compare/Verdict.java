@@ -95,7 +95,7 @@ record Verdict(ComparisonResult outcome, String figure, String base, String othe
         List<String> reasons = SlowdownAnalysis.of(
                 slowName, outcome.typical(slowName, figure), fastName, outcome.typical(fastName, figure));
         return reasons.isEmpty()
-                ? "; their own statistics do not tell why"
+                ? "; their statistics do not explain why"
                 : ", because " + String.join(", and ", reasons); // each reason is a full clause, hence the comma
     }
 }

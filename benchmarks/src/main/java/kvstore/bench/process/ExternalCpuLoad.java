@@ -85,7 +85,7 @@ public final class ExternalCpuLoad {
             throw new IOException(String.format(
                     Locale.ROOT,
                     "the machine is busy: other programs use %.0f %% of its processors, and at most %.0f %% are allowed for"
-                            + " published figures; stop them, and run it again",
+                            + " published results; stop them, and run it again",
                     100 * share,
                     100 * MAX));
         }

@@ -36,7 +36,7 @@ public record MachineInfo(
 
     /** Returns a warning for the report if the machine was busy, otherwise an empty string. */
     public String warning() {
-        return busy() ? " **Something else was running: take the figures with care.**" : "";
+        return busy() ? " **The machine was busy, so these results may be unreliable.**" : "";
     }
 
     public String describe() {

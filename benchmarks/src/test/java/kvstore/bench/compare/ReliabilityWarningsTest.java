@@ -30,7 +30,7 @@ class ReliabilityWarningsTest {
                         .contender("map", 100, 200)
                         .outcome()))
                 .anySatisfy(doubt -> assertThat(doubt).startsWith("assertions were on"))
-                .anySatisfy(doubt -> assertThat(doubt).startsWith("2 runs tell little"))
+                .anySatisfy(doubt -> assertThat(doubt).startsWith("2 runs are too few"))
                 .anySatisfy(doubt -> assertThat(doubt).startsWith("the runs differ by ±33 % in fillrandom by map."));
     }
 

@@ -104,7 +104,7 @@ class VerdictTest {
         assertThat(sentence(filtered(Workload.READRANDOM)))
                 .endsWith("faster than lsm, because filters spared leveled 90 % of its looks into tables.");
         assertThat(sentence(filtered(Workload.READSEQ)))
-                .endsWith("faster than lsm; their own statistics do not tell why.");
+                .endsWith("faster than lsm; their statistics do not explain why.");
     }
 
     private static ComparisonResult filtered(Workload workload) {
@@ -124,7 +124,7 @@ class VerdictTest {
                 .contender("lsm", 100)
                 .outcome();
 
-        assertThat(sentence(outcome)).endsWith("slower than map in one run; their own statistics do not tell why.");
+        assertThat(sentence(outcome)).endsWith("slower than map in one run; their statistics do not explain why.");
     }
 
     private static String sentence(ComparisonResult outcome) {

@@ -36,8 +36,8 @@ final class SideBySide {
               batched       The cluster's leader puts all waiting puts into one entry of the log. The lesson makes an entry of each.
               fsynced       So each node of the cluster fsyncs once for many puts. The lesson's nodes fsync once for each.
               side by side  The cluster's leader sends an entry while its own disk writes it. The lesson's leader fsyncs it first.
-              pipelined     The lesson sends the next entry without waiting for an answer. The cluster has one on its way, and what
-                            comes meanwhile shares the next one.""";
+              pipelined     The lesson sends the next entry without waiting for an answer. The cluster has one in flight, and the
+                            puts that arrive meanwhile share the next one.""";
 
     /** One of the two stores, with the duration of each measurement turn. */
     private record Side(String address, KvClient client, long turnNanos) {

@@ -36,7 +36,7 @@ final class Starter {
             try (Stream<Path> there = Files.list(directory)) {
                 if (there.findAny().isPresent()) {
                     throw new IOException(directory + " is not empty, and nothing in it is overwritten;"
-                            + " go on with 'kv learn check', or choose another directory with --into");
+                            + " continue with 'kv learn check', or choose another directory with --into");
                 }
             }
         }

@@ -132,8 +132,8 @@ final class LiveStore implements Closeable {
         try {
             chores.execute(() -> carryOut(name, chore));
         } catch (RejectedExecutionException e) {
-            throw new BusyException(MAX_CHORES + " flushes and compactions are waiting already for the one that is"
-                    + " under way; ask for another one when it has ended");
+            throw new BusyException(MAX_CHORES + " flushes and compactions are waiting for the one that is"
+                    + " in progress; try again when it has finished");
         }
     }
 

@@ -102,7 +102,7 @@ public final class LiveViewSession implements Closeable {
     synchronized void beginAnew(StorageEngine engine) throws IOException {
         requireOpen();
         if (!live.about().temporary()) {
-            throw new IllegalArgumentException("a store in a directory of your own is not begun anew; start again"
+            throw new IllegalArgumentException("a store in your own directory is never reset; start again"
                     + " without --data, or with another directory");
         }
         WorkloadPlayer.State played = live.played(); // the sampled state may predate recent commands

@@ -44,7 +44,7 @@ final class InstallSnapshotQuestion implements QuestionKind {
                                         + " entries behind it stay, because the leader may have counted them."),
                         new CandidateAnswer(
                                 "none",
-                                "If the log has another entry in the place of the snapshot's last one, what follows is"
+                                "If the log has another entry at the index of the snapshot's last one, what follows is"
                                         + " another leader's too, and is deleted. Otherwise the entries behind it stay.")),
                 random,
                 () -> run(applied, index, term),

@@ -31,7 +31,7 @@ final class PartitionedLeaderQuestion implements QuestionKind {
                 List.of(
                         new CandidateAnswer(
                                 STAYS,
-                                "A leader that hears a majority goes on, and one that does not steps down. Here a majority"
+                                "A leader that reaches a majority stays, and one that does not steps down. Here a majority"
                                         + " is " + (nodes / 2 + 1) + " of " + nodes
                                         + " nodes, with the leader itself."),
                         new CandidateAnswer(

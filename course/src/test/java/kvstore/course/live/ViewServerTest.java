@@ -325,7 +325,7 @@ class ViewServerTest {
         }
 
         assertThat(answer.status()).isEqualTo(503);
-        assertThat(answer.error()).contains("flushes and compactions are waiting already");
+        assertThat(answer.error()).contains("flushes and compactions are waiting for the one");
         go.countDown();
     }
 

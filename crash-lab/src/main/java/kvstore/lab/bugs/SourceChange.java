@@ -87,7 +87,7 @@ public record SourceChange(String file, String before, String after) {
 
     private static String advice(String bug) {
         return "\nMake the same mistake in the code as it is now, in " + BugFiles.directory() + bug + BugFiles.ENDING
-                + "; if nobody can make it any more, delete that file and its line in " + BugFiles.LIST;
+                + "; if that mistake is no longer possible, delete that file and its line in " + BugFiles.LIST;
     }
 
     private Pattern words() {

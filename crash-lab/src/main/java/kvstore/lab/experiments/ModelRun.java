@@ -193,10 +193,10 @@ final class ModelRun implements Closeable {
             require(
                     Arrays.equals(scan.key(), entry.getKey()),
                     promise,
-                    what + " shows " + show(scan.key()) + " in the place of " + show(entry.getKey()));
+                    what + " shows " + show(scan.key()) + " instead of " + show(entry.getKey()));
             require(Arrays.equals(scan.value(), entry.getValue()), promise, what + " at " + show(entry.getKey()));
         }
-        require(!scan.next(), promise, what + " goes on behind its end");
+        require(!scan.next(), promise, what + " continues past its end");
     }
 
     private void require(boolean right, Promise promise, String what) {

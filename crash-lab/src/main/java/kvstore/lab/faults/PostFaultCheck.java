@@ -80,7 +80,7 @@ final class PostFaultCheck {
         } catch (StoreLockedException e) {
             throw new BrokenPromise(Promise.P9, "the lock was kept: " + when, e);
         } catch (IOException | RuntimeException e) {
-            throw new BrokenPromise(Promise.P7, "does not go on: " + e + ": " + when, e);
+            throw new BrokenPromise(Promise.P7, "does not recover: " + e + ": " + when, e);
         }
         try (KeyValueStore store = CrashScenario.open(engine, lived.durability(), disk)) {
             after.check(store, new CommitHistory.Bounds(2, 2, 0), when + ", and once more");

@@ -177,7 +177,7 @@ final class Failover {
         clients.get(0).moveTo(next.leading());
         clients.get(1).moveTo(rival.leading());
         live(STEPS_BETWEEN);
-        tell("the other operator has the rest follow " + rival.name + "; if they are refused, they copy anew");
+        tell("the other operator points the rest at " + rival.name + "; if they are refused, they copy all data again");
         followAll(rival, next);
     }
 

@@ -27,13 +27,13 @@ public final class MovesMain {
     private static final int PER_SECOND = 400;
 
     private static final int ROUNDS = 3;
-    private static final String DIVISION = "the data are divided, once";
-    private static final String QUIET = "nothing else";
+    private static final String SHARDING = "initial sharding (once)";
+    private static final String BASELINE = "baseline";
 
     /** JIT warm-up time. It is long because several nodes share the CPUs. */
     private static final long WARM_UP_SECONDS = 60;
 
-    private static final long QUIET_SECONDS = 20;
+    private static final long BASELINE_SECONDS = 20;
 
     /**
      * How long leadership takes to reach a new node. The node gets none in its first 30 seconds, and leadership is
@@ -82,17 +82,17 @@ public final class MovesMain {
         try (KvClient client = KvClient.connect("127.0.0.1:" + FIRST_PORT);
                 SteadyLoad load = new SteadyLoad(client, PER_SECOND)) {
             TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
-            during(DIVISION, load, () -> kv("balance"));
+            during(SHARDING, load, () -> kv("balance"));
             kv("remove", "4");
             TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
             for (int round = 1; round <= ROUNDS; round++) {
-                during(QUIET, load, () -> TimeUnit.SECONDS.sleep(QUIET_SECONDS));
-                during("a fourth node comes, and gets its copies", load, () -> {
+                during(BASELINE, load, () -> TimeUnit.SECONDS.sleep(BASELINE_SECONDS));
+                during("a fourth node joins and receives replicas", load, () -> {
                     kv("add");
                     kv("balance");
                 });
-                during("it gets its groups to lead", load, () -> TimeUnit.SECONDS.sleep(LEADS_MOVE_SECONDS));
-                during("it goes again", load, () -> kv("remove", "4"));
+                during("leadership moves to the new node", load, () -> TimeUnit.SECONDS.sleep(LEADS_MOVE_SECONDS));
+                during("the node is removed", load, () -> kv("remove", "4"));
             }
         }
     }
@@ -136,7 +136,7 @@ public final class MovesMain {
                 All nodes run on one machine. A client sends %d requests a second, half of them puts, without waiting for responses. The table shows the
                 p99 latency while [nodes are added and removed](../cluster.md#add-and-remove-nodes).
 
-                | meanwhile | s | puts, ms | gets, ms |
+                | phase | s | puts, ms | gets, ms |
                 |---|---:|---:|---:|
                 """, PER_SECOND));
         double worst = 0;
@@ -145,8 +145,8 @@ public final class MovesMain {
             double gets = median(name, Phase::gets);
             page.append(String.format(
                     Locale.ROOT, "| %s | %.0f | %.0f | %.0f |%n", name, median(name, Phase::seconds), puts, gets));
-            if (!name.equals(DIVISION)) {
-                worst = Math.max(worst, Math.max(puts / median(QUIET, Phase::puts), gets / median(QUIET, Phase::gets)));
+            if (!name.equals(SHARDING)) {
+                worst = Math.max(worst, Math.max(puts / median(BASELINE, Phase::puts), gets / median(BASELINE, Phase::gets)));
             }
         }
         return page.append(String.format(

@@ -70,6 +70,6 @@ final class FailureLatch {
         if (reason instanceof Error error) {
             throw error;
         }
-        return new IOException("the run could not go on: " + reason.getMessage(), reason);
+        return new IOException("the run could not continue: " + reason.getMessage(), reason);
     }
 }

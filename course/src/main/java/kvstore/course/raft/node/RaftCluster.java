@@ -162,7 +162,7 @@ public final class RaftCluster {
             }
             if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(START_SECONDS)) {
                 throw new IOException("the nodes found no leader within " + START_SECONDS
-                        + " seconds; they go on trying, and 'kv raft status' says how they are");
+                        + " seconds; they keep trying, and 'kv raft status' shows their state");
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
             nodes = nodes();
