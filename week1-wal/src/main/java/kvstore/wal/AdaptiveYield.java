@@ -23,7 +23,7 @@ final class AdaptiveYield {
     private static final int PAUSE = 10;
 
     private final LongSupplier clock;
-    private final Runnable turnOfOthers;
+    private final Runnable yieldAction;
 
     /** The time at which yielding resumes. */
     private volatile long next;
@@ -34,19 +34,19 @@ final class AdaptiveYield {
     }
 
     /** @param clock a nanosecond clock with an arbitrary origin */
-    AdaptiveYield(LongSupplier clock, Runnable turnOfOthers) {
+    AdaptiveYield(LongSupplier clock, Runnable yieldAction) {
         this.clock = clock;
-        this.turnOfOthers = turnOfOthers;
+        this.yieldAction = yieldAction;
         this.next = clock.getAsLong();
     }
 
     /** Yields and returns {@code true}, or returns {@code false} immediately if a recent yield was slow. */
-    boolean letOthersRun() {
+    boolean tryYield() {
         long before = clock.getAsLong();
         if (before - next < 0) {
             return false;
         }
-        turnOfOthers.run();
+        yieldAction.run();
         long after = clock.getAsLong();
         if (after - before > LONG_NANOS) {
             next = after + PAUSE * (after - before);

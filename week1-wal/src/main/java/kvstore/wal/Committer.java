@@ -40,8 +40,8 @@ public final class Committer {
     private final FailureLatch latch;
     private final Runnable checkOpen;
     private final Target target;
-    private final AdaptiveYield courtesy = new AdaptiveYield();
-    private final CommitDelay delay = new CommitDelay(() -> this.queued + 1, courtesy::letOthersRun);
+    private final AdaptiveYield yielder = new AdaptiveYield();
+    private final CommitDelay delay = new CommitDelay(() -> this.queued + 1, yielder::tryYield);
 
     /** Guards {@link #busy} and {@link #waiting}. Never held during I/O. */
     private final Object monitor = new Object();
@@ -59,7 +59,7 @@ public final class Committer {
     private volatile int queued;
 
     /** Number of concurrent writers (members plus waiters) when the last group finished. Leader only. */
-    private int company;
+    private int concurrentWriters;
 
     /** Duration of the last group with concurrent writers. Leader only. */
     private long groupNanos;
@@ -129,7 +129,7 @@ public final class Committer {
     public void commit(Operations operations, @Nullable Trace trace) throws IOException {
         latch.check();
         Waiter follower = leadOrWait(operations, trace);
-        if (follower == null || hasToLead(follower)) {
+        if (follower == null || awaitLeadership(follower)) {
             lead(operations, trace);
         } else {
             conclude(follower, trace);
@@ -143,7 +143,7 @@ public final class Committer {
             return false;
         }
         Waiter follower = leadOrWait(operations, null);
-        if (follower != null && !hasToLead(follower)) {
+        if (follower != null && !awaitLeadership(follower)) {
             conclude(follower, null);
         } else if (target.isReady()) {
             lead(operations, null);
@@ -158,21 +158,21 @@ public final class Committer {
      * Blocks until this thread becomes the leader ({@code true}) or another leader has finished its batch ({@code
      * false}).
      */
-    private boolean hasToLead(Waiter waiter) {
-        return waiter.await(quick ? YIELDS_BEFORE_SLEEP : 0, courtesy) == State.LEADS;
+    private boolean awaitLeadership(Waiter waiter) {
+        return waiter.await(quick ? YIELDS_BEFORE_SLEEP : 0, yielder) == State.LEADS;
     }
 
     /** Completes a follower's call: throws if its group failed, otherwise adds the group's steps to the trace. */
     private static void conclude(Waiter follower, @Nullable Trace trace) throws IOException {
         if (follower.failure != null) {
-            throw asFollowersOwn(follower.failure);
-        } else if (trace != null && follower.told != null) {
-            CommitSteps.followed(trace, follower.members, follower.told);
+            throw wrapForFollower(follower.failure);
+        } else if (trace != null && follower.groupSteps != null) {
+            CommitSteps.followed(trace, follower.members, follower.groupSteps);
         }
     }
 
     /** Wraps the leader's failure in a new exception with the follower's stack trace. */
-    private static IOException asFollowersOwn(Throwable failure) {
+    private static IOException wrapForFollower(Throwable failure) {
         if (failure instanceof IllegalStateException) {
             throw new IllegalStateException(failure.getMessage(), failure);
         }
@@ -183,7 +183,7 @@ public final class Committer {
     public void exclusively(Action action) throws IOException {
         Waiter waiter = leadOrWait(null, null);
         if (waiter != null) {
-            waiter.await(0, courtesy);
+            waiter.await(0, yielder);
         }
         try {
             action.run();
@@ -193,7 +193,7 @@ public final class Committer {
     }
 
     private void endExclusive() {
-        handOver(0);
+        passLeadership(0);
         serveErrand();
     }
 
@@ -212,7 +212,7 @@ public final class Committer {
             try {
                 runErrandIfDue();
             } finally {
-                handOver(0);
+                passLeadership(0);
             }
         }
     }
@@ -250,20 +250,20 @@ public final class Committer {
 
     private void lead(Operations own, @Nullable Trace trace) throws IOException {
         Throwable failure = null;
-        Explanation told = null;
+        Explanation groupSteps = null;
         boolean begun = false;
         try {
             runErrandIfDue(); // also here, because under constant load leadership may never be free
             latch.check();
             checkOpen.run();
             begun = true;
-            delay.await(company, groupNanos);
+            delay.await(concurrentWriters, groupNanos);
             gather(own, trace);
             if (trace != null) {
                 CommitSteps.leads(trace, group.size());
             }
             commitGroup();
-            told = groupTrace == null ? null : groupTrace.explanation();
+            groupSteps = groupTrace == null ? null : groupTrace.explanation();
             groups.setRelease(groups.getPlain() + 1);
             batches.setRelease(batches.getPlain() + group.size());
         } catch (Throwable e) {
@@ -280,14 +280,14 @@ public final class Committer {
             group.clear();
             followers = null;
             groupTrace = null;
-            handOver(members);
-            for (Waiter follower = last; follower != null; follower = follower.before) {
-                follower.finish(failure, members, told);
+            passLeadership(members);
+            for (Waiter follower = last; follower != null; follower = follower.previousFollower) {
+                follower.finish(failure, members, groupSteps);
             }
             serveErrand();
         }
-        if (trace != null && told != null) {
-            trace.add(told);
+        if (trace != null && groupSteps != null) {
+            trace.add(groupSteps);
         }
     }
 
@@ -296,7 +296,7 @@ public final class Committer {
      * fsync.
      */
     private void commitGroup() throws IOException {
-        if (company <= 1) {
+        if (concurrentWriters <= 1) {
             target.commit(group, groupTrace);
             return;
         }
@@ -331,7 +331,7 @@ public final class Committer {
                 }
                 group.add(next.operations);
                 traced |= next.trace != null;
-                next.before = followers;
+                next.previousFollower = followers;
                 followers = next;
                 waiting.poll();
             }
@@ -352,11 +352,11 @@ public final class Committer {
     }
 
     /** @param members the number of batches in the group that just finished */
-    private void handOver(int members) {
+    private void passLeadership(int members) {
         // exercise week1/lead-or-wait
         Waiter next;
         synchronized (monitor) {
-            company = members + waiting.size;
+            concurrentWriters = members + waiting.size;
             next = waiting.poll();
             if (next != null) {
                 queued = waiting.size;
@@ -385,7 +385,7 @@ public final class Committer {
             if (last == null) {
                 first = waiter;
             } else {
-                last.behind = waiter;
+                last.nextInQueue = waiter;
             }
             last = waiter;
             size++;
@@ -395,8 +395,8 @@ public final class Committer {
         Waiter poll() {
             Waiter waiter = first;
             if (waiter != null) {
-                first = waiter.behind;
-                waiter.behind = null;
+                first = waiter.nextInQueue;
+                waiter.nextInQueue = null;
                 if (first == null) {
                     last = null;
                 }
@@ -411,11 +411,11 @@ public final class Committer {
         private final @Nullable Operations operations;
         private final @Nullable Trace trace;
         private final Thread thread = Thread.currentThread();
-        private @Nullable Waiter before;
-        private @Nullable Waiter behind;
+        private @Nullable Waiter previousFollower;
+        private @Nullable Waiter nextInQueue;
         private @Nullable Throwable failure;
         private int members;
-        private @Nullable Explanation told;
+        private @Nullable Explanation groupSteps;
         private volatile State state = State.WAITS;
 
         Waiter(@Nullable Operations operations, @Nullable Trace trace) {
@@ -429,11 +429,11 @@ public final class Committer {
          * @param yields how many times to yield before parking. With quick groups, yielding avoids wake-ups and triples
          *     the write throughput of four or more threads on two cores
          */
-        State await(int yields, AdaptiveYield courtesy) {
+        State await(int yields, AdaptiveYield yielder) {
             // exercise week1/wait
             int left = yields;
             while (left > 0 && state == State.WAITS) {
-                left = courtesy.letOthersRun() ? left - 1 : 0;
+                left = yielder.tryYield() ? left - 1 : 0;
             }
             boolean interrupted = false;
             while (state == State.WAITS) {
@@ -453,10 +453,10 @@ public final class Committer {
             LockSupport.unpark(thread);
         }
 
-        void finish(@Nullable Throwable groupFailure, int groupMembers, @Nullable Explanation groupNotified) {
+        void finish(@Nullable Throwable groupFailure, int groupMembers, @Nullable Explanation steps) {
             failure = groupFailure;
             members = groupMembers;
-            told = groupNotified;
+            groupSteps = steps;
             state = State.DONE;
             LockSupport.unpark(thread);
         }

@@ -11,9 +11,9 @@ class AdaptiveYieldTest {
     private long now = Long.MAX_VALUE - 1; // the clock has an arbitrary origin and may overflow
     private long turn;
     private int turns;
-    private final AdaptiveYield courtesy = new AdaptiveYield(() -> now, this::letOthersRun);
+    private final AdaptiveYield yielder = new AdaptiveYield(() -> now, this::simulateYield);
 
-    private void letOthersRun() {
+    private void simulateYield() {
         turns++;
         now += turn;
     }
@@ -23,7 +23,7 @@ class AdaptiveYieldTest {
         turn = 20 * MICROSECOND;
 
         for (int i = 0; i < 1000; i++) {
-            assertThat(courtesy.letOthersRun()).isTrue();
+            assertThat(yielder.tryYield()).isTrue();
         }
 
         assertThat(turns).isEqualTo(1000);
@@ -32,14 +32,14 @@ class AdaptiveYieldTest {
     @Test
     void slowYieldDisablesYieldingForTenTimesAsLong() {
         turn = 3 * MILLISECOND;
-        assertThat(courtesy.letOthersRun()).isTrue();
+        assertThat(yielder.tryYield()).isTrue();
 
         now += 29 * MILLISECOND;
-        assertThat(courtesy.letOthersRun()).isFalse();
+        assertThat(yielder.tryYield()).isFalse();
         assertThat(turns).isEqualTo(1);
 
         now += MILLISECOND;
-        assertThat(courtesy.letOthersRun()).isTrue();
+        assertThat(yielder.tryYield()).isTrue();
         assertThat(turns).isEqualTo(2);
     }
 }

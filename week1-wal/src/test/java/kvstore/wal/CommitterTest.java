@@ -72,14 +72,17 @@ class CommitterTest {
 
     /** Reads the field, because it affects only how long the next leader waits for other writers. */
     @Test
-    void handoverCountsMembersAndWaitersAsCompany() throws Exception {
+    void handoverCountsMembersAndWaitersAsConcurrentWriters() throws Exception {
         CommitterHarness.Call a = harness.leader("a");
         harness.arrival("b");
 
         harness.let();
         a.returned();
 
-        assertThat(committer).extracting("company").as("company").isEqualTo(2);
+        assertThat(committer)
+                .extracting("concurrentWriters")
+                .as("concurrentWriters")
+                .isEqualTo(2);
         harness.letAll();
     }
 
