@@ -29,10 +29,7 @@ public final class HtmlPage implements Page {
     private final StringBuilder page = new StringBuilder();
 
     public HtmlPage(String title) {
-        html("<!doctype html>\n<html lang=\"en\">\n<meta charset=\"utf-8\">\n");
-        html("<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n");
-        html("<title>" + Html.escape(title) + "</title>\n<style>\n" + STYLE + "</style>\n");
-        html(element("h1", title) + "\n");
+        html(Html.pageStart(title, STYLE));
     }
 
     /** Appends markup without escaping it. */
@@ -97,7 +94,7 @@ public final class HtmlPage implements Page {
 
     @Override
     public String end() {
-        return page + "</html>\n";
+        return page + Html.PAGE_END;
     }
 
     private static String element(String tag, String text) {

@@ -44,10 +44,7 @@ final class FieldsPage implements FieldSink {
 
     /** Writes the page header. */
     void begin(String title, Verdict verdict, CorruptionSummary overview, String shown) throws IOException {
-        out.print("<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\"><meta name=\"viewport\" "
-                + "content=\"width=device-width,initial-scale=1\"><title>" + Html.escape(title) + "</title>\n<style>\n"
-                + STYLE
-                + "</style></head><body>\n<h1>" + Html.escape(title) + "</h1>\n");
+        out.print(Html.pageStart(title, STYLE));
         out.print("<p class=\"verdict " + name(verdict) + "\">" + Html.escape(Inspection.sentence(verdict)) + "</p>\n");
         out.print("<p>" + Html.escape(shown) + "</p>\n");
         if (!overview.wrong().isEmpty()) {
@@ -114,7 +111,7 @@ final class FieldsPage implements FieldSink {
     /** Writes the page footer. */
     void end() throws IOException {
         endPart();
-        out.print("</main></body></html>\n");
+        out.print("</main>" + Html.PAGE_END);
     }
 
     private void endPart() throws IOException {

@@ -33,11 +33,8 @@ public final class HeatMapPage {
      * @param results at least one result, all from the same engine
      */
     public static String of(String title, Totals totals, List<Results> results) {
-        StringBuilder page = new StringBuilder("<!doctype html>\n<html lang=\"en\"><head><meta charset=\"utf-8\">"
-                + "<meta name=\"viewport\" content=\"width=device-width,initial-scale=1\"><title>" + Html.escape(title)
-                + "</title>\n<style>\n" + STYLE + "</style></head><body>\n");
-        page.append("<h1>").append(Html.escape(title)).append("</h1>\n<p>").append(Html.escape(totals.toString()));
-        page.append(".</p>\n<dl>\n");
+        StringBuilder page = new StringBuilder(Html.pageStart(title, STYLE));
+        page.append("<p>").append(Html.escape(totals.toString())).append(".</p>\n<dl>\n");
         for (Outcome outcome : Outcome.values()) {
             page.append(
                     "<dt>" + Html.escape(outcome.title()) + "</dt><dd>" + Html.escape(outcome.meaning()) + "</dd>\n");
@@ -51,7 +48,7 @@ public final class HeatMapPage {
             strip(page, each);
         }
         violations(page, results);
-        return page.append("</body></html>\n").toString();
+        return page.append(Html.PAGE_END).toString();
     }
 
     private static List<HeatMap.Row> rows(List<Results> results, boolean byOperation) {
