@@ -2,9 +2,8 @@ package kvstore.cli;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -14,18 +13,14 @@ import picocli.CommandLine.Parameters;
 /** {@code kv completion bash|zsh}. */
 @Command(
         name = "completion",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Prints a script that completes commands in bash or zsh.",
         footer = {"", "Example: source <(kv completion bash)"})
-final class CompletionCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class CompletionCommand extends Subcommand {
     @Parameters(paramLabel = "bash|zsh", description = "Which shell.")
     String shell = "";
 
     CompletionCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

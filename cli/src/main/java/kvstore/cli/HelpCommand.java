@@ -2,26 +2,19 @@ package kvstore.cli;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code kv help}. */
-@Command(
-        name = "help",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
-        description = "Shows the help for all commands, or for one.")
-final class HelpCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+@Command(name = "help", description = "Shows the help for all commands, or for one.")
+final class HelpCommand extends Subcommand {
     @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "A command, such as put or explain get.")
     List<String> words = List.of();
 
     HelpCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,10 +1,9 @@
 package kvstore.cli.backup;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cli.terminal.ExitStatus;
@@ -15,13 +14,9 @@ import picocli.CommandLine.Parameters;
 /** {@code kv backup check DIR}. */
 @Command(
         name = "check",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Reads a whole backup and verifies that it can be restored.",
         footer = {"", "Example: kv backup check /backups/shop"})
-final class BackupCheckCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class BackupCheckCommand extends Subcommand {
     @Parameters(
             paramLabel = "DIR",
             description =
@@ -29,7 +24,7 @@ final class BackupCheckCommand implements Callable<Integer> {
     String directory = "";
 
     BackupCheckCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -39,11 +34,8 @@ final class BackupCheckCommand implements Callable<Integer> {
                     BackupLocations.select(directory, scratch, context).newestOfEachCluster()) {
                 StoredBackup.Checked checked =
                         backup.check(scratch.path(), context.flags().storeOptions());
-                context.out()
-                        .println(context.flags()
-                                .style()
-                                .done(backup.name() + " is intact: " + EntryCount.format(checked.entries()) + " in "
-                                        + ByteSize.rounded(checked.bytes())));
+                context.printDone(backup.name() + " is intact: " + EntryCount.format(checked.entries()) + " in "
+                        + ByteSize.rounded(checked.bytes()));
             }
         }
         return ExitStatus.DONE;

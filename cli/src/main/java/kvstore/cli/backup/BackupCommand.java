@@ -1,13 +1,12 @@
 package kvstore.cli.backup;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.ConnectedNodes;
 import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cli.terminal.ExitStatus;
@@ -27,8 +26,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv backup DIR}. */
 @Command(
         name = "backup",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Backs up a running cluster.",
         footer = {
             "",
@@ -43,9 +40,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv backup /backups/shop --keep 14 --connect 10.0.0.1:7401"
         })
-public final class BackupCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class BackupCommand extends Subcommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
@@ -60,7 +55,7 @@ public final class BackupCommand implements Callable<Integer> {
     Integer keep;
 
     private BackupCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     public static CommandLine with(CommandContext context) {
@@ -100,13 +95,10 @@ public final class BackupCommand implements Callable<Integer> {
                 context.flags().storeOptions());
         done.warnings().forEach(warning -> context.note("kv: warning: " + warning));
         long there = done.bytes() - done.newBytes();
-        context.out()
-                .println(context.flags()
-                        .style()
-                        .done(done.entries().map(EntryCount::format).orElse("All entries") + "; "
-                                + ByteSize.rounded(done.newBytes()) + " new"
-                                + (there == 0 ? "" : ", " + ByteSize.rounded(there) + " reused")
-                                + "; backup verified"));
+        context.printDone(done.entries().map(EntryCount::format).orElse("All entries") + "; "
+                + ByteSize.rounded(done.newBytes()) + " new"
+                + (there == 0 ? "" : ", " + ByteSize.rounded(there) + " reused")
+                + "; backup verified");
         recordTime(address, login);
         return ExitStatus.DONE;
     }

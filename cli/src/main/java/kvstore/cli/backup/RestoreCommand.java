@@ -5,14 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import kvstore.KeyRange;
 import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.cluster.admin.FirstNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.ContinuedCluster;
@@ -30,8 +29,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv restore DIR}. */
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Restores a backup into a new cluster, or missing keys into a running one.",
         footer = {
             "",
@@ -43,10 +40,8 @@ import picocli.CommandLine.Parameters;
             "  kv restore /backups/shop --data new",
             "  kv restore /backups/shop --prefix shop: --connect 10.0.0.1:7401"
         })
-public final class RestoreCommand implements Callable<Integer> {
+public final class RestoreCommand extends Subcommand {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(30);
-
-    private final CommandContext context;
 
     @Parameters(
             paramLabel = "DIR",
@@ -61,7 +56,7 @@ public final class RestoreCommand implements Callable<Integer> {
     FirstNode node = new FirstNode();
 
     public RestoreCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -72,7 +67,7 @@ public final class RestoreCommand implements Callable<Integer> {
             String result = context.flags().data == null
                     ? intoRunning(backups, range, scratch.path())
                     : intoNew(backups.only(), range, scratch.path());
-            context.out().println(context.flags().style().done(result));
+            context.printDone(result);
         }
         return ExitStatus.DONE;
     }

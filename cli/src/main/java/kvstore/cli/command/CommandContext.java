@@ -58,6 +58,11 @@ public final class CommandContext {
         return out;
     }
 
+    /** Prints a success message to standard output, in the style that the flags select. */
+    public void printDone(String text) throws IOException {
+        out.println(flags.style().done(text));
+    }
+
     /** Prints a diagnostic message to standard error. */
     public void note(String text) {
         environment.err().println(Escaping.visible(text));

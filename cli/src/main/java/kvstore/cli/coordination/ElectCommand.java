@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ShutdownHook;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Failures;
 import kvstore.cli.terminal.TimeSpan;
@@ -21,17 +20,13 @@ import picocli.CommandLine.Parameters;
 /** {@code kv elect NAME --value ADDRESS}. */
 @Command(
         name = "elect",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Campaigns in a leader election until Ctrl-C. One candidate per name is the leader.",
         footer = {
             "",
             "Prints a line when it gains leadership, and another when it loses it. Any client can look up"
                     + " the leader with 'kv get NAME'."
         })
-public final class ElectCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class ElectCommand extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "The key that identifies the current leader.")
     String name = "";
 
@@ -50,7 +45,7 @@ public final class ElectCommand implements Callable<Integer> {
     String timeToLive = "15s";
 
     public ElectCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -4,9 +4,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.process.ProcessTree;
 import kvstore.cli.process.Programs;
 import kvstore.cli.terminal.ExitStatus;
@@ -21,8 +20,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv lock NAME -- COMMAND}. */
 @Command(
         name = "lock",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Runs a command while holding a lock on a server, sharded servers or a cluster. Waits"
                 + " until the lock is free.",
         footer = {
@@ -32,9 +29,7 @@ import picocli.CommandLine.Parameters;
                     + " lock is acquired. If the lock is lost or kv is terminated, the command and its child"
                     + " processes are terminated. The exit status is that of the command."
         })
-public final class LockCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class LockCommand extends Subcommand {
     @Option(
             names = "--ttl",
             paramLabel = "TIME",
@@ -53,7 +48,7 @@ public final class LockCommand implements Callable<Integer> {
     List<String> command = List.of();
 
     public LockCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,12 +1,11 @@
 package kvstore.cli.data;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Suggestion;
 import org.jspecify.annotations.Nullable;
@@ -15,14 +14,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code kv count}. */
-@Command(
-        name = "count",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
-        description = "Prints the number of keys.")
-public final class CountCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+@Command(name = "count", description = "Prints the number of keys.")
+public final class CountCommand extends Subcommand {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Same as --prefix.")
     @Nullable
     String prefix;
@@ -31,7 +24,7 @@ public final class CountCommand implements Callable<Integer> {
     RangeFlags keys = new RangeFlags();
 
     public CountCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -3,13 +3,12 @@ package kvstore.cli.data;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.AtomicFile;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Output;
@@ -21,8 +20,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv export FILE}. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Exports every entry as a line of JSON, for 'kv import'.",
         footer = {
             "",
@@ -34,10 +31,8 @@ import picocli.CommandLine.Parameters;
                     + "permissions. If FILE is a symbolic link, its target is replaced. Pipes and devices are written to "
                     + "directly."
         })
-public final class ExportCommand implements Callable<Integer> {
+public final class ExportCommand extends Subcommand {
     private static final int REPORT_EVERY = 1000;
-
-    private final CommandContext context;
 
     @Parameters(paramLabel = "FILE", description = "The file; - writes to standard output.")
     String file = "";
@@ -46,7 +41,7 @@ public final class ExportCommand implements Callable<Integer> {
     boolean deadlines;
 
     public ExportCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -3,12 +3,11 @@ package kvstore.cli.data;
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.Callable;
 import kvstore.Entry;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.net.ClusterEntry;
@@ -21,8 +20,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv get KEY}. */
 @Command(
         name = "get",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Prints the value of a key.",
         footer = {
             "",
@@ -31,10 +28,8 @@ import picocli.CommandLine.Parameters;
                     + " exist.",
             "Put -- before a key that is also an option name: kv get -- --plain"
         })
-public final class GetCommand implements Callable<Integer> {
+public final class GetCommand extends Subcommand {
     private static final String VALUE = "value";
-
-    private final CommandContext context;
 
     @Parameters(arity = "0..*", paramLabel = "KEY", description = "The key.")
     List<String> words = List.of();
@@ -47,7 +42,7 @@ public final class GetCommand implements Callable<Integer> {
     String show = VALUE;
 
     public GetCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

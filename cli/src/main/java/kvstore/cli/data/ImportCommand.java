@@ -6,11 +6,10 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
-import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.transfer.EntrySource;
 import kvstore.cli.transfer.Importer;
@@ -22,8 +21,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv import FILE}. */
 @Command(
         name = "import",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Imports entries from a text or CSV file.",
         footer = {
             "",
@@ -39,9 +36,7 @@ import picocli.CommandLine.Parameters;
             "A gzip file is decompressed automatically. An invalid line or row stops the import with exit"
                     + " status 2; the entries before it remain in the store."
         })
-public final class ImportCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class ImportCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "The file; - reads standard input.")
     String file = "";
 
@@ -49,7 +44,7 @@ public final class ImportCommand implements Callable<Integer> {
     ImportFlags flags = new ImportFlags();
 
     public ImportCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.net.ClusterStore;
 import picocli.CommandLine.Command;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv put KEY VALUE}. */
 @Command(
         name = "put",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Sets the value of a key.",
         footer = {
             "",
@@ -27,9 +24,7 @@ import picocli.CommandLine.Parameters;
             "The word after the key is the value, even one like -h: kv put mode -h",
             "Put -- before a key that is also an option name: kv put -- --plain 1"
         })
-public final class PutCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class PutCommand extends Subcommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "KEY VALUE",
@@ -40,7 +35,7 @@ public final class PutCommand implements Callable<Integer> {
     PutCondition condition = new PutCondition();
 
     public PutCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

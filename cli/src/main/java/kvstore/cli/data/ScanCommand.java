@@ -1,12 +1,11 @@
 package kvstore.cli.data;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.cli.transfer.TabLine;
@@ -16,8 +15,6 @@ import picocli.CommandLine.Mixin;
 /** {@code kv scan}. */
 @Command(
         name = "scan",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Prints entries in key order: key, tab, value.",
         footer = {
             "",
@@ -27,14 +24,12 @@ import picocli.CommandLine.Mixin;
                     + " terminal shows control characters and invalid UTF-8 as \\xNN. 'kv import' reads these lines."
                     + " They omit TTLs; 'kv export' includes them."
         })
-public final class ScanCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class ScanCommand extends Subcommand {
     @Mixin
     ScanFlags flags = new ScanFlags();
 
     public ScanCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,9 +1,8 @@
 package kvstore.cli.data;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -11,18 +10,14 @@ import picocli.CommandLine.Parameters;
 /** The subset of {@code kv watch} that is available without the course module. */
 @Command(
         name = "watch",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Prints each change on a server, sharded servers or a cluster: the version, the event (put,"
                 + " delete or expire), the key and the value.")
-public final class WatchCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class WatchCommand extends Subcommand {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Only changes of keys with this prefix.")
     String prefix = "";
 
     public WatchCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

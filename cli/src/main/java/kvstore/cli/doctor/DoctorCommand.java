@@ -3,11 +3,10 @@ package kvstore.cli.doctor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kvstore.StoreOptions;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.StoreFlags;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Style;
 import kvstore.directory.ClockReset;
 import kvstore.directory.DataDirectory;
@@ -20,8 +19,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv doctor}. */
 @Command(
         name = "doctor",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Checks Java, the terminal, the store's directory and its disk.",
         footer = {
             "",
@@ -30,9 +27,7 @@ import picocli.CommandLine.Parameters;
             "Exit status: 0 no problems, or only notes; 1 warnings; 3 the store is corrupt; 4 a store"
                     + " cannot currently run here."
         })
-public final class DoctorCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class DoctorCommand extends Subcommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR",
@@ -50,7 +45,7 @@ public final class DoctorCommand implements Callable<Integer> {
     boolean resetClock;
 
     public DoctorCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,22 +1,17 @@
 package kvstore.cli.explain;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.CommandGroup;
 import kvstore.cli.data.KeyValueSplitter;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Spec;
 
 /** {@code kv explain get|scan|put|delete}: executes the operation and prints its steps instead of its result. */
 @Command(
         name = "explain",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Explains a get, scan, put or delete, step by step.",
         footer = {
             "",
@@ -24,10 +19,10 @@ import picocli.CommandLine.Spec;
                     + " process is slow; use EXPLAIN in the shell to see later ones. The exit status is 0 even for a"
                     + " missing key. If there is no store, put creates one; the other operations exit with status 4."
         })
-public final class ExplainCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    CommandSpec spec;
+public final class ExplainCommand extends CommandGroup {
+    private ExplainCommand() {
+        super("explain needs an operation: kv explain get KEY, scan, put KEY VALUE or delete KEY");
+    }
 
     public static CommandLine with(CommandContext context) {
         CommandLine line = new CommandLine(new ExplainCommand());
@@ -36,13 +31,6 @@ public final class ExplainCommand implements Callable<Integer> {
         line.addSubcommand("put", KeyValueSplitter.taking(2, new ExplainPutCommand(context)));
         line.addSubcommand("delete", KeyValueSplitter.taking(1, new ExplainDeleteCommand(context)));
         return line;
-    }
-
-    @Override
-    public Integer call() {
-        throw new CommandLine.ParameterException(
-                spec.commandLine(),
-                "explain needs an operation: kv explain get KEY, scan, put KEY VALUE or delete KEY");
     }
 
     /** The output format option. */

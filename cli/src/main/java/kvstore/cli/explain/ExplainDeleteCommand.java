@@ -2,11 +2,10 @@ package kvstore.cli.explain;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.data.SingleKeyParser;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,12 +14,8 @@ import picocli.CommandLine.Parameters;
 /** {@code kv explain delete KEY}. */
 @Command(
         name = "delete",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Deletes a key, and shows the steps.")
-final class ExplainDeleteCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ExplainDeleteCommand extends Subcommand {
     @Mixin
     ExplainCommand.Form form = new ExplainCommand.Form();
 
@@ -28,7 +23,7 @@ final class ExplainDeleteCommand implements Callable<Integer> {
     List<String> words = List.of();
 
     ExplainDeleteCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -2,11 +2,10 @@ package kvstore.cli.explain;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.data.SingleKeyParser;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -15,12 +14,8 @@ import picocli.CommandLine.Parameters;
 /** {@code kv explain get KEY}. */
 @Command(
         name = "get",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Reads a key, and shows where its value came from.")
-final class ExplainGetCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ExplainGetCommand extends Subcommand {
     @Mixin
     ExplainCommand.Form form = new ExplainCommand.Form();
 
@@ -28,7 +23,7 @@ final class ExplainGetCommand implements Callable<Integer> {
     List<String> words = List.of();
 
     ExplainGetCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -2,10 +2,9 @@ package kvstore.cli.explain;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.data.KeyAndValue;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -14,12 +13,8 @@ import picocli.CommandLine.Parameters;
 /** {@code kv explain put KEY VALUE}. */
 @Command(
         name = "put",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Sets the value of a key, and shows the steps.")
-final class ExplainPutCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ExplainPutCommand extends Subcommand {
     @Mixin
     ExplainCommand.Form form = new ExplainCommand.Form();
 
@@ -30,7 +25,7 @@ final class ExplainPutCommand implements Callable<Integer> {
     List<String> words = List.of();
 
     ExplainPutCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,11 +1,10 @@
 package kvstore.cli.explain;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.data.ScanFlags;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,12 +12,8 @@ import picocli.CommandLine.Mixin;
 /** {@code kv explain scan}. */
 @Command(
         name = "scan",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Reads a range of keys, and shows where the entries came from.")
-final class ExplainScanCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ExplainScanCommand extends Subcommand {
     @Mixin
     ExplainCommand.Form form = new ExplainCommand.Form();
 
@@ -26,7 +21,7 @@ final class ExplainScanCommand implements Callable<Integer> {
     ScanFlags flags = new ScanFlags();
 
     ExplainScanCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -7,10 +7,9 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
@@ -32,8 +31,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv inspect FILE}. */
 @Command(
         name = "inspect",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Shows a file of the store as text, or byte by byte.",
         footer = {
             "",
@@ -42,7 +39,7 @@ import picocli.CommandLine.Parameters;
                     + " --hex shows the first 64 bytes of a field. --html shows the first 500 parts, unless --limit"
                     + " is given. Offsets are decimal, or hexadecimal with 0x."
         })
-public final class InspectCommand implements Callable<Integer> {
+public final class InspectCommand extends Subcommand {
     /** Default limit for {@code --html}; the page for a whole large table would overwhelm a browser. */
     private static final long PARTS_OF_A_PAGE = 500;
 
@@ -58,8 +55,6 @@ public final class InspectCommand implements Callable<Integer> {
         @Option(names = "--json", description = "Print a line of JSON for each field.")
         boolean json;
     }
-
-    private final CommandContext context;
 
     @ArgGroup
     @Nullable
@@ -86,7 +81,7 @@ public final class InspectCommand implements Callable<Integer> {
     String file = "";
 
     public InspectCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

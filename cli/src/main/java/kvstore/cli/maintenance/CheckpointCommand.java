@@ -3,13 +3,12 @@ package kvstore.cli.maintenance;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kvstore.CheckpointMode;
 import kvstore.KeyValueStore;
 import kvstore.StoreStats;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,14 +17,10 @@ import picocli.CommandLine.Parameters;
 /** {@code kv checkpoint DIR}. */
 @Command(
         name = "checkpoint",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Makes a consistent copy of the store in another directory.",
         footer = {"", "To restore a copy, replace the store's whole directory. Never mix the files of two stores."})
-public final class CheckpointCommand implements Callable<Integer> {
+public final class CheckpointCommand extends Subcommand {
     private static final int PERCENT = 100;
-
-    private final CommandContext context;
 
     @Parameters(paramLabel = "DIR", description = "A new or empty directory.")
     String directory = "";
@@ -37,7 +32,7 @@ public final class CheckpointCommand implements Callable<Integer> {
     boolean link;
 
     public CheckpointCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

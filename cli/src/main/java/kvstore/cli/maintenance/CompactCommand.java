@@ -1,11 +1,10 @@
 package kvstore.cli.maintenance;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.data.RangeFlags;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
@@ -15,22 +14,18 @@ import picocli.CommandLine.Mixin;
 /** {@code kv compact}. */
 @Command(
         name = "compact",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Merges tables, which removes overwritten and deleted data.",
         footer = {
             "",
             "The engine leveled merges tables in the background. This command merges all of them now, or those "
                     + "with keys in a range. It needs as much free disk space as the merged tables take."
         })
-public final class CompactCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class CompactCommand extends Subcommand {
     @Mixin
     RangeFlags keys = new RangeFlags();
 
     public CompactCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,11 +1,10 @@
 package kvstore.cli.maintenance;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.WrongEngineException;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.StoreFlags;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.leveled.LeveledEngine;
 import picocli.CommandLine.Command;
@@ -13,19 +12,15 @@ import picocli.CommandLine.Command;
 /** {@code kv upgrade}. */
 @Command(
         name = "upgrade",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Converts a store of the engine lsm to leveled, in place.",
         footer = {
             "",
             "This cannot be undone; make a copy first with 'kv checkpoint DIR'. Existing tables are"
                     + " converted gradually as they are compacted, or all at once by 'kv compact'."
         })
-public final class UpgradeCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class UpgradeCommand extends Subcommand {
     public UpgradeCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,12 +1,11 @@
 package kvstore.cli.maintenance;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.VerifyReport;
 import kvstore.VerifyReport.FileReport;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.StoreFlags;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
@@ -15,19 +14,15 @@ import picocli.CommandLine.Command;
 /** {@code kv verify}. */
 @Command(
         name = "verify",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Checks every byte of the store, and changes nothing.",
         footer = {
             "",
             "Exit status 3 if a file is corrupt: the output names the file and the position.",
             "Exit status 4 if a file cannot be read, or has a newer format."
         })
-public final class VerifyCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class VerifyCommand extends Subcommand {
     public VerifyCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -20,11 +20,8 @@ final class NodeCheck {
         try (ScratchDirectory scratch = ScratchDirectory.create(context)) {
             entries = ReleaseCheck.run(node, scratch.path(), options);
         }
-        context.out()
-                .println(context.flags()
-                        .style()
-                        .done("This release reads the data and the log of " + node.name() + ": "
-                                + EntryCount.format(entries) + "; nothing was changed"));
+        context.printDone("This release reads the data and the log of " + node.name() + ": "
+                + EntryCount.format(entries) + "; nothing was changed");
         return ExitStatus.DONE;
     }
 }

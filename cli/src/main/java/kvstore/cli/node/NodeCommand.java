@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -20,7 +19,7 @@ import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.command.ShutdownHook;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.server.HangupHandler;
 import kvstore.cli.server.ServerFlags;
 import kvstore.cli.server.Systemd;
@@ -49,8 +48,6 @@ import picocli.CommandLine.Option;
 /** {@code kv node}. */
 @Command(
         name = "node",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Runs one node of a cluster in the foreground, as a service manager expects.",
         footer = {
             "",
@@ -65,8 +62,7 @@ import picocli.CommandLine.Option;
             "In a container whose ports are published at 10.0.0.1:",
             "  kv node --data n1 --new --address 10.0.0.1:7401 --listen 0.0.0.0"
         })
-public final class NodeCommand implements Callable<Integer> {
-
+public final class NodeCommand extends Subcommand {
     private static final String FIRST_ADDRESS = "127.0.0.1:7401";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
     private static final long LOOK_MILLIS = 1_000;
@@ -79,8 +75,6 @@ public final class NodeCommand implements Callable<Integer> {
 
     /** Polls before a problem is logged, so that a brief leader election is not reported. */
     private static final int LOOKS_BEFORE_TROUBLE = 4;
-
-    private final CommandContext context;
 
     @Option(
             names = "--new",
@@ -176,7 +170,7 @@ public final class NodeCommand implements Callable<Integer> {
     List<String> cutOff = List.of();
 
     public NodeCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -4,11 +4,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.command.ShutdownHook;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.server.HangupHandler;
 import kvstore.cli.server.PlaintextGuard;
 import kvstore.cli.server.ServeCommand;
@@ -37,8 +36,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv follow ADDRESS}. */
 @Command(
         name = "follow",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Replicates a server's store as a standby, until Ctrl-C.",
         footer = {
             "",
@@ -47,9 +44,7 @@ import picocli.CommandLine.Parameters;
                     + " 'kv promote --data copy', which makes the replica an independent store.",
             "A failover can lose the most recent writes; 'kv serve --sync-standbys 1' prevents this."
         })
-public final class FollowCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class FollowCommand extends Subcommand {
     @Parameters(paramLabel = "ADDRESS", description = "The server to follow, such as 127.0.0.1:7401.")
     String leader = "";
 
@@ -78,7 +73,7 @@ public final class FollowCommand implements Callable<Integer> {
     PlaintextGuard plaintext = new PlaintextGuard();
 
     public FollowCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -2,10 +2,9 @@ package kvstore.cli.replication;
 
 import java.io.IOException;
 import java.util.UUID;
-import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.replication.Standbys;
@@ -14,8 +13,6 @@ import picocli.CommandLine.Command;
 /** {@code kv promote}. */
 @Command(
         name = "promote",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Promotes a standby to an independent store, for failover after its primary is lost.",
         footer = {
             "",
@@ -23,11 +20,9 @@ import picocli.CommandLine.Command;
                     + " would be missing from this store.",
             "If there are several standbys, promote the one with the highest position, and make the others follow it."
         })
-public final class PromoteCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class PromoteCommand extends Subcommand {
     public PromoteCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -40,9 +35,7 @@ public final class PromoteCommand implements Callable<Integer> {
                     context.flags().storeOptions(),
                     () -> UUID.randomUUID().getMostSignificantBits());
             String directory = Escaping.visible(context.flags().directory());
-            context.out()
-                    .println(
-                            context.flags().style().done(directory + " was promoted, and no longer follows " + leader));
+            context.printDone(directory + " was promoted, and no longer follows " + leader);
         }
         return ExitStatus.DONE;
     }

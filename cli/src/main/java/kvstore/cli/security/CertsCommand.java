@@ -6,9 +6,9 @@ import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.CommandGroup;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.io.RealDisk;
@@ -19,16 +19,12 @@ import kvstore.production.users.User;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kv certs create|user|renew}. */
 @Command(
         name = "certs",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Creates TLS certificates for encryption and authentication.",
         footer = {
             "",
@@ -38,22 +34,16 @@ import picocli.CommandLine.Spec;
             "",
             "Example: kv certs create 10.0.0.1 10.0.0.2 10.0.0.3"
         })
-public final class CertsCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    CommandSpec spec;
+public final class CertsCommand extends CommandGroup {
+    private CertsCommand() {
+        super("certs needs a subcommand: kv certs create HOST..., user NAME, or renew NAME");
+    }
 
     public static CommandLine with(CommandContext context) {
         return new CommandLine(new CertsCommand())
                 .addSubcommand("create", new Create(context))
                 .addSubcommand("user", new ForUser(context))
                 .addSubcommand("renew", new Renew(context));
-    }
-
-    @Override
-    public Integer call() {
-        throw new CommandLine.ParameterException(
-                spec.commandLine(), "certs needs a subcommand: kv certs create HOST..., user NAME, or renew NAME");
     }
 
     /** Options shared by the three subcommands. */
@@ -87,14 +77,10 @@ public final class CertsCommand implements Callable<Integer> {
 
     @Command(
             name = "create",
-            mixinStandardHelpOptions = true,
-            versionProvider = Version.class,
             description = "Creates a certificate for each machine. The first run also creates the certificate"
                     + " authority (CA) and the admin certificate.",
             footer = {"", "Example: kv certs create kv1.example.org,10.0.0.1 kv2.example.org,10.0.0.2"})
-    static final class Create implements Callable<Integer> {
-        private final CommandContext context;
-
+    static final class Create extends Subcommand {
         @Parameters(
                 arity = "1..*",
                 paramLabel = "HOST",
@@ -105,7 +91,7 @@ public final class CertsCommand implements Callable<Integer> {
         Flags flags = new Flags();
 
         Create(CommandContext context) {
-            this.context = context;
+            super(context);
         }
 
         @Override
@@ -135,13 +121,9 @@ public final class CertsCommand implements Callable<Integer> {
 
     @Command(
             name = "user",
-            mixinStandardHelpOptions = true,
-            versionProvider = Version.class,
             description = "Creates a client certificate, with which a user logs in instead of a password.",
             footer = {"", "Example: kv certs user shop"})
-    static final class ForUser implements Callable<Integer> {
-        private final CommandContext context;
-
+    static final class ForUser extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The user name, as in 'kv users add'.")
         String name = "";
 
@@ -149,7 +131,7 @@ public final class CertsCommand implements Callable<Integer> {
         Flags flags = new Flags();
 
         ForUser(CommandContext context) {
-            this.context = context;
+            super(context);
         }
 
         @Override
@@ -166,13 +148,9 @@ public final class CertsCommand implements Callable<Integer> {
 
     @Command(
             name = "renew",
-            mixinStandardHelpOptions = true,
-            versionProvider = Version.class,
             description = "Renews a certificate. The old one stays valid until it expires.",
             footer = {"", "Example: kv certs renew 10.0.0.2"})
-    static final class Renew implements Callable<Integer> {
-        private final CommandContext context;
-
+    static final class Renew extends Subcommand {
         @Parameters(
                 paramLabel = "NAME",
                 description = "Name of the certificate's directory: a host, a user, or" + " admin.")
@@ -182,7 +160,7 @@ public final class CertsCommand implements Callable<Integer> {
         Flags flags = new Flags();
 
         Renew(CommandContext context) {
-            this.context = context;
+            super(context);
         }
 
         @Override

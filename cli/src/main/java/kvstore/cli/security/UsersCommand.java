@@ -2,11 +2,11 @@ package kvstore.cli.security;
 
 import java.io.IOException;
 import java.time.Duration;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.CommandGroup;
 import kvstore.cli.command.Confirmation;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.production.settings.SettingsClient;
@@ -16,16 +16,12 @@ import kvstore.production.users.Users;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code kv users add|list|set|password|remove}. */
 @Command(
         name = "users",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Manages a cluster's users and their access to keys.",
         footer = {
             "",
@@ -34,12 +30,12 @@ import picocli.CommandLine.Spec;
             "",
             "Example: kv users add shop --write shop: --read price:"
         })
-public final class UsersCommand implements Callable<Integer> {
+public final class UsersCommand extends CommandGroup {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    CommandSpec spec;
+    private UsersCommand() {
+        super("users needs a subcommand: kv users add NAME, list, set NAME, password NAME, or remove NAME");
+    }
 
     public static CommandLine with(CommandContext context) {
         return new CommandLine(new UsersCommand())
@@ -48,13 +44,6 @@ public final class UsersCommand implements Callable<Integer> {
                 .addSubcommand("set", new SetRights(context))
                 .addSubcommand("password", new Password(context))
                 .addSubcommand("remove", new Remove(context));
-    }
-
-    @Override
-    public Integer call() {
-        throw new CommandLine.ParameterException(
-                spec.commandLine(),
-                "users needs a subcommand: kv users add NAME, list, set NAME, password NAME, or remove NAME");
     }
 
     private interface Work {
@@ -69,18 +58,14 @@ public final class UsersCommand implements Callable<Integer> {
     }
 
     private static void done(CommandContext context, String what) throws IOException {
-        context.out().println(context.flags().style().done(Escaping.visible(what)));
+        context.printDone(Escaping.visible(what));
     }
 
     @Command(
             name = "add",
-            mixinStandardHelpOptions = true,
-            versionProvider = Version.class,
             description = "Adds a user, and generates a password.",
             footer = {"", "Example: kv users add shop --write shop: --read price:"})
-    static final class Add implements Callable<Integer> {
-        private final CommandContext context;
-
+    static final class Add extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The user name.")
         String name = "";
 
@@ -94,7 +79,7 @@ public final class UsersCommand implements Callable<Integer> {
         Confirmation confirmation = new Confirmation();
 
         Add(CommandContext context) {
-            this.context = context;
+            super(context);
         }
 
         @Override
@@ -117,15 +102,11 @@ public final class UsersCommand implements Callable<Integer> {
 
     @Command(
             name = "list",
-            mixinStandardHelpOptions = true,
-            versionProvider = Version.class,
             description = "Lists all users and their permissions.",
             footer = {"", "Example: kv users list"})
-    static final class ListAll implements Callable<Integer> {
-        private final CommandContext context;
-
+    static final class ListAll extends Subcommand {
         ListAll(CommandContext context) {
-            this.context = context;
+            super(context);
         }
 
         @Override
@@ -143,13 +124,9 @@ public final class UsersCommand implements Callable<Integer> {
 
     @Command(
             name = "set",
-            mixinStandardHelpOptions = true,
-            versionProvider = Version.class,
             description = "Replaces all permissions of a user.",
             footer = {"", "Example: kv users set shop --write shop: --read-all"})
-    static final class SetRights implements Callable<Integer> {
-        private final CommandContext context;
-
+    static final class SetRights extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The user name.")
         String name = "";
 
@@ -157,7 +134,7 @@ public final class UsersCommand implements Callable<Integer> {
         RightsFlags rights = new RightsFlags();
 
         SetRights(CommandContext context) {
-            this.context = context;
+            super(context);
         }
 
         @Override
@@ -172,14 +149,10 @@ public final class UsersCommand implements Callable<Integer> {
 
     @Command(
             name = "password",
-            mixinStandardHelpOptions = true,
-            versionProvider = Version.class,
             description = "Rotates a password by generating a second one. When all clients use it, revoke the old"
                     + " one with --drop-old.",
             footer = {"", "Example: kv users password shop"})
-    static final class Password implements Callable<Integer> {
-        private final CommandContext context;
-
+    static final class Password extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The user name.")
         String name = "";
 
@@ -190,7 +163,7 @@ public final class UsersCommand implements Callable<Integer> {
         NewPassword password = new NewPassword();
 
         Password(CommandContext context) {
-            this.context = context;
+            super(context);
         }
 
         @Override
@@ -209,13 +182,9 @@ public final class UsersCommand implements Callable<Integer> {
 
     @Command(
             name = "remove",
-            mixinStandardHelpOptions = true,
-            versionProvider = Version.class,
             description = "Removes a user. The user's keys are kept.",
             footer = {"", "Example: kv users remove shop"})
-    static final class Remove implements Callable<Integer> {
-        private final CommandContext context;
-
+    static final class Remove extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The user name.")
         String name = "";
 
@@ -223,7 +192,7 @@ public final class UsersCommand implements Callable<Integer> {
         Confirmation confirmation = new Confirmation();
 
         Remove(CommandContext context) {
-            this.context = context;
+            super(context);
         }
 
         @Override

@@ -3,13 +3,12 @@ package kvstore.cli.server;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.StoreFlags;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
@@ -34,8 +33,6 @@ import picocli.CommandLine.Option;
 /** {@code kv serve}. */
 @Command(
         name = "serve",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Serves the store to network clients, until Ctrl-C.",
         footer = {
             "",
@@ -47,10 +44,8 @@ import picocli.CommandLine.Option;
                     + " access. Without --certs, any client that reaches the port has full access, so the server"
                     + " listens only on loopback unless --host is given."
         })
-public final class ServeCommand implements Callable<Integer> {
+public final class ServeCommand extends Subcommand {
     private static final int LARGEST_PORT = 65_535;
-
-    private final CommandContext context;
 
     @Option(
             names = "--port",
@@ -94,7 +89,7 @@ public final class ServeCommand implements Callable<Integer> {
     ServerFlags serverFlags = new ServerFlags();
 
     public ServeCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,18 +1,13 @@
 package kvstore.cli.service;
 
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code kv service new|join|restart}. */
 @Command(
         name = "service",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Runs this machine's node as a systemd service.",
         footer = {
             "",
@@ -23,10 +18,10 @@ import picocli.CommandLine.Spec;
             "  kv service new --address 10.0.0.1 --certs certs/10.0.0.1",
             "  kv service join 10.0.0.1 --address 10.0.0.2 --certs certs/10.0.0.2"
         })
-public final class ServiceCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    CommandSpec spec;
+public final class ServiceCommand extends CommandGroup {
+    private ServiceCommand() {
+        super("service needs a subcommand: kv service new, join ADDRESS or restart");
+    }
 
     public static CommandLine with(CommandContext context) {
         CommandLine line = new CommandLine(new ServiceCommand());
@@ -34,11 +29,5 @@ public final class ServiceCommand implements Callable<Integer> {
         line.addSubcommand("join", new ServiceJoinCommand(context));
         line.addSubcommand("restart", new ServiceRestartCommand(context));
         return line;
-    }
-
-    @Override
-    public Integer call() {
-        throw new CommandLine.ParameterException(
-                spec.commandLine(), "service needs a subcommand: kv service new, join ADDRESS or restart");
     }
 }

@@ -2,10 +2,9 @@ package kvstore.cli.service;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.DefaultPort;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.NodeStatus;
@@ -18,13 +17,9 @@ import picocli.CommandLine.Parameters;
 /** {@code kv service join}. */
 @Command(
         name = "join",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Adds this machine to a cluster, and returns when its node has caught up.",
         footer = {"", "Example: kv service join 10.0.0.1 --address 10.0.0.2 --certs certs/10.0.0.2"})
-final class ServiceJoinCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ServiceJoinCommand extends Subcommand {
     @Parameters(
             paramLabel = "ADDRESS",
             description = "The address of any node of the cluster, or several," + " separated by commas.")
@@ -41,7 +36,7 @@ final class ServiceJoinCommand implements Callable<Integer> {
     ServiceFlags node = new ServiceFlags();
 
     ServiceJoinCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -49,7 +44,7 @@ final class ServiceJoinCommand implements Callable<Integer> {
         NodePlan plan = node.plan(context.flags());
         NodeStatus status = NodeService.of(context.environment(), context::note)
                 .join(plan, DefaultPort.addedTo(others), Optional.ofNullable(replaces));
-        context.out().println(context.flags().style().done(NodeName.of(status.getNode()) + " has caught up"));
+        context.printDone(NodeName.of(status.getNode()) + " has caught up");
         return ExitStatus.DONE;
     }
 }

@@ -1,9 +1,8 @@
 package kvstore.cli.service;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.NodeStatus;
@@ -13,8 +12,6 @@ import picocli.CommandLine.Mixin;
 /** {@code kv service new}. */
 @Command(
         name = "new",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Bootstraps a new cluster on this machine.",
         footer = {
             "",
@@ -22,24 +19,19 @@ import picocli.CommandLine.Mixin;
             "",
             "Example: kv service new --address 10.0.0.1 --certs certs/10.0.0.1"
         })
-final class ServiceNewCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ServiceNewCommand extends Subcommand {
     @Mixin
     ServiceFlags node = new ServiceFlags();
 
     ServiceNewCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         NodePlan plan = node.plan(context.flags());
         NodeStatus status = NodeService.of(context.environment(), context::note).begin(plan);
-        context.out()
-                .println(context.flags()
-                        .style()
-                        .done(NodeName.of(status.getNode()) + " runs at " + status.getAddress()));
+        context.printDone(NodeName.of(status.getNode()) + " runs at " + status.getAddress());
         return ExitStatus.DONE;
     }
 }

@@ -1,9 +1,8 @@
 package kvstore.cli.service;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.NodeStatus;
@@ -13,8 +12,6 @@ import picocli.CommandLine.Option;
 /** {@code kv service restart}. */
 @Command(
         name = "restart",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Restarts this machine's node, and returns when it has caught up.",
         footer = {
             "",
@@ -22,21 +19,19 @@ import picocli.CommandLine.Option;
             "rolling restart). It refuses if the other nodes would have no quorum. It also",
             "enables the unit, so that the node starts at boot."
         })
-final class ServiceRestartCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ServiceRestartCommand extends Subcommand {
     @Option(names = "--force", description = "Restart even if requests will block until the node is back.")
     boolean force;
 
     ServiceRestartCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
         NodeStatus status = NodeService.of(context.environment(), context::note).restart(force);
         String done = NodeName.of(status.getNode()) + " runs " + status.getSoftware() + " and has caught up";
-        context.out().println(context.flags().style().done(done));
+        context.printDone(done);
         return ExitStatus.DONE;
     }
 }

@@ -1,28 +1,23 @@
 package kvstore.cli.shards;
 
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code kv shards move|status}. */
 @Command(
         name = "shards",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Shows or changes the servers across which a store is sharded.",
         footer = {
             "",
             "For example, to add a third server:",
             "  kv --connect 10.0.0.1:7401,10.0.0.2:7401,10.0.0.3:7401 shards move"
         })
-public final class ShardsCommand implements Callable<Integer> {
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    CommandSpec spec;
+public final class ShardsCommand extends CommandGroup {
+    private ShardsCommand() {
+        super("shards needs a subcommand: kv shards move, or status");
+    }
 
     public static CommandLine with(CommandContext context) {
         CommandLine line = new CommandLine(new ShardsCommand());
@@ -38,11 +33,5 @@ public final class ShardsCommand implements Callable<Integer> {
                 .orElseThrow(
                         () -> new IllegalArgumentException("shards needs the servers; name them with --connect, as in"
                                 + " --connect 127.0.0.1:7401,127.0.0.1:7402"));
-    }
-
-    @Override
-    public Integer call() {
-        throw new CommandLine.ParameterException(
-                spec.commandLine(), "shards needs a subcommand: kv shards move, or status");
     }
 }

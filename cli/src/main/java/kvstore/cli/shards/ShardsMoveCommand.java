@@ -1,10 +1,9 @@
 package kvstore.cli.shards;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.sharded.ShardMove;
 import picocli.CommandLine.Command;
@@ -12,19 +11,15 @@ import picocli.CommandLine.Command;
 /** {@code kv shards move}. */
 @Command(
         name = "move",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Rebalances the keys across the servers listed in --connect.",
         footer = {
             "",
             "Clients can keep using the store meanwhile. If the move is interrupted, run it again. To"
                     + " roll it back, run it with the old servers."
         })
-final class ShardsMoveCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ShardsMoveCommand extends Subcommand {
     ShardsMoveCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

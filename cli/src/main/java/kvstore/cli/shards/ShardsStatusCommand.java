@@ -3,9 +3,8 @@ package kvstore.cli.shards;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.sharded.Server;
 import kvstore.sharded.ServerList;
@@ -15,14 +14,10 @@ import picocli.CommandLine.Command;
 /** {@code kv shards status}. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Shows each server's share of the keys, and whether a rebalance is in progress.")
-final class ShardsStatusCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ShardsStatusCommand extends Subcommand {
     ShardsStatusCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

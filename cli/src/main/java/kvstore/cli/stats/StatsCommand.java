@@ -1,11 +1,10 @@
 package kvstore.cli.stats;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.StoreStats;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -15,15 +14,13 @@ import picocli.CommandLine.Option;
 /** {@code kv stats}. */
 @Command(
         name = "stats",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Prints the engine's statistics.",
         footer = {
             "",
             "Counters start at 0 when the store is opened, which this command does. To see the counters"
                     + " of a store in use, run STATS ALL or STATS JSON in its shell."
         })
-public final class StatsCommand implements Callable<Integer> {
+public final class StatsCommand extends Subcommand {
     /** The mutually exclusive output formats. */
     static final class Form {
         @Option(names = "--json", description = "Print one JSON object.")
@@ -35,14 +32,12 @@ public final class StatsCommand implements Callable<Integer> {
         boolean levels;
     }
 
-    private final CommandContext context;
-
     @ArgGroup
     @Nullable
     Form form;
 
     public StatsCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kvstore.Limits;
 import kvstore.StorageEngine;
@@ -26,7 +25,7 @@ import kvstore.bench.report.ShellWords;
 import kvstore.bench.workload.Workload;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
@@ -41,8 +40,6 @@ import picocli.CommandLine.Spec;
 /** {@code kv compare}. */
 @Command(
         name = "compare",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Benchmarks engines side by side, and explains the differences.",
         footer = {
             "",
@@ -64,7 +61,7 @@ import picocli.CommandLine.Spec;
             "Unless options or variables say otherwise, writes have durability os, because sync would measure "
                     + "the disk, and memtables have 4MB, so that tables are written and merged with few keys."
         })
-public final class CompareCommand implements Callable<Integer> {
+public final class CompareCommand extends Subcommand {
     private static final long SEED = 20_260_101;
     private static final int MAX_ENTRIES = 10_000_000;
     private static final int MAX_THREADS = 64;
@@ -90,8 +87,6 @@ public final class CompareCommand implements Callable<Integer> {
     private static final String MARKDOWN = ".md";
     private static final String PLOT = ".svg";
     private static final String JSON = ".json";
-
-    private final CommandContext context;
 
     @Option(
             names = "--engines",
@@ -170,7 +165,7 @@ public final class CompareCommand implements Callable<Integer> {
     CommandSpec spec;
 
     public CompareCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

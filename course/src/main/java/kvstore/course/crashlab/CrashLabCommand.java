@@ -7,14 +7,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import java.util.stream.Stream;
 import kvstore.StorageEngine;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
@@ -39,8 +38,6 @@ import picocli.CommandLine.Spec;
 /** {@code kv crash-lab}. */
 @Command(
         name = "crash-lab",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Simulates a power loss after every disk operation.",
         footer = {
             "",
@@ -49,14 +46,12 @@ import picocli.CommandLine.Spec;
                     + " if a guarantee is violated. With --bug alone, exit status 1 if the bug is not found in each"
                     + " of its engines."
         })
-public final class CrashLabCommand implements Callable<Integer> {
+public final class CrashLabCommand extends Subcommand {
     /** Silenced during a run: engine messages about the simulated disk would look like real disk errors. */
     private static final Logger ENGINES = Logger.getLogger("kvstore");
 
     private static final int MAX_STATES = 100_000_000;
     private static final int VIOLATIONS_SHOWN = 3;
-
-    private final CommandContext context;
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -96,7 +91,7 @@ public final class CrashLabCommand implements Callable<Integer> {
     BugOptions bugs = new BugOptions();
 
     CrashLabCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     public static CommandLine with(CommandContext context) {

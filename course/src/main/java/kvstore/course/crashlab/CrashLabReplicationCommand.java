@@ -6,10 +6,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.lab.replication.ReplicationLaboratory;
@@ -22,8 +21,6 @@ import picocli.CommandLine.Option;
 /** {@code kv crash-lab replication}. */
 @Command(
         name = "replication",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Simulates failovers, and shows what each replication mode loses.",
         footer = {
             "",
@@ -32,10 +29,8 @@ import picocli.CommandLine.Option;
                     + " fails, the shortest failing history is printed.",
             "Exit status 3 if a mode that should be safe fails the check."
         })
-final class CrashLabReplicationCommand implements Callable<Integer> {
+final class CrashLabReplicationCommand extends Subcommand {
     private static final int MAX_RUNS = 10_000_000;
-
-    private final CommandContext context;
 
     @Option(
             names = "--mode",
@@ -55,7 +50,7 @@ final class CrashLabReplicationCommand implements Callable<Integer> {
     int runs = 1_000;
 
     CrashLabReplicationCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

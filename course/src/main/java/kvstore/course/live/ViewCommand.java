@@ -1,11 +1,10 @@
 package kvstore.course.live;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ShutdownHook;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Spec;
 /** {@code kv view}. */
 @Command(
         name = "view",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Shows a store or a cluster at work as a page in the browser.",
         footer = {
             "",
@@ -35,10 +32,8 @@ import picocli.CommandLine.Spec;
             "The page is available on this machine only, at a secret address, which is printed to standard "
                     + "output. Ctrl-C ends it."
         })
-public final class ViewCommand implements Callable<Integer> {
+public final class ViewCommand extends Subcommand {
     private static final int LARGEST_PORT = 65_535;
-
-    private final CommandContext context;
 
     @Spec
     @SuppressWarnings("NullAway.Init")
@@ -54,7 +49,7 @@ public final class ViewCommand implements Callable<Integer> {
     int port = 7040;
 
     public ViewCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,10 +1,9 @@
 package kvstore.course.live;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ShutdownHook;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.data.WatchPrinter;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.ExitStatus;
@@ -18,8 +17,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv watch}. */
 @Command(
         name = "watch",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = {
             "Shows a store at work in the terminal.",
             "With --connect, prints each remote change instead: the version, the event (put, delete or"
@@ -37,11 +34,9 @@ import picocli.CommandLine.Parameters;
                     + "the workload, e the engine, f flushes, c compacts, k selects a key and shows how it is read, Esc "
                     + "deselects it, q quits."
         })
-public final class WatchCommand implements Callable<Integer> {
+public final class WatchCommand extends Subcommand {
     private static final int MAX_SECONDS = 3600;
     private static final int COLUMNS = 80;
-
-    private final CommandContext context;
 
     @Mixin
     LiveFlags live = new LiveFlags();
@@ -60,7 +55,7 @@ public final class WatchCommand implements Callable<Integer> {
     String prefix = "";
 
     public WatchCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -2,9 +2,8 @@ package kvstore.course.page;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.site.Site;
@@ -15,17 +14,13 @@ import picocli.CommandLine.Option;
 /** {@code kv site --into DIR}. */
 @Command(
         name = "site",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Builds a website from the documentation, for reading offline.",
         footer = {
             "",
             "The pages are those of the repository that kv was built from. An earlier website in the directory "
                     + "is replaced; a directory with other files is refused. Exit status 3 if a link is broken."
         })
-public final class SiteCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+public final class SiteCommand extends Subcommand {
     @Option(
             names = "--into",
             paramLabel = "DIR",
@@ -34,7 +29,7 @@ public final class SiteCommand implements Callable<Integer> {
     String into = "";
 
     public SiteCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -7,13 +7,12 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kvstore.CompactionStrategy;
 import kvstore.Limits;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.StoreFlags;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.AtomicFile;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
@@ -36,19 +35,15 @@ import picocli.CommandLine.Option;
 /** {@code kv simulate}. */
 @Command(
         name = "simulate",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Simulates compaction: how levels fill, and what it costs.",
         footer = {
             "",
             "Only keys are simulated, in memory; --data is not used. The code that chooses the tables to merge "
                     + "is that of the real engine. Each compaction ends before the next memtable is flushed."
         })
-public final class SimulateCommand implements Callable<Integer> {
+public final class SimulateCommand extends Subcommand {
     private static final int STEPS_KEPT = 2000;
     private static final int MOMENTS = 4;
-
-    private final CommandContext context;
 
     @Option(
             names = "--strategy",
@@ -90,7 +85,7 @@ public final class SimulateCommand implements Callable<Integer> {
     Path html;
 
     SimulateCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     public static CommandLine with(CommandContext context) {

@@ -4,10 +4,9 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.terminal.Suggestion;
@@ -20,15 +19,11 @@ import picocli.CommandLine.Option;
 /** {@code kv simulate hashing}. */
 @Command(
         name = "hashing",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Simulates sharding: which node stores which keys, and which keys move when a node is added.",
         footer = {"", "Nothing is stored. The methods are those of the module week5-hashing."})
-final class SimulateHashingCommand implements Callable<Integer> {
+final class SimulateHashingCommand extends Subcommand {
     private static final int MAX_NODES = 1_000;
     private static final int MAX_KEYS = 10_000_000;
-
-    private final CommandContext context;
 
     @Option(
             names = "--method",
@@ -47,7 +42,7 @@ final class SimulateHashingCommand implements Callable<Integer> {
     long seed = 1;
 
     SimulateHashingCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,20 +1,17 @@
 package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 
 /** {@code kv cluster add}. */
 @Command(
         name = "add",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Adds a node to a cluster on this machine.",
         footer = {
             "",
@@ -26,11 +23,9 @@ import picocli.CommandLine.Command;
             "",
             "Example: kv cluster add"
         })
-final class ClusterAddCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterAddCommand extends Subcommand {
     ClusterAddCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -40,7 +35,7 @@ final class ClusterAddCommand implements Callable<Integer> {
         try (ProgressDisplay copying = ProgressDisplay.ofSteps(context, "copy", 1)) {
             added = cluster.members().add(copying::of);
         }
-        context.out().println(context.flags().style().done(outcome(added, cluster)));
+        context.printDone(outcome(added, cluster));
         return ExitStatus.DONE;
     }
 

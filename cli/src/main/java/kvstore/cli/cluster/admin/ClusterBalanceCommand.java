@@ -1,14 +1,13 @@
 package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.RebalanceDriver;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.ShutdownHook;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.v1.BalanceReply;
 import picocli.CommandLine.Command;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Mixin;
 /** {@code kv cluster balance}. */
 @Command(
         name = "balance",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Shards the data across the nodes, if there are four or more.",
         footer = {
             "",
@@ -31,14 +28,12 @@ import picocli.CommandLine.Mixin;
             "",
             "Example: kv cluster start 5 && kv cluster balance"
         })
-final class ClusterBalanceCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterBalanceCommand extends Subcommand {
     @Mixin
     Confirmation confirmation = new Confirmation();
 
     ClusterBalanceCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -58,11 +53,8 @@ final class ClusterBalanceCommand implements Callable<Integer> {
                         shown::interrupted, context.environment().err())) {
             even = RebalanceDriver.of(nodes).finish(shown::at);
         }
-        context.out()
-                .println(context.flags()
-                        .style()
-                        .done("The cluster is balanced: " + even.getGroups() + " shards, with " + even.getCopies()
-                                + (even.getCopies() == 1 ? " replica each" : " replicas each")));
+        context.printDone("The cluster is balanced: " + even.getGroups() + " shards, with " + even.getCopies()
+                + (even.getCopies() == 1 ? " replica each" : " replicas each"));
         return ExitStatus.DONE;
     }
 

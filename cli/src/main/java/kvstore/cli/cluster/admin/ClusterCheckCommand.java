@@ -2,10 +2,9 @@ package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.DataCheck;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.v1.Checksum;
 import picocli.CommandLine.Command;
@@ -13,8 +12,6 @@ import picocli.CommandLine.Command;
 /** {@code kv cluster check}. */
 @Command(
         name = "check",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Checks consistency by comparing the data of all replicas.",
         footer = {
             "",
@@ -23,11 +20,9 @@ import picocli.CommandLine.Command;
             "",
             "Example: kv cluster check"
         })
-final class ClusterCheckCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterCheckCommand extends Subcommand {
     ClusterCheckCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -39,7 +34,7 @@ final class ClusterCheckCommand implements Callable<Integer> {
         long entries =
                 groups.stream().mapToLong(copies -> copies.get(0).getEntries()).sum();
         String same = groups.size() == 1 ? "All nodes have the same data: " : "All replicas have the same data: ";
-        context.out().println(context.flags().style().done(same + entries + (entries == 1 ? " entry" : " entries")));
+        context.printDone(same + entries + (entries == 1 ? " entry" : " entries"));
         return ExitStatus.DONE;
     }
 }

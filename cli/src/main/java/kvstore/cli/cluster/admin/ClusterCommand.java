@@ -3,23 +3,18 @@ package kvstore.cli.cluster.admin;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.ConnectedNodes;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.CommandGroup;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code kv cluster start|stop|status|…}. */
 @Command(
         name = "cluster",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Runs a cluster: several nodes that replicate data with Raft.",
         footer = {
             "",
@@ -30,11 +25,14 @@ import picocli.CommandLine.Spec;
             "",
             "Example: kv cluster start"
         })
-public final class ClusterCommand implements Callable<Integer> {
-
-    @Spec
-    @SuppressWarnings("NullAway.Init")
-    CommandSpec spec;
+public final class ClusterCommand extends CommandGroup {
+    private ClusterCommand() {
+        super("cluster needs a subcommand: kv cluster start, status,"
+                        + " stop, add, remove NODE, replace NODE, balance,"
+                        + " move-leader, check, recover, set, monitoring DIR, or,"
+                        + " to inject faults, kill NODE, pause NODE, resume NODE,"
+                        + " restart [NODE], cut A B, heal");
+    }
 
     public static CommandLine with(CommandContext context) {
         CommandLine line = new CommandLine(new ClusterCommand());
@@ -94,16 +92,5 @@ public final class ClusterCommand implements Callable<Integer> {
         return new LocalCluster(
                 Path.of(data == null ? "cluster" : data),
                 NodeProcesses.ofThisProgram(javaOptions == null ? "" : javaOptions));
-    }
-
-    @Override
-    public Integer call() {
-        throw new CommandLine.ParameterException(
-                spec.commandLine(),
-                "cluster needs a subcommand: kv cluster start, status,"
-                        + " stop, add, remove NODE, replace NODE, balance,"
-                        + " move-leader, check, recover, set, monitoring DIR, or,"
-                        + " to inject faults, kill NODE, pause NODE, resume NODE,"
-                        + " restart [NODE], cut A B, heal");
     }
 }

@@ -1,11 +1,10 @@
 package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -13,8 +12,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv cluster cut A B}. */
 @Command(
         name = "cut",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Injects a network partition between two nodes.",
         footer = {
             "",
@@ -23,9 +20,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster cut leader n2"
         })
-final class ClusterCutCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterCutCommand extends Subcommand {
     @Parameters(index = "0", paramLabel = "A", description = "A node: its name or number, such as n1 or 1; or leader.")
     @SuppressWarnings("NullAway.Init")
     String one;
@@ -35,7 +30,7 @@ final class ClusterCutCommand implements Callable<Integer> {
     String other;
 
     ClusterCutCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -44,11 +39,8 @@ final class ClusterCutCommand implements Callable<Integer> {
         LocalNode first = cluster.node(one);
         LocalNode second = cluster.node(other);
         cluster.network().cut(first, second);
-        context.out()
-                .println(context.flags()
-                        .style()
-                        .done(first.name() + " and " + second.name()
-                                + " are partitioned from each other; 'kv cluster heal' reconnects them"));
+        context.printDone(first.name() + " and " + second.name()
+                                + " are partitioned from each other; 'kv cluster heal' reconnects them");
         return ExitStatus.DONE;
     }
 }

@@ -1,11 +1,10 @@
 package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -13,19 +12,15 @@ import picocli.CommandLine.Parameters;
 /** {@code kv cluster kill NODE}. */
 @Command(
         name = "kill",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Kills a node, like 'kill -9', for example to test failover.",
         footer = {"", "Example: kv cluster kill leader"})
-final class ClusterKillCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterKillCommand extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "The node's name or number, such as n1 or 1; or leader.")
     @SuppressWarnings("NullAway.Init")
     String node;
 
     ClusterKillCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -33,8 +28,7 @@ final class ClusterKillCommand implements Callable<Integer> {
         LocalCluster cluster = ClusterCommand.of(context);
         LocalNode killed = cluster.node(node);
         cluster.kill(killed);
-        context.out()
-                .println(context.flags().style().done(killed.name() + " killed; 'kv cluster restart' brings it back"));
+        context.printDone(killed.name() + " killed; 'kv cluster restart' brings it back");
         return ExitStatus.DONE;
     }
 }

@@ -8,11 +8,10 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.ClusterReport;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
 import kvstore.net.link.Certificates;
@@ -23,8 +22,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv cluster monitoring DIR}. */
 @Command(
         name = "monitoring",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Writes the Prometheus and Grafana configuration for the cluster.",
         footer = {
             "",
@@ -34,14 +31,12 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster monitoring ./monitoring"
         })
-final class ClusterMonitoringCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterMonitoringCommand extends Subcommand {
     @Parameters(paramLabel = "DIR", description = "The output directory.")
     Path directory = Path.of("");
 
     ClusterMonitoringCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -78,9 +73,6 @@ final class ClusterMonitoringCommand implements Callable<Integer> {
         Path file = directory.resolve(name);
         boolean isOther = Files.exists(file) && !Arrays.equals(Files.readAllBytes(file), text);
         Path written = Files.write(isOther ? directory.resolve(name + ".new") : file, text);
-        context.out()
-                .println(context.flags()
-                        .style()
-                        .done(written + (isOther ? ", because " + name + " is different; compare them" : "")));
+        context.printDone(written + (isOther ? ", because " + name + " is different; compare them" : ""));
     }
 }

@@ -2,10 +2,9 @@ package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.ConnectedNodes;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.MoveLeaderReply;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv cluster move-leader [NODE]}. */
 @Command(
         name = "move-leader",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Transfers leadership to another node, for example before maintenance.",
         footer = {
             "",
@@ -27,9 +24,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster move-leader n2"
         })
-final class ClusterMoveLeaderCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterMoveLeaderCommand extends Subcommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "NODE",
@@ -38,7 +33,7 @@ final class ClusterMoveLeaderCommand implements Callable<Integer> {
     String node;
 
     ClusterMoveLeaderCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -52,7 +47,7 @@ final class ClusterMoveLeaderCommand implements Callable<Integer> {
         } else {
             moved = ClusterCommand.of(context).members().moveLeads(Optional.ofNullable(node));
         }
-        context.out().println(context.flags().style().done(NodeName.of(moved.getLeader()) + " leads"));
+        context.printDone(NodeName.of(moved.getLeader()) + " leads");
         for (MovedGroup group : moved.getMovedList()) {
             int last = group.getFirstSlot() + group.getSlots() - 1;
             context.out()

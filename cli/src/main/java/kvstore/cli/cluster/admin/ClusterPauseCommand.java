@@ -57,14 +57,11 @@ final class ClusterPauseCommand implements Callable<Integer> {
         } else {
             cluster.resume(meant);
         }
-        context.out()
-                .println(context.flags()
-                        .style()
-                        .done(
+        context.printDone(
                                 pause
                                         ? meant.name() + " is paused; 'kv cluster resume " + meant.name()
                                                 + "' resumes it"
-                                        : meant.name() + " resumed"));
+                                        : meant.name() + " resumed");
         return ExitStatus.DONE;
     }
 }

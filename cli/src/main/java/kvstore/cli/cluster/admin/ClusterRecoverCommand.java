@@ -9,12 +9,11 @@ import java.time.format.DateTimeFormatter;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import kvstore.StoreOptions;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.net.Slots;
@@ -26,8 +25,6 @@ import picocli.CommandLine.Option;
 /** {@code kv cluster recover}. */
 @Command(
         name = "recover",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Creates a new cluster from the surviving nodes after a permanent loss of quorum.",
         footer = {
             "",
@@ -38,12 +35,10 @@ import picocli.CommandLine.Option;
             "  kv cluster recover --from /var/lib/kvstore",
             "  kv cluster recover --from /var/lib/kvstore --data new"
         })
-final class ClusterRecoverCommand implements Callable<Integer> {
+final class ClusterRecoverCommand extends Subcommand {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());
     private static final int PERCENT = 100;
-
-    private final CommandContext context;
 
     @Option(
             names = "--from",
@@ -62,7 +57,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
     FirstNode node = new FirstNode();
 
     ClusterRecoverCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -97,7 +92,7 @@ final class ClusterRecoverCommand implements Callable<Integer> {
         Path data = context.flags().directoryPath();
         try (ContinuedCluster next = ContinuedCluster.begin(data, node.member(), options)) {
             recovery.restore(next);
-            context.out().println(context.flags().style().done(node.finish(next, data)));
+            context.printDone(node.finish(next, data));
         }
         context.out().println("never start the old nodes again: delete their directories when the new cluster works");
         return ExitStatus.DONE;

@@ -2,12 +2,11 @@ package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.ConnectedNodes;
 import kvstore.cli.cluster.LocalMembers;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
 import picocli.CommandLine.Command;
@@ -17,8 +16,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv cluster remove NODE}. */
 @Command(
         name = "remove",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Removes a node from the cluster, and deletes its directory.",
         footer = {
             "",
@@ -28,9 +25,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster remove n4"
         })
-final class ClusterRemoveCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterRemoveCommand extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "The node's name or number, such as n4 or 4; or leader.")
     @SuppressWarnings("NullAway.Init")
     String node;
@@ -39,7 +34,7 @@ final class ClusterRemoveCommand implements Callable<Integer> {
     Confirmation confirmation = new Confirmation();
 
     ClusterRemoveCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -56,7 +51,7 @@ final class ClusterRemoveCommand implements Callable<Integer> {
             return ExitStatus.USAGE;
         }
         var unused = nodes.ask(asked -> asked.remove(leaving));
-        say(
+        context.printDone(
                 NodeName.of(leaving)
                         + " does not belong to the cluster any more; stop it (a service: 'systemctl disable --now kvstore'), and delete its directory");
         return ExitStatus.DONE;
@@ -68,7 +63,7 @@ final class ClusterRemoveCommand implements Callable<Integer> {
             return ExitStatus.USAGE;
         }
         String removed = members.remove(leaving);
-        say(removed + " does not belong to the cluster any more, and its directory is deleted");
+        context.printDone(removed + " does not belong to the cluster any more, and its directory is deleted");
         return ExitStatus.DONE;
     }
 
@@ -78,9 +73,5 @@ final class ClusterRemoveCommand implements Callable<Integer> {
             context.noteDone("Moving its replicas to other nodes …");
         }
         return wanted;
-    }
-
-    private void say(String what) throws IOException {
-        context.out().println(context.flags().style().done(what));
     }
 }

@@ -1,13 +1,12 @@
 package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.LocalMembers;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.ProgressDisplay;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -16,8 +15,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv cluster replace NODE}. */
 @Command(
         name = "replace",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Replaces a node whose data is lost or corrupt with a new node.",
         footer = {
             "",
@@ -27,9 +24,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster replace n2"
         })
-final class ClusterReplaceCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterReplaceCommand extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "The node's name or number, such as n2 or 2; or leader.")
     @SuppressWarnings("NullAway.Init")
     String node;
@@ -38,7 +33,7 @@ final class ClusterReplaceCommand implements Callable<Integer> {
     Confirmation confirmation = new Confirmation();
 
     ClusterReplaceCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -53,7 +48,7 @@ final class ClusterReplaceCommand implements Callable<Integer> {
         }
         try (ProgressDisplay copying = ProgressDisplay.ofSteps(context, "copy", 1)) {
             LocalNode replaced = members.replace(lost, copying::of);
-            context.out().println(context.flags().style().done(replaced.name() + " was replaced and has caught up"));
+            context.printDone(replaced.name() + " was replaced and has caught up");
         }
         return ExitStatus.DONE;
     }

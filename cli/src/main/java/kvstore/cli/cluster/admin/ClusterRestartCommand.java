@@ -2,12 +2,11 @@ package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -16,8 +15,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv cluster restart [NODE]}. */
 @Command(
         name = "restart",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Starts all stopped nodes, or one of them.",
         footer = {
             "",
@@ -26,9 +23,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster restart n1"
         })
-final class ClusterRestartCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterRestartCommand extends Subcommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "NODE",
@@ -37,7 +32,7 @@ final class ClusterRestartCommand implements Callable<Integer> {
     String node;
 
     ClusterRestartCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -45,8 +40,7 @@ final class ClusterRestartCommand implements Callable<Integer> {
         LocalCluster cluster = ClusterCommand.of(context);
         List<LocalNode> started = cluster.restart(node);
         String names = started.stream().map(LocalNode::name).collect(Collectors.joining(", "));
-        context.out()
-                .println(context.flags().style().done(names.isEmpty() ? "All nodes are running" : names + " started"));
+        context.printDone(names.isEmpty() ? "All nodes are running" : names + " started");
         context.out().flush(); // so that a terminal shows this line before the notes
         for (LocalNode other : cluster.nodes()) {
             if (other.isPaused()) {

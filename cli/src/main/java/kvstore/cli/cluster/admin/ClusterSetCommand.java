@@ -4,10 +4,9 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.production.limits.DiskLimit;
@@ -19,8 +18,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv cluster set [LIMIT VALUE]}. */
 @Command(
         name = "set",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Changes a limit at runtime. Without arguments, shows all limits.",
         footer = {
             "",
@@ -30,9 +27,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster set disk-refuse 3%%"
         })
-final class ClusterSetCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterSetCommand extends Subcommand {
     @Parameters(index = "0", arity = "0..1", paramLabel = "LIMIT", description = "disk-warn or disk-refuse.")
     String name = "";
 
@@ -47,7 +42,7 @@ final class ClusterSetCommand implements Callable<Integer> {
     Confirmation confirmation = new Confirmation();
 
     ClusterSetCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -2,13 +2,12 @@ package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import kvstore.cli.cluster.ElectionTimeout;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.launch.Launcher;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
@@ -22,8 +21,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv cluster start [N]}. */
 @Command(
         name = "start",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Starts a cluster on this machine. The first run creates it.",
         footer = {
             "",
@@ -32,7 +29,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster start 5 --data shop"
         })
-final class ClusterStartCommand implements Callable<Integer> {
+final class ClusterStartCommand extends Subcommand {
     private static final int USUAL_SIZE = 3;
     private static final int MAX_NODES = 7;
     private static final int USUAL_PORT = 7401;
@@ -43,8 +40,6 @@ final class ClusterStartCommand implements Callable<Integer> {
     private static final int MAX_PORTS = 100;
 
     private static final int LAST_PORT = 65_535;
-
-    private final CommandContext context;
 
     @Parameters(arity = "0..1", paramLabel = "N", description = "Number of nodes in a new cluster: 1 to 7. Default 3.")
     @Nullable
@@ -85,7 +80,7 @@ final class ClusterStartCommand implements Callable<Integer> {
     String electionTimeout;
 
     ClusterStartCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -1,11 +1,10 @@
 package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.ClusterReport;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -13,8 +12,6 @@ import picocli.CommandLine.Option;
 /** {@code kv cluster status}. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Shows the state of each node, and what to do if something is wrong.",
         footer = {
             "",
@@ -23,14 +20,12 @@ import picocli.CommandLine.Option;
             "",
             "Example: kv cluster status --connect 10.0.0.1:7401"
         })
-final class ClusterStatusCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class ClusterStatusCommand extends Subcommand {
     @Option(names = "--json", description = "Print a JSON array with an object for each node.")
     boolean json;
 
     ClusterStatusCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

@@ -8,9 +8,8 @@ import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
@@ -38,8 +37,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv raft}. */
 @Command(
         name = "raft",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Simulates Raft clusters with faults, and draws the run in which a check fails.",
         footer = {
             "",
@@ -47,11 +44,9 @@ import picocli.CommandLine.Parameters;
             "",
             "'kv raft start' runs three such nodes as processes, with their logs on the disk."
         })
-public final class RaftCommand implements Callable<Integer> {
+public final class RaftCommand extends Subcommand {
     private static final int SEEDS = 1000;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-
-    private final CommandContext context;
 
     @Option(names = "--seed", paramLabel = "N", description = "The first seed. Without --seeds, the only one.")
     @Nullable
@@ -105,7 +100,7 @@ public final class RaftCommand implements Callable<Integer> {
     Path file;
 
     RaftCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     public static CommandLine with(CommandContext context) {

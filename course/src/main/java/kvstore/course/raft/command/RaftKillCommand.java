@@ -1,9 +1,8 @@
 package kvstore.course.raft.command;
 
 import java.io.IOException;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.raft.node.RaftCluster;
 import picocli.CommandLine.Command;
@@ -12,19 +11,15 @@ import picocli.CommandLine.Parameters;
 /** {@code kv raft kill NODE}. */
 @Command(
         name = "kill",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Kills a node that 'kv raft start' has started, as 'kill -9' does.",
         footer = {"", "Example: kv raft kill leader"})
-final class RaftKillCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class RaftKillCommand extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "The node's name, such as n1; or leader.")
     @SuppressWarnings("NullAway.Init")
     String node;
 
     RaftKillCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
@@ -40,7 +35,7 @@ final class RaftKillCommand implements Callable<Integer> {
         if (!cluster.kill(name)) {
             throw new IOException(name + " does not run; 'kv raft start' starts it");
         }
-        context.out().println(context.flags().style().done(name + " killed; 'kv raft start' brings it back"));
+        context.printDone(name + " killed; 'kv raft start' brings it back");
         return ExitStatus.DONE;
     }
 }

@@ -3,9 +3,8 @@ package kvstore.course.raft.command;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.gym.raft.RaftProgram;
 import org.jspecify.annotations.Nullable;
@@ -15,17 +14,13 @@ import picocli.CommandLine.Option;
 /** {@code kv raft node}. */
 @Command(
         name = "node",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Runs a Raft node: as a program for 'kv gym', or as a node created by 'kv raft start'.",
         footer = {
             "",
             "For example: kv gym -w lin-kv --bin ./kv -- raft node --stdio",
             "This node is for teaching. For real data, use 'kv cluster start'."
         })
-final class RaftNodeCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class RaftNodeCommand extends Subcommand {
     @Option(names = "--stdio", description = "Read messages from standard input, and write them to standard output.")
     boolean stdio;
 
@@ -37,7 +32,7 @@ final class RaftNodeCommand implements Callable<Integer> {
     String name;
 
     RaftNodeCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override

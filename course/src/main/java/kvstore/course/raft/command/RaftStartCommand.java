@@ -4,11 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.raft.node.RaftCluster;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +18,6 @@ import picocli.CommandLine.Parameters;
 /** {@code kv raft start [N]}. */
 @Command(
         name = "start",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Starts Raft nodes as processes on this machine. The first run creates their cluster.",
         footer = {
             "",
@@ -28,13 +25,11 @@ import picocli.CommandLine.Parameters;
                     + " like a server: they support put, get, delete and scan.",
             "This cluster is for teaching. For real data, use 'kv cluster start'."
         })
-final class RaftStartCommand implements Callable<Integer> {
+final class RaftStartCommand extends Subcommand {
     private static final int USUAL_SIZE = 3;
     private static final int MAX_NODES = 7;
     private static final int USUAL_PORT = 7701;
     private static final int LAST_PORT = 65_000;
-
-    private final CommandContext context;
 
     @Parameters(arity = "0..1", paramLabel = "N", description = "Number of nodes in a new cluster: 1 to 7. Default 3.")
     @Nullable
@@ -49,7 +44,7 @@ final class RaftStartCommand implements Callable<Integer> {
     Integer firstPort;
 
     RaftStartCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     /** Returns the cluster that {@code --data} names. If there is none, the exception explains how to create it. */

@@ -2,9 +2,8 @@ package kvstore.course.raft.command;
 
 import java.io.IOException;
 import java.util.Locale;
-import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.Version;
+import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.raft.node.RaftCluster;
 import picocli.CommandLine.Command;
@@ -12,15 +11,11 @@ import picocli.CommandLine.Command;
 /** {@code kv raft status}. */
 @Command(
         name = "status",
-        mixinStandardHelpOptions = true,
-        versionProvider = Version.class,
         description = "Lists the nodes created by 'kv raft start'.",
         footer = {"", "Exit status: 0 if all nodes respond, otherwise 4."})
-final class RaftStatusCommand implements Callable<Integer> {
-    private final CommandContext context;
-
+final class RaftStatusCommand extends Subcommand {
     RaftStatusCommand(CommandContext context) {
-        this.context = context;
+        super(context);
     }
 
     @Override
