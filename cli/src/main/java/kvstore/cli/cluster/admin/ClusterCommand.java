@@ -28,10 +28,10 @@ import picocli.CommandLine.Command;
 public final class ClusterCommand extends CommandGroup {
     private ClusterCommand() {
         super("cluster needs a subcommand: kv cluster start, status,"
-                        + " stop, add, remove NODE, replace NODE, balance,"
-                        + " move-leader, check, recover, set, monitoring DIR, or,"
-                        + " to inject faults, kill NODE, pause NODE, resume NODE,"
-                        + " restart [NODE], cut A B, heal");
+                + " stop, add, remove NODE, replace NODE, balance,"
+                + " move-leader, check, recover, set, monitoring DIR, or,"
+                + " to inject faults, kill NODE, pause NODE, resume NODE,"
+                + " restart [NODE], cut A B, heal");
     }
 
     public static CommandLine with(CommandContext context) {
@@ -48,12 +48,12 @@ public final class ClusterCommand extends CommandGroup {
         line.addSubcommand("recover", new ClusterRecoverCommand(context));
         line.addSubcommand("set", new ClusterSetCommand(context));
         line.addSubcommand("monitoring", new ClusterMonitoringCommand(context));
-        line.addSubcommand("kill", new ClusterKillCommand(context));
+        line.addSubcommand("kill", new FaultCommands.Kill(context));
         line.addSubcommand("restart", new ClusterRestartCommand(context));
-        line.addSubcommand("pause", ClusterPauseCommand.pause(context));
-        line.addSubcommand("resume", ClusterPauseCommand.resume(context));
-        line.addSubcommand("cut", new ClusterCutCommand(context));
-        line.addSubcommand("heal", new ClusterHealCommand(context));
+        line.addSubcommand("pause", new FaultCommands.Pause(context));
+        line.addSubcommand("resume", new FaultCommands.Resume(context));
+        line.addSubcommand("cut", new FaultCommands.Cut(context));
+        line.addSubcommand("heal", new FaultCommands.Heal(context));
         return line;
     }
 
