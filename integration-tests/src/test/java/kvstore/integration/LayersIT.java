@@ -1,8 +1,6 @@
 package kvstore.integration;
 
-import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
-import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
@@ -70,10 +68,6 @@ class LayersIT {
 
     private static final DescribedPredicate<JavaClass> TOUCHES_FILES =
             describe("a class that touches files", type -> FILE_CLASSES.contains(type.getName()));
-
-    private static final DescribedPredicate<JavaClass> RELEASED_WORDS_OF_NODES = describe(
-            "NodeClient or NodeName",
-            type -> type.getName().matches("kvstore\\.cluster\\.node\\.Node(Client|Name)\\b.*"));
 
     @ArchTest
     static final ArchRule arrowsPointDown = layeredArchitecture()
@@ -248,10 +242,9 @@ class LayersIT {
     static final ArchRule packagesHaveNoCycles = slices().matching("kvstore.(**)")
             .should()
             .beFreeOfCycles()
-            // Released types keep their packages, so these two packages hold both the entry points to their subpackages
-            // and types that the subpackages share.
-            .ignoreDependency(resideInAPackage("kvstore.net"), resideInAPackage("kvstore.net.*"))
-            .ignoreDependency(alwaysTrue(), RELEASED_WORDS_OF_NODES);
+            // Released types keep their packages, so kvstore.net holds both the entry points to its subpackages and
+            // types that the subpackages share.
+            .ignoreDependency(resideInAPackage("kvstore.net"), resideInAPackage("kvstore.net.*"));
 
     @ArchTest
     static void thePartsOfTheNetworkUseOnlyEarlierOnes(JavaClasses classes) {
@@ -284,7 +277,7 @@ class LayersIT {
                     .that()
                     .resideInAPackage(parent + parts[i])
                     .should()
-                    .dependOnClassesThat(resideInAnyPackage(later).and(not(RELEASED_WORDS_OF_NODES)))
+                    .dependOnClassesThat(resideInAnyPackage(later))
                     .check(classes);
         }
     }

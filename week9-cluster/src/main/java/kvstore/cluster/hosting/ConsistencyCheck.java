@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.GroupMember;
-import kvstore.cluster.node.NodeName;
 import kvstore.cluster.peers.LeaderOnly;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.Checksum;
@@ -74,7 +74,7 @@ public final class ConsistencyCheck {
         Map<String, Checksum> checksums = NodeStatuses.of(member.members(), member.contacts()).values().stream()
                 .flatMap(node -> node.getGroupsList().stream()
                         .filter(group -> group.getGroup().equals(member.group()))
-                        .map(group -> Map.entry(NodeName.of(node.getNode()), group.getChecksum())))
+                        .map(group -> Map.entry(NodeIds.nameOf(node.getNode()), group.getChecksum())))
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, (one, other) -> one));
         boolean all = checksums.size() == member.members().size()
                 && checksums.values().stream().allMatch(checksum -> checksum.getIndex() == own.getIndex());

@@ -4,11 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
-import kvstore.cluster.node.NodeClient;
-import kvstore.cluster.node.NodeName;
+import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinRequest;
@@ -36,7 +36,7 @@ public final class JoiningNode {
      *
      * @param replaces the name of the node to replace; empty if none
      */
-    public void join(NodeClient cluster, String replaces) throws IOException {
+    public void join(PeerClient cluster, String replaces) throws IOException {
         JoinRequest request = JoinRequest.newBuilder()
                 .setLogVersion(Settings.LOG_VERSION)
                 .setMember(self)
@@ -54,7 +54,7 @@ public final class JoiningNode {
     }
 
     /** Sends the request with retries, because the leader may change meanwhile. */
-    private static JoinReply enter(NodeClient cluster, JoinRequest request) throws IOException {
+    private static JoinReply enter(PeerClient cluster, JoinRequest request) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
                 return cluster.join(request);
@@ -77,12 +77,12 @@ public final class JoiningNode {
                 .filter(id -> !id.equals(self.getId()))
                 .toList();
         Optional<String> found = others.stream()
-                .filter(id -> id.equals(name) || NodeName.of(id).equals(name))
+                .filter(id -> id.equals(name) || NodeIds.nameOf(id).equals(name))
                 .findFirst();
         boolean joinedBefore = others.size() < cluster.getMembersCount();
         if (found.isEmpty() && !joinedBefore) {
             throw new IllegalArgumentException("there is no node '" + name + "' to replace, only "
-                    + others.stream().map(NodeName::of).collect(Collectors.joining(", ")));
+                    + others.stream().map(NodeIds::nameOf).collect(Collectors.joining(", ")));
         }
         return found.orElse("");
     }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
-import kvstore.cluster.node.NodeClient;
-import kvstore.cluster.node.NodeName;
 import kvstore.cluster.peers.Housekeeping;
 import kvstore.cluster.peers.LeaderOnly;
+import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinRequest;
@@ -165,7 +165,7 @@ public final class Membership {
     private Members without(String leaving, Members now) throws IOException {
         Set<String> present = voters.present();
         Members left = now.without(leaving, present);
-        requireMajority(left, present, NodeName.of(leaving));
+        requireMajority(left, present, NodeIds.nameOf(leaving));
         return left;
     }
 
@@ -175,7 +175,9 @@ public final class Membership {
                 .toList();
         if (missing.size() * 2 >= left.voters().size()) {
             throw new IllegalArgumentException("without " + leaving + " there would be no majority, because "
-                    + missing.stream().map(voter -> NodeName.of(voter.getId())).collect(Collectors.joining(" and "))
+                    + missing.stream()
+                            .map(voter -> NodeIds.nameOf(voter.getId()))
+                            .collect(Collectors.joining(" and "))
                     + " cannot be reached; start that first, or remove it instead");
         }
     }
@@ -183,7 +185,7 @@ public final class Membership {
     /** A leader does not remove itself: it transfers leadership, and the new leader removes it. */
     private JoinReply leaveToOthers(LeaveRequest request) throws IOException {
         Members members = voters.members();
-        String name = NodeName.of(identity.self().getId());
+        String name = NodeIds.nameOf(identity.self().getId());
         if (members.all().size() == 1) {
             throw new IllegalArgumentException(
                     name + " is the only node, and has the only copy of the data; 'kv cluster add' adds another one");
@@ -217,7 +219,7 @@ public final class Membership {
     private JoinReply askOthers(List<Member> others, LeaveRequest request) throws IOException {
         LeaveRequest again = request.toBuilder().setForwarded(false).build();
         for (int attempt = 0; ; attempt++) {
-            try (NodeClient other = new NodeClient(others.get(attempt % others.size()), member.contacts())) {
+            try (PeerClient other = new PeerClient(others.get(attempt % others.size()), member.contacts())) {
                 JoinReply members = other.members();
                 return members.getMembersList().stream().anyMatch(this::isSelf) ? other.leave(again) : members;
             } catch (IOException e) {
@@ -247,7 +249,7 @@ public final class Membership {
                         .orElseThrow(() -> new IllegalArgumentException(
                                 "no other voter is reachable and up to date, so leadership cannot be transferred"))
                 : voters.named(node);
-        String name = NodeName.of(next.getId());
+        String name = NodeIds.nameOf(next.getId());
         if (isSelf(next)) {
             return next.getId();
         }

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kvstore.cluster.node.NodeName;
+import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NewName;
 
@@ -34,11 +34,11 @@ public final class NameAssigner {
         String replaces = asked.getReplaces();
         Optional<Member> leaving = members.stream()
                 .filter(member -> member.getId().equals(replaces)
-                        || NodeName.of(member.getId()).equals(replaces))
+                        || NodeIds.nameOf(member.getId()).equals(replaces))
                 .findFirst();
         Set<String> taken = members.stream()
                 .filter(member -> leaving.isEmpty() || !member.equals(leaving.get()))
-                .map(member -> NodeName.of(member.getId()))
+                .map(member -> NodeIds.nameOf(member.getId()))
                 .collect(Collectors.toSet());
         String wanted = asked.getWanted();
         if (taken.contains(wanted)) {
@@ -49,7 +49,7 @@ public final class NameAssigner {
         givenNanos.values().removeIf(given -> nanoTime.getAsLong() - given > KEPT_NANOS);
         String name = Optional.of(wanted)
                 .filter(given -> !given.isEmpty())
-                .or(() -> leaving.map(member -> NodeName.of(member.getId())))
+                .or(() -> leaving.map(member -> NodeIds.nameOf(member.getId())))
                 .orElseGet(() -> Stream.iterate(1, number -> number + 1)
                         .map(number -> "n" + number)
                         .filter(free -> !taken.contains(free) && !givenNanos.containsKey(free))

@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
-import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.peers.NodeStatuses;
+import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.peers.StalenessBound;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.JoinRequest;
@@ -57,7 +57,7 @@ public final class OwnMembership {
     private void tell(List<Member> nodes) throws IOException {
         IOException failure = null;
         for (Member node : nodes) {
-            try (NodeClient there = new NodeClient(node, member.contacts())) {
+            try (PeerClient there = new PeerClient(node, member.contacts())) {
                 there.tellAddress(self, member.group());
                 return;
             } catch (IOException e) {

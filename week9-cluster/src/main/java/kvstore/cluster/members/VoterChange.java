@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import kvstore.cluster.node.NodeName;
+import kvstore.cluster.contacts.NodeIds;
 
 /**
  * Plans a group's transition from its current voters to the desired ones, adding one member at a time.
@@ -70,7 +70,7 @@ public record VoterChange(List<String> wanted, Set<String> voters, Predicate<Str
                 .collect(Collectors.toSet());
         if (silent.size() * 2 >= next.size()) {
             throw new IOException("the remaining voters would have no quorum: "
-                    + silent.stream().map(NodeName::of).sorted().collect(Collectors.joining(", "))
+                    + silent.stream().map(NodeIds::nameOf).sorted().collect(Collectors.joining(", "))
                     + " cannot be reached");
         }
     }

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
+import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupConfiguration;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
-import kvstore.cluster.node.NodeName;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.v1.Member;
 import kvstore.consensus.SilentMemberException;
@@ -51,11 +51,11 @@ public final class Voters {
             return byId.get();
         }
         List<Member> found = all.stream()
-                .filter(known -> NodeName.of(known.getId()).equals(node))
+                .filter(known -> NodeIds.nameOf(known.getId()).equals(node))
                 .toList();
         if (found.isEmpty()) {
             throw new IllegalArgumentException("there is no node '" + node + "', only "
-                    + all.stream().map(known -> NodeName.of(known.getId())).collect(Collectors.joining(", ")));
+                    + all.stream().map(known -> NodeIds.nameOf(known.getId())).collect(Collectors.joining(", ")));
         }
         if (found.size() > 1) {
             throw new IllegalArgumentException("several nodes are called " + node + "; use the id of one: "

@@ -1,82 +1,38 @@
 package kvstore.cluster.node;
 
-import com.google.protobuf.ByteString;
-import io.grpc.ManagedChannel;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
-import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.members.NameAssigner;
-import kvstore.cluster.members.OthersAwayException;
-import kvstore.cluster.peers.Neighbour;
 import kvstore.cluster.peers.NodeStatuses;
+import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.BackUpRequest;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
-import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.CutOffRequest;
 import kvstore.cluster.v1.GetSettingsRequest;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinRequest;
-import kvstore.cluster.v1.KnownFile;
 import kvstore.cluster.v1.LeaveRequest;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.MoveLeaderReply;
 import kvstore.cluster.v1.MoveLeaderRequest;
 import kvstore.cluster.v1.NewName;
-import kvstore.cluster.v1.NodeGrpc;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.NoteBackupRequest;
-import kvstore.cluster.v1.ReadIndexReply;
 import kvstore.cluster.v1.ReadIndexRequest;
 import kvstore.cluster.v1.SettingsReply;
 import kvstore.cluster.v1.StateChunk;
-import kvstore.cluster.v1.StatusRequest;
-import kvstore.cluster.v1.TakeChecksumReply;
 import kvstore.cluster.v1.TakeChecksumRequest;
-import kvstore.io.Disk;
-import kvstore.io.ReadFile;
-import kvstore.net.Address;
 import kvstore.net.Login;
-import kvstore.net.RefusedException;
-import kvstore.net.client.ConnectionProblem;
-import kvstore.net.link.Channels;
-import kvstore.net.v1.Failure.Reason;
 
 /** A blocking client for the administrative and internal calls of one cluster node. */
-public final class NodeClient implements Closeable {
-    /** Timeout of a join, during which the new node receives all data. */
-    private static final Duration JOINING = Duration.ofHours(12);
-
-    /** Timeout of a removal. In a sharded cluster, the node's replicas move to other nodes first. */
-    private static final Duration LEAVING = Duration.ofHours(1);
-
-    private static final Duration ANSWER = Duration.ofSeconds(30);
-
-    /** Timeout of a change, which may have to wait for another change. */
-    private static final Duration CHANGE = Duration.ofMinutes(2);
-
-    /** Status codes whose description is the node's own error message. */
-    private static final Set<Status.Code> SAID = Set.of(Status.Code.UNAVAILABLE, Status.Code.FAILED_PRECONDITION);
-
-    private static final int KNOWN_BY_BYTES = 64;
-
-    private final String address;
-    private final Login login;
-    private final ManagedChannel channel;
-
+public final class NodeClient extends PeerClient {
     /**
      * Creates a client that connects on first use.
      *
@@ -88,13 +44,7 @@ public final class NodeClient implements Closeable {
 
     /** Creates a client for a node that uses TLS. */
     public NodeClient(String address, Login login) {
-        this(address, login, Channels.toNode(Address.parse(address), login));
-    }
-
-    private NodeClient(String address, Login login, ManagedChannel channel) {
-        this.login = login;
-        this.address = address;
-        this.channel = channel;
+        super(address, login);
     }
 
     /**
@@ -103,32 +53,7 @@ public final class NodeClient implements Closeable {
      * @throws IOException if the nodes are partitioned
      */
     public NodeClient(Member other, Contacts contacts) throws IOException {
-        this(other.getAddress(), contacts.login(), reachable(other, contacts));
-    }
-
-    private static ManagedChannel reachable(Member other, Contacts contacts) throws IOException {
-        contacts.partitions().check(other.getId());
-        return Neighbour.channelTo(other, contacts.login());
-    }
-
-    /** Returns the {@code host:port} to which this client connects. */
-    public String address() {
-        return address;
-    }
-
-    /**
-     * Returns the node's status.
-     *
-     * @param timeout the timeout of the call
-     */
-    public NodeStatus status(Duration timeout) throws IOException {
-        try {
-            return NodeGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .status(StatusRequest.getDefaultInstance());
-        } catch (StatusRuntimeException e) {
-            throw refusal(e).orElseGet(() -> new IOException("the node at " + address + " does not answer", e));
-        }
+        super(other, contacts);
     }
 
     /** Makes all replicas of the first group compute a checksum, and returns the log index at which they do. */
@@ -144,15 +69,6 @@ public final class NodeClient implements Closeable {
     public long takeChecksum(String group) throws IOException {
         return takeChecksum(TakeChecksumRequest.newBuilder().setGroup(group).build())
                 .getIndex();
-    }
-
-    public TakeChecksumReply takeChecksum(TakeChecksumRequest request) throws IOException {
-        return ask(ANSWER, node -> node.takeChecksum(request));
-    }
-
-    /** Returns the members of the cluster. */
-    public JoinReply members() throws IOException {
-        return join(JoinRequest.getDefaultInstance());
     }
 
     /**
@@ -173,27 +89,6 @@ public final class NodeClient implements Closeable {
                 : reply.getNewName();
     }
 
-    public JoinReply join(JoinRequest request) throws IOException {
-        try {
-            return ask(JOINING, node -> node.join(request));
-        } catch (RefusedException e) {
-            throw e;
-        } catch (IOException e) {
-            throw new OthersAwayException(
-                    "the cluster could not be joined through " + address + ": " + e.getMessage(), e);
-        }
-    }
-
-    /**
-     * Announces a member's new address. The timeout is short, because a concurrent join blocks all other changes while
-     * it transfers data.
-     */
-    public void tellAddress(Member moved, String group) throws IOException {
-        JoinRequest told =
-                JoinRequest.newBuilder().setMember(moved).setGroup(group).build();
-        var unused = ask(ANSWER, node -> node.join(told));
-    }
-
     /**
      * Removes a node from the cluster, and returns the remaining members.
      *
@@ -202,10 +97,6 @@ public final class NodeClient implements Closeable {
      */
     public JoinReply remove(String node) throws IOException {
         return leave(LeaveRequest.newBuilder().setNode(node).build());
-    }
-
-    public JoinReply leave(LeaveRequest request) throws IOException {
-        return ask(LEAVING, node -> node.leave(request));
     }
 
     /**
@@ -223,10 +114,6 @@ public final class NodeClient implements Closeable {
         return moveLeader(MoveLeaderRequest.newBuilder().setNode(node).build());
     }
 
-    public MoveLeaderReply moveLeader(MoveLeaderRequest request) throws IOException {
-        return ask(CHANGE, node -> node.moveLeader(request));
-    }
-
     /**
      * Shards the data and returns the progress of rebalancing. Poll until it is complete.
      *
@@ -234,10 +121,6 @@ public final class NodeClient implements Closeable {
      */
     public BalanceReply balance() throws IOException {
         return balance(BalanceRequest.getDefaultInstance());
-    }
-
-    public BalanceReply balance(BalanceRequest request) throws IOException {
-        return ask(CHANGE, node -> node.balance(request));
     }
 
     /**
@@ -254,18 +137,6 @@ public final class NodeClient implements Closeable {
     /** Returns the cluster's settings. The read is linearizable. */
     public SettingsReply settings() throws IOException {
         return settings(GetSettingsRequest.getDefaultInstance());
-    }
-
-    SettingsReply settings(GetSettingsRequest request) throws IOException {
-        return ask(ANSWER, node -> node.getSettings(request));
-    }
-
-    /**
-     * Compares and sets a setting, and returns all settings. If the setting has a different value, a concurrent change
-     * won.
-     */
-    public SettingsReply changeSetting(ChangeSettingRequest request) throws IOException {
-        return ask(CHANGE, node -> node.changeSetting(request));
     }
 
     /** Notifies all nodes that a backup has just been made. Unreachable and older nodes are skipped. */
@@ -287,7 +158,7 @@ public final class NodeClient implements Closeable {
         NodeStatus own = status(ANSWER);
         Map<String, NodeStatus> all =
                 new HashMap<>(NodeStatuses.of(own.getGroups(0).getMembersList(), new Contacts(login)));
-        all.put(own.getNode(), own.toBuilder().setAddress(address).build());
+        all.put(own.getNode(), own.toBuilder().setAddress(address()).build());
         return List.copyOf(all.values());
     }
 
@@ -298,10 +169,6 @@ public final class NodeClient implements Closeable {
      */
     public long readIndex(String group) throws IOException {
         return readIndex(ReadIndexRequest.newBuilder().setGroup(group).build()).getIndex();
-    }
-
-    ReadIndexReply readIndex(ReadIndexRequest request) throws IOException {
-        return ask(ANSWER, node -> node.readIndex(request));
     }
 
     /** Receives the chunks of a checkpoint, in order. */
@@ -320,7 +187,7 @@ public final class NodeClient implements Closeable {
 
     /** Requests a checkpoint of a group's store, without blocking. Closing this client discards the checkpoint. */
     public Checkpoint checkpoint(BackUpRequest request) {
-        return new Checkpoint(NodeGrpc.newBlockingStub(channel).backUp(request));
+        return new Checkpoint(stub().backUp(request));
     }
 
     /** A checkpoint that the node keeps until it is transferred. Flow control holds the stream back until then. */
@@ -334,7 +201,7 @@ public final class NodeClient implements Closeable {
         /** Blocks until the node has taken the checkpoint, which it does before it sends the first chunk. */
         public void await() throws IOException {
             if (!hasNext()) {
-                throw new IOException("the node at " + address + " did not send a complete snapshot");
+                throw new IOException("the node at " + address() + " did not send a complete snapshot");
             }
         }
 
@@ -357,53 +224,5 @@ public final class NodeClient implements Closeable {
                 throw reason(e);
             }
         }
-    }
-
-    /** Returns the fingerprint of a file that the caller already has, so that the node need not send it again. */
-    public static KnownFile knownFile(String name, Path path, Disk disk) throws IOException {
-        try (ReadFile file = disk.openRead(path)) {
-            byte[] end = new byte[(int) Math.min(KNOWN_BY_BYTES, file.size())];
-            file.read(file.size() - end.length, end, 0, end.length);
-            return KnownFile.newBuilder()
-                    .setName(name)
-                    .setSize(file.size())
-                    .setEnd(ByteString.copyFrom(end))
-                    .build();
-        }
-    }
-
-    private <T> T ask(Duration timeout, Function<NodeGrpc.NodeBlockingStub, T> question) throws IOException {
-        try {
-            return question.apply(
-                    NodeGrpc.newBlockingStub(channel).withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
-        } catch (StatusRuntimeException e) {
-            throw reason(e);
-        }
-    }
-
-    /** @throws IllegalArgumentException if the request was invalid */
-    private IOException reason(StatusRuntimeException e) {
-        String why = e.getStatus().getDescription();
-        if (e.getStatus().getCode() == Status.Code.INVALID_ARGUMENT && why != null) {
-            throw new IllegalArgumentException(why, e);
-        }
-        if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
-            return new IOException("the node at " + address + " is older and cannot do this; upgrade it first", e);
-        }
-        // A status without a cause came from the node, not from the transport.
-        boolean said = SAID.contains(e.getStatus().getCode()) && e.getStatus().getCause() == null && why != null;
-        return refusal(e)
-                .orElseGet(() -> new IOException(said ? why : "the node at " + address + " does not answer", e));
-    }
-
-    /** Returns the error if a certificate or login was rejected, and otherwise empty. */
-    private Optional<IOException> refusal(StatusRuntimeException e) {
-        return ConnectionProblem.refusal(Address.parse(address), e.getStatus())
-                .map(why -> new RefusedException(Reason.DENIED, why));
-    }
-
-    @Override
-    public void close() {
-        channel.shutdownNow();
     }
 }

@@ -1,25 +1,18 @@
 package kvstore.cluster.node;
 
-import java.util.Locale;
-import java.util.concurrent.ThreadLocalRandom;
+import kvstore.cluster.contacts.NodeIds;
 
-/**
- * Converts between a node's name, such as {@code n1}, and its ID. The ID adds a random suffix and is never reused: a
- * node that lost its data must not return with the identity that acknowledged that data.
- */
+/** Converts between a node's name, such as {@code n1}, and its unique ID. The public facade of {@link NodeIds}. */
 public final class NodeName {
-    private static final char SEPARATOR = '-';
-
     private NodeName() {}
 
+    /** Returns a new ID for a node with this name. */
     public static String newId(String name) {
-        return name
-                + SEPARATOR
-                + String.format(Locale.ROOT, "%06x", ThreadLocalRandom.current().nextInt(1 << 24));
+        return NodeIds.newId(name);
     }
 
+    /** Returns the name of the node with this ID. */
     public static String of(String id) {
-        int end = id.lastIndexOf(SEPARATOR);
-        return end < 0 ? id : id.substring(0, end);
+        return NodeIds.nameOf(id);
     }
 }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.Optional;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupMember;
-import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.Member;
 
 /** Runs administrative operations on the leader. A follower forwards the request and relays the response. */
@@ -31,7 +30,7 @@ public final class LeaderOnly {
 
     @FunctionalInterface
     public interface Question<T> {
-        T ask(NodeClient leader) throws IOException;
+        T ask(PeerClient leader) throws IOException;
     }
 
     /**
@@ -94,7 +93,7 @@ public final class LeaderOnly {
         if (leader.isEmpty() || forwarded) {
             throw new IOException(impossible + " now: " + quorum.describe());
         }
-        try (NodeClient leading = new NodeClient(leader.get(), member.contacts())) {
+        try (PeerClient leading = new PeerClient(leader.get(), member.contacts())) {
             return there.ask(leading);
         }
     }

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import kvstore.cluster.contacts.Contacts;
-import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -47,7 +46,7 @@ public final class NodeStatuses {
         if (!Address.parse(address).takesConnections()) {
             return Optional.empty();
         }
-        try (NodeClient node = new NodeClient(address, contacts.login())) {
+        try (PeerClient node = new PeerClient(address, contacts.login())) {
             return Optional.of(node.status(contacts.timing().unreachableTimeout()));
         } catch (IOException silent) {
             return Optional.empty();

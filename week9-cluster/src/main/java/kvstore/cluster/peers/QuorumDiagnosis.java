@@ -5,9 +5,9 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.Map;
 import java.util.stream.Collectors;
+import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
-import kvstore.cluster.node.NodeName;
 
 /** Explains why a group is unavailable: which nodes are unreachable, and since when. */
 public final class QuorumDiagnosis {
@@ -36,7 +36,7 @@ public final class QuorumDiagnosis {
             return "the nodes are electing a leader; try again in a moment";
         }
         String who = silent.entrySet().stream()
-                .map(node -> NodeName.of(node.getKey()) + " (" + since(node.getValue()) + ")")
+                .map(node -> NodeIds.nameOf(node.getKey()) + " (" + since(node.getValue()) + ")")
                 .collect(Collectors.joining(", "));
         return needed + " of " + nodes + " nodes are needed, and " + silent.size()
                 + (silent.size() == 1 ? " of them does not answer: " : " of them do not answer: ") + who

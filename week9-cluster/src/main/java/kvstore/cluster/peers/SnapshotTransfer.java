@@ -17,7 +17,6 @@ import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import kvstore.cluster.group.CopyNotWrittenException;
 import kvstore.cluster.group.GroupMember;
-import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.state.Directories;
 import kvstore.cluster.v1.FetchStateRequest;
 import kvstore.cluster.v1.KnownFile;
@@ -53,7 +52,7 @@ public final class SnapshotTransfer {
             Set<KnownFile> there = Set.copyOf(known);
             for (String name : disk.list(copy)) {
                 Path file = copy.resolve(name);
-                if (there.contains(NodeClient.knownFile(name, file, disk))) {
+                if (there.contains(PeerClient.knownFile(name, file, disk))) {
                     receiver.send(
                             StateChunk.newBuilder().setFile(name).setKnown(true).build());
                 } else {

@@ -13,14 +13,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cluster.contacts.ClusterTiming;
+import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.members.Membership;
-import kvstore.cluster.node.NodeClient;
-import kvstore.cluster.node.NodeName;
 import kvstore.cluster.peers.Forwarder;
 import kvstore.cluster.peers.LeaderOnly;
+import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
@@ -122,9 +122,9 @@ public final class Balancer implements Membership.CopyKeeper {
     }
 
     private void requireNewEnough(Member node) throws IOException {
-        try (NodeClient there = new NodeClient(node, first().member().contacts())) {
+        try (PeerClient there = new PeerClient(node, first().member().contacts())) {
             if (there.status(timing.responseTimeout().plusSeconds(1)).getLogVersion() < LOG_VERSION) {
-                throw new IllegalArgumentException("node " + NodeName.of(node.getId())
+                throw new IllegalArgumentException("node " + NodeIds.nameOf(node.getId())
                         + " runs an older version, which does not support sharding; upgrade it first");
             }
         }
@@ -296,7 +296,7 @@ public final class Balancer implements Membership.CopyKeeper {
                 next = ReplicaPlacement.next(placed, plan.holders(), PlacementPlan.COPIES)) {
             Optional<String> missing = plan.missing(next.get());
             if (waitingFor.isEmpty() && missing.isPresent()) {
-                waitingFor = NodeName.of(missing.get()) + " is unreachable, but must receive a replica";
+                waitingFor = NodeIds.nameOf(missing.get()) + " is unreachable, but must receive a replica";
             }
             placed = next.get();
             left++;
@@ -353,7 +353,7 @@ public final class Balancer implements Membership.CopyKeeper {
         for (int i = 0; i < placement.getGroupsCount(); i++) {
             PlacementPlan.Group group = plan.groups().get(i);
             if (group.lost() && group.concerns(without)) {
-                throw new IOException(ShardMap.name(placement.getGroups(i)) + " cannot leave " + NodeName.of(without)
+                throw new IOException(ShardMap.name(placement.getGroups(i)) + " cannot leave " + NodeIds.nameOf(without)
                         + ", because they have no leader; 'kv cluster status' says who is missing");
             }
         }

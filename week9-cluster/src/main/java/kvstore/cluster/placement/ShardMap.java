@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kvstore.cluster.contacts.Contacts;
-import kvstore.cluster.node.NodeName;
+import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.v1.GroupStatus;
@@ -92,7 +92,7 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, String> zones, Map<
             Set<String> wanted = new HashSet<>(group.getNodesList());
             if (!nodesOf(group).equals(wanted)) {
                 return name(group) + " move to "
-                        + wanted.stream().map(NodeName::of).sorted().collect(Collectors.joining(", "));
+                        + wanted.stream().map(NodeIds::nameOf).sorted().collect(Collectors.joining(", "));
             }
         }
         return "";

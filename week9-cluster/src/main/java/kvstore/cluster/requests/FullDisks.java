@@ -5,8 +5,8 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.GroupMember;
-import kvstore.cluster.node.NodeName;
 import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.net.link.Failures;
@@ -77,7 +77,8 @@ public final class FullDisks {
     }
 
     private String lackOfOthers() {
-        return "the disks of " + idsOf(true).stream().map(NodeName::of).sorted().collect(Collectors.joining(" and "))
+        return "the disks of "
+                + idsOf(true).stream().map(NodeIds::nameOf).sorted().collect(Collectors.joining(" and "))
                 + " are nearly full; free up space there, or delete keys";
     }
 

@@ -1,4 +1,4 @@
-package kvstore.cluster.members;
+package kvstore.cluster.peers;
 
 import java.io.IOException;
 
