@@ -14,39 +14,40 @@ final class ReliabilityWarnings {
 
     /** Returns one line per warning, each with a suggested action. */
     static List<String> of(ComparisonResult outcome) {
-        List<String> doubts = new ArrayList<>();
+        List<String> warnings = new ArrayList<>();
         if (outcome.machine().busy()) {
-            doubts.add(String.format(
+            warnings.add(String.format(
                     Locale.ROOT,
                     "something else was running: the load average was %.1f on %s before the first run. Wait until the"
                             + " machine is quiet.",
                     outcome.machine().load(),
                     ReportLabels.counted(outcome.machine().cores(), "core", "cores")));
         }
-        java(outcome, doubts);
+        java(outcome, warnings);
         if (outcome.runs() < ENOUGH_RUNS) {
-            doubts.add(ReportLabels.counted(outcome.runs(), "run is", "runs are")
+            warnings.add(ReportLabels.counted(outcome.runs(), "run is", "runs are")
                     + " too few to estimate how much the results vary: use --runs 3 or more.");
         }
-        spread(outcome, doubts);
-        length(outcome, doubts);
-        return doubts;
+        spread(outcome, warnings);
+        length(outcome, warnings);
+        return warnings;
     }
 
-    private static void java(ComparisonResult outcome, List<String> doubts) {
+    private static void java(ComparisonResult outcome, List<String> warnings) {
         if (outcome.done().stream().anyMatch(run -> run.found().assertions())) {
-            doubts.add("assertions were on, which makes everything slower: start Java without -ea"
+            warnings.add("assertions were on, which makes everything slower: start Java without -ea"
                     + " (JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS).");
         }
         outcome.done().stream()
                 .flatMap(run -> run.found().javaArguments().stream())
                 .filter(argument -> argument.equals("-Xint") || argument.startsWith("-XX:TieredStopAtLevel"))
                 .findFirst()
-                .ifPresent(argument -> doubts.add("the engines ran without Java's optimising compiler: start Java without "
-                        + argument + " (JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS)."));
+                .ifPresent(argument ->
+                        warnings.add("the engines ran without Java's optimising compiler: start Java without "
+                                + argument + " (JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS)."));
     }
 
-    private static void spread(ComparisonResult outcome, List<String> doubts) {
+    private static void spread(ComparisonResult outcome, List<String> warnings) {
         double largest = 0;
         String worst = "";
         int others = -1;
@@ -61,7 +62,7 @@ final class ReliabilityWarnings {
             }
         }
         if (largest > LARGE_SPREAD) {
-            doubts.add("the runs differ by ±" + ReportLabels.percent(largest) + " in " + worst
+            warnings.add("the runs differ by ±" + ReportLabels.percent(largest) + " in " + worst
                     + (others == 0
                             ? ""
                             : ", and widely in " + ReportLabels.counted(others, "other result", "other results"))
@@ -69,14 +70,14 @@ final class ReliabilityWarnings {
         }
     }
 
-    private static void length(ComparisonResult outcome, List<String> doubts) {
+    private static void length(ComparisonResult outcome, List<String> warnings) {
         List<String> brief = outcome.figures().stream()
                 .filter(metric -> outcome.names().stream()
                         .flatMap(name -> outcome.phases(name, metric).stream())
                         .anyMatch(phase -> phase.operations() / phase.perSecond() < SHORTEST_SECONDS))
                 .toList();
         if (!brief.isEmpty()) {
-            doubts.add(ReportLabels.list(brief)
+            warnings.add(ReportLabels.list(brief)
                     + " took less than a twentieth of a second, too short to measure reliably: raise --num.");
         }
     }

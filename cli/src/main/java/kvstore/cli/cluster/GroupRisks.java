@@ -22,7 +22,7 @@ final class GroupRisks {
 
     private static final String HAS_LEFT = " has left the cluster but still counts as a voter";
     private static final String IS_MISSING = " is missing";
-    private static final String MENDED = "; new replicas are created automatically";
+    private static final String SELF_HEALING = "; new replicas are created automatically";
 
     private final ClusterState state;
     private final Map<String, NodeState> nodes;
@@ -75,13 +75,14 @@ final class GroupRisks {
             return Optional.empty();
         }
         if (missing.isEmpty()) {
-            return Optional.of("only " + voters.size() + (voters.size() == 1 ? " node has" : " nodes have")
-                    + " their data" + (nodes.size() < LEAST_NODES ? "; 'kv cluster add' adds another one" : MENDED));
+            return Optional.of(
+                    "only " + voters.size() + (voters.size() == 1 ? " node has" : " nodes have") + " their data"
+                            + (nodes.size() < LEAST_NODES ? "; 'kv cluster add' adds another one" : SELF_HEALING));
         }
         return Optional.of(missing.entrySet().stream()
                         .map(node -> node.getKey() + node.getValue())
                         .collect(Collectors.joining(", and "))
-                + (missing.containsValue(HAS_LEFT) ? MENDED : "")
+                + (missing.containsValue(HAS_LEFT) ? SELF_HEALING : "")
                 + (missing.containsValue(IS_MISSING) ? "; replace or remove it if it does not come back" : ""));
     }
 

@@ -30,8 +30,8 @@ public final class LocalNetwork {
         }
         List<String> ofOne = cutsOf(one);
         List<String> ofOther = cutsOf(other);
-        tell(one, with(ofOne, other));
-        tell(other, with(ofOther, one));
+        setPartitions(one, with(ofOne, other));
+        setPartitions(other, with(ofOther, one));
     }
 
     private static List<String> cutsOf(LocalNode node) throws IOException {
@@ -47,7 +47,7 @@ public final class LocalNetwork {
                 .toList();
     }
 
-    private static void tell(LocalNode node, List<String> cutOff) throws IOException {
+    private static void setPartitions(LocalNode node, List<String> cutOff) throws IOException {
         try (NodeClient asked = node.client()) {
             asked.cutOff(cutOff);
         }
@@ -57,7 +57,7 @@ public final class LocalNetwork {
     public void heal() throws IOException {
         for (LocalNode node : nodes) {
             if (node.runs()) {
-                tell(node, List.of());
+                setPartitions(node, List.of());
             }
         }
     }

@@ -66,7 +66,7 @@ final class LockedCommand implements Closeable {
     /** Starts a watchdog that terminates the process tree if this JVM is killed. */
     private Closeable guard() throws IOException {
         try {
-            return command.guard(patience());
+            return command.guard(gracePeriod());
         } catch (IOException e) {
             context.note("kv: there is no program 'sh', so the command would keep running if kv were killed");
             return () -> {};
@@ -83,7 +83,7 @@ final class LockedCommand implements Closeable {
     @Override
     public void close() throws IOException {
         try {
-            List<ProcessHandle> remaining = command.end(patience());
+            List<ProcessHandle> remaining = command.end(gracePeriod());
             if (remaining.isEmpty()) {
                 lease.close();
             } else {
@@ -102,7 +102,7 @@ final class LockedCommand implements Closeable {
      * third of its TTL remains before another client can acquire the lock, so the wait must end within that time. The
      * limit also applies while the lease is held, because it may be lost during the wait.
      */
-    private Duration patience() {
+    private Duration gracePeriod() {
         Duration left = timeToLive.dividedBy(lease.isHeld() ? 3 : 6);
         return left.compareTo(TIMEOUT) < 0 ? left : TIMEOUT;
     }

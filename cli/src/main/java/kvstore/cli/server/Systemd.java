@@ -25,7 +25,7 @@ public final class Systemd {
 
     /** Reports that the server accepts requests. A failed notification does not stop the server. */
     public static void notifyReady(CommandContext context) {
-        tell(context, "--ready");
+        notifySystemd(context, "--ready");
     }
 
     /**
@@ -39,10 +39,10 @@ public final class Systemd {
 
     /** Sets the status line that {@code systemctl status} shows. */
     public static void notifyState(CommandContext context, String line) {
-        tell(context, "--status=" + line);
+        notifySystemd(context, "--status=" + line);
     }
 
-    private static void tell(CommandContext context, String what) {
+    private static void notifySystemd(CommandContext context, String what) {
         if (context.environment().variable(SOCKET) == null) {
             return;
         }

@@ -44,10 +44,10 @@ final class BugOptions {
     }
 
     /** Prints the selected bug and what detects it. The exit status reports whether it was detected in every engine. */
-    int tell(CommandContext context, long seed) throws IOException, InterruptedException {
+    int showBug(CommandContext context, long seed) throws IOException, InterruptedException {
         Optional<StorageEngine> engine = context.flags().chosenEngine();
         if (engine.isEmpty() && named() instanceof TestedBug tested) {
-            return tell(context, tested);
+            return showBug(context, tested);
         }
         PlantedBug bug = ofEngine();
         PlantedBug planted = engine.isPresent() ? in(engine.get(), bug) : bug;
@@ -59,7 +59,7 @@ final class BugOptions {
         return hunt.foundEverywhere() ? ExitStatus.DONE : ExitStatus.NOT_FOUND;
     }
 
-    private static int tell(CommandContext context, TestedBug bug) throws IOException, InterruptedException {
+    private static int showBug(CommandContext context, TestedBug bug) throws IOException, InterruptedException {
         SourceTree tree = SourceTree.find();
         print(context, BugText.introduction(bug, new Planting(tree)));
         context.out().println("");

@@ -116,7 +116,7 @@ public final class CrashLabCommand extends Subcommand {
             return bugs.list(context);
         }
         if (bugs.name != null && !given("--scenario", "--states", "--state", "--html")) {
-            return bugs.tell(context, seed);
+            return bugs.showBug(context, seed);
         }
         if (state != null) {
             refuseBeside("--state", "--states", "--html");

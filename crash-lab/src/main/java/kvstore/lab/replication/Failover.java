@@ -107,17 +107,17 @@ final class Failover {
         copies.get(0).connected = false;
         lost.connected = false;
         failedOver = true;
-        tell("n1 and " + lost.name + " are cut off"
+        logEvent("n1 and " + lost.name + " are cut off"
                 + (mode.asksTheOldLeader() ? ", and client 3 is on the side of n1" : ""));
         List<SimulatedReplica> reached = connected();
         SimulatedReplica next = furthest(reached);
-        tell("the operator reaches " + names(reached) + promotes() + next.name);
+        logEvent("the operator reaches " + names(reached) + promotes() + next.name);
         if (mode.twoOperators()) {
             lost.connected = true;
             List<SimulatedReplica> others = new ArrayList<>(connected());
             others.remove(next);
             SimulatedReplica rival = furthest(others);
-            tell("another operator reaches " + names(others) + promotes() + rival.name);
+            logEvent("another operator reaches " + names(others) + promotes() + rival.name);
             if (mode.votes()) {
                 promote(elected(next, rival));
             } else {
@@ -155,11 +155,11 @@ final class Failover {
                     (random.nextBoolean() ? forOne : forOther).add(copy);
                 }
             }
-            tell("in epoch " + epoch + ", " + one.name + " has the votes of " + names(forOne) + ", and " + other.name
-                    + " those of " + names(forOther));
+            logEvent("in epoch " + epoch + ", " + one.name + " has the votes of " + names(forOne) + ", and "
+                    + other.name + " those of " + names(forOther));
             for (List<SimulatedReplica> votes : List.of(forOne, forOther)) {
                 if (votes.size() > copies.size() / 2) {
-                    tell(votes.get(0).name + " has a majority, and leads");
+                    logEvent(votes.get(0).name + " has a majority, and leads");
                     return votes.get(0);
                 }
             }
@@ -177,7 +177,8 @@ final class Failover {
         clients.get(0).moveTo(next.leading());
         clients.get(1).moveTo(rival.leading());
         live(STEPS_BETWEEN);
-        tell("the other operator points the rest at " + rival.name + "; if they are refused, they copy all data again");
+        logEvent("the other operator points the rest at " + rival.name
+                + "; if they are refused, they copy all data again");
         followAll(rival, next);
     }
 
@@ -218,7 +219,7 @@ final class Failover {
         }
     }
 
-    private void tell(String what) {
+    private void logEvent(String what) {
         now += NANOS;
         story.add(String.format(Locale.ROOT, "%10.1f  %s", now / 1_000.0, what));
     }
