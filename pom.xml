@@ -24,6 +24,7 @@
     <module>week11-transactions</module>
     <module>embedded</module>
     <module>client</module>
+    <module>kafka-streams</module>
     <module>cli</module>
     <module>benchmarks</module>
     <module>crash-lab</module>
@@ -73,6 +74,7 @@
     <jline.version>4.5.0</jline.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.14.4</junit.version>
+    <kafka.version>4.4.0</kafka.version>
     <lettuce.version>7.5.0.RELEASE</lettuce.version>
     <lincheck.version>3.7</lincheck.version>
     <lz4.version>1.14.1</lz4.version>

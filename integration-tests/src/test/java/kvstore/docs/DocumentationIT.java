@@ -239,6 +239,7 @@ class DocumentationIT {
             "mvn clean test-compile -Pstatic-analysis", // run by .ci/run
             // This one writes outside of the project.
             "mvn -Dmaven.test.skip -Dmaven.install.skip -pl embedded -am install",
+            "mvn -Dmaven.test.skip -Dmaven.install.skip -pl kafka-streams -am install",
             "./kv compare --engines lsm,leveled,leveled:filter=0,leveled:compression=none,leveled:compression=zstd,leveled:cache=0,leveled:compaction=tiered"
                     + " --workloads fillrandom,readrandom,readmissing,readseq --num 300000 --memtable-size 1MB --compressible 50",
             "./kv compare"); // slow, and its output differs between machines

@@ -1,0 +1,208 @@
+package kvstore.kafka;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import kvstore.Cursor;
+import kvstore.Durability;
+import kvstore.LocalStore;
+import kvstore.StoreOptions;
+import kvstore.TimeSource;
+import kvstore.WriteBatch;
+import kvstore.io.Closing;
+import kvstore.leveled.LeveledEngine;
+import kvstore.watch.StorePicture;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.streams.KeyValue;
+import org.apache.kafka.streams.processor.StateStoreContext;
+import org.apache.kafka.streams.query.Position;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The engine of a state store, from the assignment of a task until its revocation. The engine has no write-ahead log,
+ * because the changelog topic serves as one: after a crash, Kafka Streams replays the changelog from the last offset
+ * that was flushed.
+ *
+ * <p><b>Threads.</b> Not thread-safe.
+ */
+final class TaskStore implements Closeable {
+    /**
+     * The time after which a commit starts a flush. Otherwise a store with few writes could keep an old offset for days,
+     * and log compaction could remove tombstones that it needs after a crash.
+     */
+    static final long FLUSH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+    private static final Logger LOG = LoggerFactory.getLogger(TaskStore.class);
+    private static final int MAX_BATCH_BYTES = 1 << 20;
+    private static final int MAX_COUNTED_ENTRIES = 1_000;
+
+    private final StateStoreContext context;
+    private final SharedResources shared;
+    private final LocalStore engine;
+    private final StoreMetadata metadata;
+    private final Position position;
+    private final TimeSource time;
+    private long lastFlushNanos;
+
+    private TaskStore(
+            StateStoreContext context,
+            SharedResources shared,
+            LocalStore engine,
+            StoreMetadata metadata,
+            TimeSource time)
+            throws IOException {
+        this.context = context;
+        this.shared = shared;
+        this.engine = engine;
+        this.metadata = metadata;
+        this.position = metadata.committedPosition();
+        this.time = time;
+        this.lastFlushNanos = time.steadyNanos();
+    }
+
+    /** Opens or creates the store with this name in the task's state directory. */
+    static TaskStore open(String name, String format, StateStoreContext context, StoreOptions options)
+            throws IOException {
+        StoreConfig config = StoreConfig.parse(context.appConfigs());
+        Path task = context.stateDir().toPath();
+        if (options.disk().exists(task.resolve("rocksdb").resolve(name))) {
+            // Kafka Streams could apply RocksDB's checkpoint to the empty store, and skip the restoration.
+            throw incompatible(task, "RocksDB's files for this store");
+        }
+        SharedResources shared = SharedResources.acquire(config.budget());
+        LocalStore engine = null;
+        try {
+            engine = new LeveledEngine()
+                    .open(
+                            task.resolve(name),
+                            options.withDurability(Durability.NONE).withResources(shared.resources()));
+            StoreMetadata metadata = new StoreMetadata(engine);
+            String storedFormat = metadata.claimFormat(format);
+            if (!storedFormat.equals(format)) {
+                throw incompatible(task, "values in the format '" + storedFormat + "' instead of '" + format + "'");
+            }
+            if (config.exactlyOnce() && metadata.hasUncommittedWrites()) {
+                LOG.warn("emptying a state store that may contain aborted writes: directory={}", task.resolve(name));
+                engine.deleteRange(DataKeys.ALL);
+                metadata.reset();
+            }
+            return new TaskStore(context, shared, engine, metadata, options.timeSource());
+        } catch (IOException | RuntimeException | Error e) {
+            try (shared) {
+                if (engine != null) {
+                    Closing.after(e, engine);
+                }
+            }
+            throw e;
+        }
+    }
+
+    private static IOException incompatible(Path task, String contents) {
+        return new IOException(task + " contains " + contents + "; delete that directory, or call"
+                + " KafkaStreams.cleanUp() before start(), so that the state is restored from its changelog");
+    }
+
+    LocalStore engine() {
+        return engine;
+    }
+
+    /** Returns the live position: the offsets of the latest input records that were written. */
+    Position position() {
+        return position;
+    }
+
+    /** Writes a value, or deletes the key if the value is {@code null}. */
+    void put(byte[] key, byte @Nullable [] value) throws IOException {
+        metadata.beforeWrite();
+        if (value == null) {
+            engine.delete(DataKeys.encode(key));
+        } else {
+            engine.put(DataKeys.encode(key), value);
+        }
+        advancePosition();
+    }
+
+    void putAll(Collection<KeyValue<byte[], byte[]>> entries) throws IOException {
+        metadata.beforeWrite();
+        writeInBatches(entries);
+        advancePosition();
+    }
+
+    /** Applies changelog records. They are already committed, and applying them again after a crash is harmless. */
+    void restore(Collection<KeyValue<byte[], byte[]>> records) throws IOException {
+        writeInBatches(records);
+    }
+
+    private void writeInBatches(Collection<KeyValue<byte[], byte[]>> entries) throws IOException {
+        WriteBatch batch = new WriteBatch();
+        long bytes = 0;
+        for (KeyValue<byte[], byte[]> entry : entries) {
+            byte[] key = DataKeys.encode(entry.key);
+            bytes += key.length;
+            if (entry.value == null) {
+                batch.delete(key);
+            } else {
+                batch.put(key, entry.value);
+                bytes += entry.value.length;
+            }
+            if (bytes >= MAX_BATCH_BYTES) {
+                engine.write(batch);
+                batch.clear();
+                bytes = 0;
+            }
+        }
+        engine.write(batch);
+    }
+
+    private void advancePosition() {
+        context.recordMetadata()
+                .filter(input -> input.topic() != null) // a punctuation has no input record
+                .ifPresent(input -> position.withComponent(input.topic(), input.partition(), input.offset()));
+    }
+
+    /** Records the offsets after the data, without waiting for the disk. */
+    void commit(Map<TopicPartition, @Nullable Long> offsets) throws IOException {
+        metadata.commit(offsets, position);
+        long now = time.steadyNanos();
+        if (now - lastFlushNanos >= FLUSH_INTERVAL_NANOS) {
+            lastFlushNanos = now;
+            var unused = engine.flushAsync(); // after a failed flush, the next write or commit throws
+        }
+    }
+
+    @Nullable
+    Long committedOffset(TopicPartition partition) throws IOException {
+        return metadata.committedOffset(partition);
+    }
+
+    /** Counts the keys of a small store. For a larger one, the result includes overwrites that are not yet compacted. */
+    long approximateNumEntries() throws IOException {
+        try (Cursor cursor = engine.scan(DataKeys.ALL)) {
+            for (int count = 0; count <= MAX_COUNTED_ENTRIES; count++) {
+                if (!cursor.next()) {
+                    return count;
+                }
+            }
+        }
+        StorePicture picture = engine.picture();
+        return picture.memtables().stream()
+                        .mapToLong(StorePicture.MemtablePart::entries)
+                        .sum()
+                + picture.tables().stream()
+                        .mapToLong(StorePicture.TablePart::entries)
+                        .sum();
+    }
+
+    /** Makes all writes durable, and releases the directory. */
+    @Override
+    public void close() throws IOException {
+        try (shared) {
+            engine.close();
+        }
+    }
+}
