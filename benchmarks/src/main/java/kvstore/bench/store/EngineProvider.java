@@ -6,13 +6,10 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import kvstore.Compression;
 import kvstore.Cursor;
-import kvstore.Durability;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
-import kvstore.StoreOptions;
 import kvstore.StoreStats;
-import kvstore.TableOptions;
 import org.jspecify.annotations.Nullable;
 
 /** Benchmark adapter for this project's engines. */
@@ -37,12 +34,7 @@ record EngineProvider(StorageEngine engine) implements SubjectProvider {
 
     @Override
     public Subject open(Path directory, Settings settings) throws IOException {
-        StoreOptions options = StoreOptions.defaults()
-                .withDurability(settings.sync() ? Durability.SYNC : Durability.OS)
-                .withMemtableBytes(settings.memtableBytes())
-                .withBlockCacheBytes(settings.cacheBytes())
-                .withTables(TableOptions.DEFAULTS.withCompression(settings.compression()));
-        return new EngineSubject(engine.open(directory, options));
+        return new EngineSubject(engine.open(directory, settings.storeOptions()));
     }
 
     private record EngineSubject(KeyValueStore store) implements Subject {

@@ -4,6 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import kvstore.Compression;
+import kvstore.Durability;
+import kvstore.StoreOptions;
+import kvstore.TableOptions;
 
 /** Factory for a store that can be benchmarked, discovered through {@link java.util.ServiceLoader}. */
 public interface SubjectProvider {
@@ -45,5 +48,14 @@ public interface SubjectProvider {
      * @param sync whether each write is fsynced before it returns; otherwise it is only passed to the operating system
      * @param compression the compression for stores that support it
      */
-    record Settings(boolean sync, long memtableBytes, long cacheBytes, Compression compression) {}
+    record Settings(boolean sync, long memtableBytes, long cacheBytes, Compression compression) {
+        /** Returns the corresponding options for this project's engines. */
+        public StoreOptions storeOptions() {
+            return StoreOptions.defaults()
+                    .withDurability(sync ? Durability.SYNC : Durability.OS)
+                    .withMemtableBytes(memtableBytes)
+                    .withBlockCacheBytes(cacheBytes)
+                    .withTables(TableOptions.DEFAULTS.withCompression(compression));
+        }
+    }
 }

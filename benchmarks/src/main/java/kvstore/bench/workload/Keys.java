@@ -39,6 +39,13 @@ public final class Keys {
         digits(2 * i, key);
     }
 
+    /** Returns the i-th key in sorted order, as a new array. */
+    public static byte[] inOrder(long i) {
+        byte[] key = new byte[BYTES];
+        inOrder(i, key);
+        return key;
+    }
+
     /** Writes the absent key that follows the i-th sorted key into {@code key}. */
     public static void missingBehind(long i, byte[] key) {
         digits(2 * i + 1, key);

@@ -23,6 +23,7 @@ import kvstore.bench.clusters.etcd.PutRequest;
 import kvstore.bench.clusters.etcd.RangeRequest;
 import kvstore.bench.clusters.etcd.StatusRequest;
 import kvstore.bench.clusters.etcd.StatusResponse;
+import kvstore.bench.workload.Transfers;
 
 /**
  * etcd with default settings; {@code etcd} must be on the path. The client sends requests to the leader, which is
@@ -30,8 +31,8 @@ import kvstore.bench.clusters.etcd.StatusResponse;
  */
 final class EtcdCluster implements Cluster {
     private static final int NODES = 3;
-    private static final int FIRST_PORT = 18_501;
-    private static final int FIRST_PEER_PORT = 18_601;
+    private static final int FIRST_PORT = 20_501; // clear of the ports of our cluster, which may run too
+    private static final int FIRST_PEER_PORT = 20_601;
     private static final long START_SECONDS = 60;
 
     private final Path directory;
@@ -99,6 +100,10 @@ final class EtcdCluster implements Cluster {
             }
         }
         return false;
+    }
+
+    Transfers.Bank bank() {
+        return new EtcdBank(channels.get(leader));
     }
 
     @Override
@@ -176,7 +181,7 @@ final class EtcdCluster implements Cluster {
     @Override
     public void close() {
         channels.forEach(ManagedChannel::shutdownNow);
-        nodes.forEach(Process::destroyForcibly);
+        nodes.forEach(node -> node.destroyForcibly().onExit().join()); // before their directory is deleted
     }
 
     private static final class Answer<T> implements StreamObserver<T> {

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.Cursor;
 import kvstore.KeyRange;
+import kvstore.bench.workload.Transfers;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodeProcesses;
@@ -93,6 +94,10 @@ final class OurCluster implements Cluster {
         return client;
     }
 
+    Transfers.Bank bank() {
+        return new Transfers.StoreBank(client());
+    }
+
     @Override
     public CompletableFuture<?> put(byte[] key, byte[] value) {
         return client().putAsync(key, value);
@@ -139,6 +144,9 @@ final class OurCluster implements Cluster {
         if (client != null) {
             client.close();
         }
-        processes().forEach(ProcessHandle::destroyForcibly);
+        for (ProcessHandle node : processes()) {
+            node.destroyForcibly();
+            node.onExit().join(); // before its directory is deleted
+        }
     }
 }

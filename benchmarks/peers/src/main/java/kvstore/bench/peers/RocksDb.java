@@ -66,6 +66,26 @@ public class RocksDb implements SubjectProvider {
 
     @Override
     public Subject open(Path directory, Settings settings) throws IOException {
+        Configuration configuration = configure(settings);
+        try {
+            return new Opened(
+                    RocksDB.open(configuration.options(), directory.toString()), configuration.writes(), configuration);
+        } catch (RocksDBException e) {
+            throw new IOException(e);
+        }
+    }
+
+    /** The native objects that configure a database. Close them after the database. */
+    record Configuration(Options options, WriteOptions writes, HyperClockCache cache, BloomFilter filter) {
+        void close() {
+            writes.close();
+            options.close();
+            cache.close();
+            filter.close();
+        }
+    }
+
+    Configuration configure(Settings settings) {
         loadLibraries();
         HyperClockCache cache = new HyperClockCache(settings.cacheBytes(), 0, -1, false); // 0: estimate the entry size
         BlockBasedTableConfig tables = new BlockBasedTableConfig().setBlockCache(cache);
@@ -82,12 +102,7 @@ public class RocksDb implements SubjectProvider {
         if (filtered) {
             options.setMemtablePrefixBloomSizeRatio(MEMTABLE_FILTER_RATIO).setMemtableWholeKeyFiltering(true);
         }
-        try {
-            WriteOptions writes = new WriteOptions().setSync(settings.sync());
-            return new Opened(RocksDB.open(options, directory.toString()), writes, options, cache, filter);
-        } catch (RocksDBException e) {
-            throw new IOException(e);
-        }
+        return new Configuration(options, new WriteOptions().setSync(settings.sync()), cache, filter);
     }
 
     private static CompressionType compressionType(Compression compression) {
@@ -98,8 +113,7 @@ public class RocksDb implements SubjectProvider {
         };
     }
 
-    private record Opened(RocksDB db, WriteOptions writes, Options options, HyperClockCache cache, BloomFilter filter)
-            implements Subject {
+    private record Opened(RocksDB db, WriteOptions writes, Configuration configuration) implements Subject {
         @Override
         public void put(byte[] key, byte[] value) throws IOException {
             try {
@@ -148,10 +162,7 @@ public class RocksDb implements SubjectProvider {
         @Override
         public void close() {
             db.close();
-            writes.close();
-            options.close();
-            cache.close();
-            filter.close();
+            configuration.close();
         }
     }
 }

@@ -1,0 +1,82 @@
+package kvstore.bench.clusters;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.Channel;
+import java.util.List;
+import kvstore.bench.clusters.etcd.Compare;
+import kvstore.bench.clusters.etcd.KVGrpc;
+import kvstore.bench.clusters.etcd.KeyValue;
+import kvstore.bench.clusters.etcd.PutRequest;
+import kvstore.bench.clusters.etcd.RangeRequest;
+import kvstore.bench.clusters.etcd.RequestOp;
+import kvstore.bench.clusters.etcd.TxnRequest;
+import kvstore.bench.clusters.etcd.TxnResponse;
+import kvstore.bench.workload.Transfers;
+
+/**
+ * Transfers with etcd's read-then-compare pattern, in two round trips. The first reads both accounts from the leader's
+ * local state, which is safe because the second compares their revisions. A failed comparison returns the current
+ * values, so a retry needs only one round trip.
+ */
+final class EtcdBank implements Transfers.Bank {
+    private final KVGrpc.KVBlockingStub etcd;
+
+    EtcdBank(Channel leader) {
+        this.etcd = KVGrpc.newBlockingStub(leader);
+    }
+
+    @Override
+    public void create(List<byte[]> keys, byte[] balance) {
+        TxnRequest.Builder puts = TxnRequest.newBuilder();
+        keys.forEach(key -> puts.addSuccess(put(UnsafeByteOperations.unsafeWrap(key), balance)));
+        var unused = etcd.txn(puts.build());
+    }
+
+    @Override
+    public void transfer(byte[] from, byte[] to) {
+        List<RequestOp> reads = List.of(get(from), get(to));
+        TxnResponse response =
+                etcd.txn(TxnRequest.newBuilder().addAllSuccess(reads).build());
+        do {
+            TxnRequest.Builder commit = TxnRequest.newBuilder().addAllFailure(reads);
+            update(commit, response.getResponses(0).getResponseRange().getKvs(0), -1);
+            update(commit, response.getResponses(1).getResponseRange().getKvs(0), 1);
+            response = etcd.txn(commit.build());
+        } while (!response.getSucceeded());
+    }
+
+    private static void update(TxnRequest.Builder commit, KeyValue account, long amount) {
+        commit.addCompare(Compare.newBuilder()
+                        .setTarget(Compare.Target.MOD)
+                        .setKey(account.getKey())
+                        .setModRevision(account.getModRevision()))
+                .addSuccess(put(account.getKey(), Transfers.add(account.getValue().toByteArray(), amount)));
+    }
+
+    @Override
+    public List<byte[]> balances() {
+        ByteString unbounded = ByteString.copyFrom(new byte[] {0});
+        RangeRequest all = RangeRequest.newBuilder()
+                .setKey(unbounded)
+                .setRangeEnd(unbounded)
+                .build();
+        return etcd.withMaxInboundMessageSize(Integer.MAX_VALUE).range(all).getKvsList().stream()
+                .map(account -> account.getValue().toByteArray())
+                .toList();
+    }
+
+    private static RequestOp get(byte[] key) {
+        return RequestOp.newBuilder()
+                .setRequestRange(RangeRequest.newBuilder()
+                        .setKey(UnsafeByteOperations.unsafeWrap(key))
+                        .setSerializable(true))
+                .build();
+    }
+
+    private static RequestOp put(ByteString key, byte[] value) {
+        return RequestOp.newBuilder()
+                .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(UnsafeByteOperations.unsafeWrap(value)))
+                .build();
+    }
+}
