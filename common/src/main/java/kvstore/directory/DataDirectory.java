@@ -131,23 +131,37 @@ public final class DataDirectory implements Closeable {
 
     /** Returns whether the directory may contain entries with a TTL. */
     public boolean mayHaveExpiringEntries() {
-        return format >= StoreFile.WITH_EXPIRING_ENTRIES;
+        return StoreFile.allowsExpiry(format);
     }
 
     /** Like {@link #mayHaveExpiringEntries()}, for any directory. Takes no lock. */
     public static boolean mayHaveExpiringEntries(Path path, Disk disk) throws IOException {
         return storeFile(path, disk)
-                .filter(store -> store.format() >= StoreFile.WITH_EXPIRING_ENTRIES)
+                .filter(store -> StoreFile.allowsExpiry(store.format()))
                 .isPresent();
     }
 
     /**
      * Upgrades the directory format to allow entries with a TTL. Programs without TTL support then refuse to open it.
      */
-    public void allowExpiringEntries() throws IOException {
+    public synchronized void allowExpiringEntries() throws IOException {
+        upgradeTo(mayHaveRangeTombstones() ? StoreFile.WITH_BOTH : StoreFile.WITH_EXPIRING_ENTRIES);
+    }
+
+    /** Returns whether the directory's logs and manifest may contain range deletions. */
+    public boolean mayHaveRangeTombstones() {
+        return StoreFile.allowsRanges(format);
+    }
+
+    /** Upgrades the directory format to allow range tombstones. Programs without them then refuse to open it. */
+    public synchronized void allowRangeTombstones() throws IOException {
+        upgradeTo(mayHaveExpiringEntries() ? StoreFile.WITH_BOTH : StoreFile.WITH_RANGE_TOMBSTONES);
+    }
+
+    private void upgradeTo(int newFormat) throws IOException {
         String engine = engineOf(path, disk).orElseThrow(() -> missing(file(FileNames.STORE)));
-        claim(path, new StoreFile(engine, StoreFile.WITH_EXPIRING_ENTRIES), disk);
-        format = StoreFile.WITH_EXPIRING_ENTRIES;
+        claim(path, new StoreFile(engine, newFormat), disk);
+        format = newFormat;
     }
 
     /** Creates the target directory of a copy. If the directory exists, it must be empty. */

@@ -24,11 +24,25 @@ record StoreFile(String engine, int format) {
      */
     static final int WITH_EXPIRING_ENTRIES = 2;
 
+    /** The format that allows range tombstones but no TTLs, so that such a store does not pay for TTL support. */
+    static final int WITH_RANGE_TOMBSTONES = 3;
+
+    /** The newest format, which allows both TTLs and range tombstones. */
+    static final int WITH_BOTH = 4;
+
     private static final int MAX_BYTES = 256;
     private static final Pattern LINE = Pattern.compile("kvstore ([a-z0-9-]{1,64}) format ([0-9]{1,9})\n");
 
     StoreFile(String engine) {
         this(engine, FIRST_FORMAT);
+    }
+
+    static boolean allowsExpiry(int format) {
+        return format == WITH_EXPIRING_ENTRIES || format == WITH_BOTH;
+    }
+
+    static boolean allowsRanges(int format) {
+        return format >= WITH_RANGE_TOMBSTONES;
     }
 
     byte[] encode() {
@@ -42,8 +56,8 @@ record StoreFile(String engine, int format) {
                 LINE,
                 "the engine's name, a format version and a checksum");
         int version = Integer.parseInt(line.group(2));
-        if (version > WITH_EXPIRING_ENTRIES) {
-            throw new UnsupportedFormatException(file, "directory format", version, WITH_EXPIRING_ENTRIES);
+        if (version > WITH_BOTH) {
+            throw new UnsupportedFormatException(file, "directory format", version, WITH_BOTH);
         }
         return new StoreFile(line.group(1), version);
     }

@@ -47,7 +47,8 @@ public final class FirstLog {
     }
 
     private static boolean isUnused(DataDirectory directory) throws IOException {
-        try (LogReader reader = LogReader.open(directory.disk(), directory.file(FileNames.LOG))) {
+        try (LogReader reader =
+                LogReader.open(directory.disk(), directory.file(FileNames.LOG)).allowingRanges(true)) {
             return reader.number() == NUMBER
                     && reader.firstSequence() == SEQUENCE
                     && reader.next() instanceof ReadResult.EndOfLog;

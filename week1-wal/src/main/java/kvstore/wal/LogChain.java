@@ -22,6 +22,11 @@ public final class LogChain {
         void begin(long logNumber) throws IOException;
 
         void batch(ReadResult.Batch batch);
+
+        /** Returns whether the logs may contain range deletions; see {@link LogReader#allowingRanges}. */
+        default boolean allowsRanges() {
+            return false;
+        }
     }
 
     /**
@@ -63,7 +68,7 @@ public final class LogChain {
     private static Outcome replay(Disk disk, List<Path> logs, Handler handler) throws IOException {
         Outcome soFar = null;
         for (int i = 0; i < logs.size(); i++) {
-            try (LogReader reader = LogReader.open(disk, logs.get(i))) {
+            try (LogReader reader = LogReader.open(disk, logs.get(i)).allowingRanges(handler.allowsRanges())) {
                 if (soFar != null && reader.firstSequence() != soFar.nextSequence()) {
                     long lost = checkHole(disk, logs, i, reader, soFar);
                     return withTornTail(soFar, lost);

@@ -9,6 +9,7 @@ import kvstore.UnsupportedFormatException;
 import kvstore.codec.ExpiringValue;
 import kvstore.codec.LittleEndian;
 import kvstore.codec.OperationCursor;
+import kvstore.codec.Operations;
 import kvstore.fields.FieldCutter;
 import kvstore.fields.FieldSink;
 import kvstore.fields.FieldType;
@@ -201,9 +202,13 @@ public final class LogFields {
             String kind = switch (operations.kind()) {
                 case PUT -> "a put";
                 case DELETE -> "a delete";
-                case DELETE_RANGE -> throw operations.kind().unsupported();
+                case DELETE_RANGE -> "a range deletion";
             };
             cutter.field(1, "kind", FieldType.U8, kind);
+            if (operations.kind() == Operations.Kind.DELETE_RANGE) {
+                cutBounds(operations, from + 1);
+                continue;
+            }
             cutter.field(operations.keyOffset() - from - 1, "key length", FieldType.VARINT);
             cutter.field(operations.keyLength(), "key", FieldType.TEXT);
             if (operations.kind().hasValue()) {
@@ -216,6 +221,15 @@ public final class LogFields {
             }
         }
         cutter.field(operations.remaining(), "bytes", FieldType.BYTES, "no operation");
+    }
+
+    private void cutBounds(OperationCursor range, int start) throws IOException {
+        int fromEnd = range.keyOffset() + range.keyLength();
+        String remark = range.valueLength() == 0 ? "no upper bound" : "";
+        cutter.field(range.keyOffset() - start, "from length", FieldType.VARINT);
+        cutter.field(range.keyLength(), "from", FieldType.TEXT);
+        cutter.field(range.valueOffset() - fromEnd, "to length", FieldType.VARINT, remark);
+        cutter.field(range.valueLength(), "to", FieldType.TEXT);
     }
 
     /** Emits the TTL header of the value, if it has one, and returns the header's length. */

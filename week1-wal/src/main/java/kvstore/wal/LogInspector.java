@@ -26,7 +26,7 @@ public final class LogInspector {
      * @throws CorruptionException if the log is corrupt, after the lines for the preceding records have been emitted
      */
     public static void describe(Disk disk, Path file, Consumer<String> lines) throws IOException {
-        try (LogReader reader = LogReader.open(disk, file)) {
+        try (LogReader reader = LogReader.open(disk, file).allowingRanges(true)) {
             lines.accept("log " + file + ": " + disk.size(file) + " bytes, format " + reader.version());
             lines.accept("log number " + reader.number() + ", first sequence " + reader.firstSequence() + ", synced_to "
                     + reader.syncedTo() + ", header checksum ok");
@@ -65,7 +65,9 @@ public final class LogInspector {
             String line = switch (operations.kind()) {
                 case PUT -> "  put " + key + " = " + shownValue(operations);
                 case DELETE -> "  delete " + key;
-                case DELETE_RANGE -> throw operations.kind().unsupported();
+                case DELETE_RANGE ->
+                    "  delete range from " + key + " to "
+                            + (operations.valueLength() == 0 ? "the end" : Printable.of(operations.value()));
             };
             lines.accept(line);
         }

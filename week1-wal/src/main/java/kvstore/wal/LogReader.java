@@ -3,12 +3,14 @@ package kvstore.wal;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import kvstore.CorruptionException;
 import kvstore.Limits;
 import kvstore.UnsupportedFormatException;
 import kvstore.codec.Crc32c;
 import kvstore.codec.LittleEndian;
 import kvstore.codec.OperationCursor;
+import kvstore.codec.Operations;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
 
@@ -50,6 +52,7 @@ public final class LogReader implements Closeable {
     private long position = LogFormat.FILE_HEADER_BYTES;
     private long nextSequence;
     private long syncedTo;
+    private boolean allowsRanges;
 
     private LogReader(Path path, LogFormat.FileHeader header, ReadFile file, long size) throws IOException {
         this.path = path;
@@ -86,9 +89,9 @@ public final class LogReader implements Closeable {
         }
     }
 
-    /** Creates a reader over an open file, which the caller must close. */
+    /** Creates a reader for inspecting an open file, which the caller must close. */
     static LogReader over(Path path, ReadFile file, long size) throws IOException {
-        return new LogReader(path, readHeader(path, file, size), file, size);
+        return new LogReader(path, readHeader(path, file, size), file, size).allowingRanges(true);
     }
 
     /**
@@ -98,7 +101,7 @@ public final class LogReader implements Closeable {
     static LogReader overUnchecked(Path path, ReadFile file, long size) throws IOException {
         byte[] header = new byte[LogFormat.FILE_HEADER_BYTES];
         file.read(0, header, 0, header.length);
-        return new LogReader(path, LogFormat.FileHeader.decode(header), file, size);
+        return new LogReader(path, LogFormat.FileHeader.decode(header), file, size).allowingRanges(true);
     }
 
     /** Returns whether the file starts with the magic number of a log. */
@@ -173,6 +176,17 @@ public final class LogReader implements Closeable {
         return room ? contentEnd : size;
     }
 
+    /**
+     * Sets whether the log may contain range deletions. By default they are corruption, because only one engine writes
+     * them, and only after it has upgraded its directory's format.
+     *
+     * @return this reader
+     */
+    public LogReader allowingRanges(boolean allowed) {
+        allowsRanges = allowed;
+        return this;
+    }
+
     /** Positions the reader at the record with the given offset and first sequence number. */
     public void skipTo(long offset, long sequence) {
         position = offset;
@@ -221,7 +235,7 @@ public final class LogReader implements Closeable {
 
     private ReadResult accept(long sequence, int count, int length, int payload, long recordSyncedTo)
             throws CorruptionException {
-        checkOperations(window.bytes(), payload, length, count);
+        boolean hasRanges = checkOperations(window.bytes(), payload, length, count);
         long offset = position;
         position += LogFormat.RECORD_HEADER_BYTES + length;
         nextSequence += count;
@@ -230,7 +244,7 @@ public final class LogReader implements Closeable {
             return new ReadResult.Mark(offset, true);
         }
         operations.reset(window.bytes(), payload, length);
-        return batch.at(offset, sequence, count);
+        return batch.at(offset, sequence, count, hasRanges);
     }
 
     /**
@@ -284,16 +298,38 @@ public final class LogReader implements Closeable {
         return new ReadResult.Mark(offset, false);
     }
 
-    private void checkOperations(byte[] bytes, int payload, int length, int count) throws CorruptionException {
+    /** Validates a payload, and returns whether it has a range deletion. */
+    private boolean checkOperations(byte[] bytes, int payload, int length, int count) throws CorruptionException {
         operations.reset(bytes, payload, length);
         int found = 0;
-        while (operations.next()) {
+        boolean hasRanges = false;
+        for (int start = payload; operations.next(); start = operations.offset()) {
             found++;
+            if (operations.kind() == Operations.Kind.DELETE_RANGE) {
+                checkRange(position + LogFormat.RECORD_HEADER_BYTES + (start - payload));
+                hasRanges = true;
+            }
         }
         if (operations.malformed() || found != count) {
             long offset = position + LogFormat.RECORD_HEADER_BYTES + (operations.offset() - payload);
             throw new CorruptionException(
                     path, offset, count + " operations", found + (operations.malformed() ? " and other bytes" : ""));
+        }
+        return hasRanges;
+    }
+
+    private void checkRange(long offset) throws CorruptionException {
+        if (!allowsRanges) {
+            throw new CorruptionException(
+                    path,
+                    offset,
+                    "a put or a delete, as the store's format has no range tombstones",
+                    "a range deletion");
+        }
+        if (Math.max(operations.keyLength(), operations.valueLength()) > Limits.MAX_KEY_BYTES + 1
+                || (operations.valueLength() > 0
+                        && Arrays.compareUnsigned(operations.key(), operations.value()) >= 0)) {
+            throw new CorruptionException(path, offset, "the bounds of a range of keys", "invalid bounds");
         }
     }
 

@@ -21,13 +21,22 @@ public final class LogVerifier {
 
     /** Verifies a store's only log, which must contain all operations up to {@code durable}. */
     public static FileReport verify(Disk disk, Path file, long durable) throws IOException {
+        return verify(disk, file, durable, false);
+    }
+
+    /** Verifies one log of a directory, which may contain range deletions if the directory's format allows them. */
+    public static FileReport verify(DataDirectory directory, String name) throws IOException {
+        return verify(directory.disk(), directory.file(name), 0, directory.mayHaveRangeTombstones());
+    }
+
+    private static FileReport verify(Disk disk, Path file, long durable, boolean allowsRanges) throws IOException {
         if (!disk.exists(file)) {
             return new FileReport(file, KIND, 0, 0, "", Optional.of(DataDirectory.missing(file)));
         }
         long bytes = disk.size(file);
         long records = 0;
         String note = "";
-        try (LogReader reader = LogReader.open(disk, file)) {
+        try (LogReader reader = LogReader.open(disk, file).allowingRanges(allowsRanges)) {
             while (true) {
                 ReadResult result = reader.next();
                 if (result instanceof ReadResult.Batch) {

@@ -18,15 +18,17 @@ public sealed interface ReadResult {
         private long offset;
         private long sequence;
         private int count;
+        private boolean hasRanges;
 
         Batch(OperationCursor operations) {
             this.operations = operations;
         }
 
-        Batch at(long recordOffset, long firstSequence, int operationCount) {
+        Batch at(long recordOffset, long firstSequence, int operationCount, boolean ranges) {
             this.offset = recordOffset;
             this.sequence = firstSequence;
             this.count = operationCount;
+            this.hasRanges = ranges;
             return this;
         }
 
@@ -43,6 +45,11 @@ public sealed interface ReadResult {
         /** Returns the number of operations. */
         public int count() {
             return count;
+        }
+
+        /** Returns whether any operation is a range deletion. */
+        public boolean hasRanges() {
+            return hasRanges;
         }
 
         /** Returns the cursor over the operations, initially positioned before the first. */

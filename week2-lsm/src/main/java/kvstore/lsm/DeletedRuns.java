@@ -79,7 +79,7 @@ final class DeletedRuns {
         for (Operations batch : group) {
             operation.reset(batch);
             while (operation.next()) {
-                if (!operation.isDelete() && isInRun(operation)) {
+                if (operation.kind() == Operations.Kind.PUT && isInRun(operation)) {
                     truncate(operation.key());
                 }
             }

@@ -57,6 +57,11 @@ record LogFiles(
         return files;
     }
 
+    /** Returns whether the logs may contain range deletions. */
+    boolean allowsRanges() {
+        return tables.supportsRanges() && directory.mayHaveRangeTombstones();
+    }
+
     /** Checks that the log at the given index of {@link #needed} has the expected log number. */
     void checkNumber(int index, long number) throws CorruptionException {
         long expected = first + index;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
@@ -167,6 +168,11 @@ final class LsmRecovery {
             apply(loaders.get(loaders.size() - 1), batch.sequence(), batch.operations());
             lastOperations.set(lastOperations.size() - 1, batch.sequence() + batch.count() - 1);
         }
+
+        @Override
+        public boolean allowsRanges() {
+            return logs.allowsRanges();
+        }
     }
 
     /** Adds a batch to a memtable, assigning consecutive sequence numbers to its operations. */
@@ -185,7 +191,7 @@ final class LsmRecovery {
                             operation.valueOffset(),
                             operation.valueLength());
                 case DELETE -> memtable.delete(sequence, bytes, operation.keyOffset(), operation.keyLength());
-                case DELETE_RANGE -> throw operation.kind().unsupported();
+                case DELETE_RANGE -> memtable.deleteRange(sequence, WriteBatchInternal.range(operation));
             }
             sequence++;
         }

@@ -228,6 +228,19 @@ public final class LsmStore implements LocalStore {
     }
 
     @Override
+    public void deleteRange(KeyRange range) throws IOException {
+        if (tables.supportsRanges()) {
+            write(new WriteBatch().deleteRange(range));
+        } else {
+            LocalStore.super.deleteRange(range);
+        }
+    }
+
+    private boolean needsPointDeletes(WriteBatch batch) {
+        return WriteBatchInternal.hasRanges(batch) && !tables.supportsRanges();
+    }
+
+    @Override
     public void write(WriteBatch batch) throws IOException {
         write(batch, null);
     }
@@ -235,7 +248,7 @@ public final class LsmStore implements LocalStore {
     @Override
     public void write(WriteBatch batch, @Nullable Trace trace) throws IOException {
         Operations operations = WriteBatchInternal.operations(batch);
-        if (operations.hasRanges()) {
+        if (needsPointDeletes(batch)) {
             RangeDeletes.write(this, this::snapshot, batch);
         } else if (operations.isExpiring()) {
             writes.checkOpen();
@@ -247,7 +260,7 @@ public final class LsmStore implements LocalStore {
 
     @Override
     public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
-        if (WriteBatchInternal.hasRanges(batch)) {
+        if (needsPointDeletes(batch)) {
             RangeDeletes.writeIf(this, reads, batch);
         } else {
             validator.writeIf(
@@ -257,6 +270,13 @@ public final class LsmStore implements LocalStore {
 
     @Override
     public boolean tryWrite(WriteBatch batch) throws IOException {
+        if (needsPointDeletes(batch)) {
+            if (isBehind()) {
+                return false;
+            }
+            write(batch); // a transaction, which waits only if another writer fills the last memtable meanwhile
+            return true;
+        }
         Operations operations = WriteBatchInternal.operations(batch);
         if (!operations.isExpiring()) {
             return writes.tryWrite(batch);

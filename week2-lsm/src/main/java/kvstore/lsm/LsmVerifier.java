@@ -31,10 +31,10 @@ final class LsmVerifier {
         Disk disk = directory.disk();
         List<FileReport> reports = new ArrayList<>(layout.verify(directory));
         for (long log : FileNames.numbers(directory.list(), FileNames::sealedLogNumber)) {
-            reports.add(LogVerifier.verify(disk, directory.file(FileNames.sealedLog(log))));
+            reports.add(LogVerifier.verify(directory, FileNames.sealedLog(log)));
         }
         if (disk.exists(directory.file(FileNames.LOG))) {
-            reports.add(LogVerifier.verify(disk, directory.file(FileNames.LOG)));
+            reports.add(LogVerifier.verify(directory, FileNames.LOG));
         }
         if (reports.stream().allMatch(report -> report.damage().isEmpty())) {
             checkTogether().ifPresent(damage -> blame(reports, damage));
@@ -63,6 +63,11 @@ final class LsmVerifier {
 
                 @Override
                 public void batch(ReadResult.Batch batch) {}
+
+                @Override
+                public boolean allowsRanges() {
+                    return logs.allowsRanges();
+                }
             });
             return Optional.empty();
         } catch (CorruptionException e) {

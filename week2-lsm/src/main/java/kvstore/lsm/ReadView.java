@@ -12,6 +12,8 @@ import kvstore.io.Closing;
 import kvstore.memtable.Memtable;
 import kvstore.sorted.EntryCursor;
 import kvstore.sorted.MergingCursor;
+import kvstore.sorted.RangeMask;
+import kvstore.sorted.RangeTombstones;
 import kvstore.sorted.Tombstone;
 import kvstore.sorted.TracedCursor;
 import kvstore.wal.LogWriter;
@@ -125,20 +127,46 @@ final class ReadView {
 
     /** Returns a cursor over the entries of a range at a sequence number, including tombstones. */
     MergingCursor scan(KeyRange range, long sequence, boolean descending, @Nullable Trace trace) {
+        return scanFrom(0, range, sequence, descending, trace);
+    }
+
+    /**
+     * Merges the tables and the memtables from an index on; the active memtable has index 0. If a memtable has range
+     * deletions, all older sources are merged separately and masked together.
+     */
+    private MergingCursor scanFrom(
+            int first, KeyRange range, long sequence, boolean descending, @Nullable Trace trace) {
         List<EntryCursor> newestFirst = new ArrayList<>();
         try {
-            EntryCursor newest = scan(active, range, sequence, descending);
-            newestFirst.add(TracedCursor.of(newest, Place.Kind.MEMTABLE, ACTIVE, trace));
-            for (FrozenMemtable full : frozen) {
-                EntryCursor iterator = scan(full.memtable(), range, sequence, descending);
-                newestFirst.add(TracedCursor.of(iterator, Place.Kind.FROZEN_MEMTABLE, full.name(), trace));
+            RangeTombstones deleted = RangeTombstones.EMPTY;
+            int index = first;
+            for (; index <= frozen.size() && deleted.isEmpty(); index++) {
+                Memtable memtable = index == 0 ? active : frozen.get(index - 1).memtable();
+                newestFirst.add(traced(scan(memtable, range, sequence, descending), index, trace));
+                deleted = memtable.deletedRanges(sequence);
             }
-            tables.addCursors(range, descending, newestFirst, trace);
+            if (deleted.isEmpty()) {
+                tables.addCursors(range, descending, newestFirst, trace);
+            } else {
+                int older = index;
+                newestFirst.add(RangeMask.of(deleted)
+                        .scan(range, descending, part -> scanFrom(older, part, sequence, descending, trace)));
+            }
             return descending ? MergingCursor.descending(newestFirst) : MergingCursor.ascending(newestFirst);
         } catch (RuntimeException | Error e) {
             closeAll(newestFirst, e);
             throw e;
         }
+    }
+
+    private EntryCursor traced(EntryCursor memtable, int index, @Nullable Trace trace) {
+        return index == 0
+                ? TracedCursor.of(memtable, Place.Kind.MEMTABLE, ACTIVE, trace)
+                : TracedCursor.of(
+                        memtable,
+                        Place.Kind.FROZEN_MEMTABLE,
+                        frozen.get(index - 1).name(),
+                        trace);
     }
 
     private static EntryCursor scan(Memtable memtable, KeyRange range, long sequence, boolean descending) {

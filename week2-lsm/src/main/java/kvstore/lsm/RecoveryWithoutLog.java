@@ -53,7 +53,7 @@ final class RecoveryWithoutLog {
 
     private void check(Path file) throws IOException {
         long next = tables.tables().nextLog();
-        try (LogReader log = LogReader.open(directory.disk(), file)) {
+        try (LogReader log = LogReader.open(directory.disk(), file).allowingRanges(true)) {
             boolean empty = log.number() == next && !(log.next() instanceof ReadResult.Batch);
             if (log.number() >= next && !empty) {
                 throw new CorruptionException(

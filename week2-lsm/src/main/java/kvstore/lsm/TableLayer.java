@@ -43,6 +43,11 @@ public interface TableLayer extends Closeable {
         return false;
     }
 
+    /** Returns whether {@link #add} accepts memtables with range deletions. */
+    default boolean supportsRanges() {
+        return false;
+    }
+
     /** Returns an empty memtable configured for this layer. */
     default Memtable newMemtable() {
         return new Memtable();
@@ -79,7 +84,7 @@ public interface TableLayer extends Closeable {
 
         /**
          * Starts a flush of the active memtable if it holds at least this many bytes, or may make that many obsolete: a
-         * small tombstone can shadow a large value. Does not wait for the flush.
+         * small tombstone can shadow a large value, and a range tombstone any amount. Does not wait for the flush.
          */
         void flushBeyond(long bytes) throws IOException;
 

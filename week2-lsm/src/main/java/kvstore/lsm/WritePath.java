@@ -149,6 +149,7 @@ final class WritePath {
     /** Logs the group, applies it to the memtable and publishes it. Leader only. */
     private void commitGroup(List<Operations> group, @Nullable Trace trace) throws IOException {
         makeRoom(group, trace);
+        upgradeFormat(group);
         deletedRuns.writing(group, visibleSequence);
         if (options.durability() != Durability.NONE) {
             for (Operations batch : group) {
@@ -168,6 +169,15 @@ final class WritePath {
         visibleSequence = next - 1;
         room.grown(view.peek());
         WriteSteps.applied(trace, active, options.memtableBytes());
+    }
+
+    /** Durably upgrades the directory's format before the first range deletion is logged. */
+    private void upgradeFormat(List<Operations> group) throws IOException {
+        for (int i = 0; i < group.size(); i++) {
+            if (group.get(i).hasRanges() && !directory.mayHaveRangeTombstones()) {
+                directory.allowRangeTombstones();
+            }
+        }
     }
 
     /**
@@ -301,7 +311,9 @@ final class WritePath {
         ReadView current = view.peek();
         long averageEntryBytes =
                 current.tables().bytes() / Math.max(1, current.tables().entries());
-        long shadowedBytes = current.active().versions() * averageEntryBytes;
+        long shadowedBytes = current.active().deletedRanges(Long.MAX_VALUE).isEmpty()
+                ? current.active().versions() * averageEntryBytes
+                : Long.MAX_VALUE;
         if (Math.max(current.active().usedBytes(), shadowedBytes) >= bytes && !latch.failed()) {
             committer.exclusively(this::freezeIfOpen);
         }

@@ -4,6 +4,8 @@ import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.explain.Trace;
 import kvstore.sorted.EntryCursor;
+import kvstore.sorted.RangeMask;
+import kvstore.sorted.RangeTombstones;
 import kvstore.sorted.Tombstone;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ public final class Memtable implements VersionSink {
 
     private final IntArena words = new IntArena();
     private final ByteArena values = new ByteArena();
+    private final MemtableRanges ranges = new MemtableRanges();
     private final SkipList list;
     private final ReadLane lane;
     private final KeyFilter filter;
@@ -58,6 +61,7 @@ public final class Memtable implements VersionSink {
         checkKey(keyLength);
         filter.add(key, keyOffset, keyLength);
         list.insert(sequence, key, keyOffset, keyLength, values.add(value, valueOffset, valueLength));
+        ranges.put(sequence, key, keyOffset, keyLength);
     }
 
     @Override
@@ -65,6 +69,11 @@ public final class Memtable implements VersionSink {
         checkKey(keyLength);
         filter.add(key, keyOffset, keyLength);
         list.insert(sequence, key, keyOffset, keyLength, Versions.TOMBSTONE);
+    }
+
+    @Override
+    public void deleteRange(long sequence, KeyRange range) {
+        ranges.delete(sequence, range);
     }
 
     /**
@@ -82,6 +91,11 @@ public final class Memtable implements VersionSink {
         if (trace == null && isEmpty()) {
             return null; // avoids a cache miss in the filter
         }
+        MemtableRanges.Version deleted = ranges.at(sequence);
+        if (deleted != null && isHidden(key, sequence, deleted)) { // the filter knows nothing about ranges
+            MemtableSteps.deletedByRange(trace);
+            return Tombstone.MARK;
+        }
         if (!filter.mayContain(key)) {
             MemtableSteps.ruledOut(trace);
             return null;
@@ -93,6 +107,17 @@ public final class Memtable implements VersionSink {
             MemtableSteps.searched(trace, list, express, key, node, answer);
         }
         return answer;
+    }
+
+    /** Returns whether the last operation on the key up to the sequence number is a range deletion. */
+    private boolean isHidden(byte[] key, long sequence, MemtableRanges.Version deleted) {
+        long deletedAt = deleted.bySequence().stampAt(key, 0, key.length);
+        if (deletedAt == RangeTombstones.UNCOVERED) {
+            return false;
+        }
+        int node = list.find(key, lane.get());
+        int version = node == 0 ? 0 : list.versions().newest(list.nodes().versions(node), sequence);
+        return version == 0 || list.versions().sequence(version) < deletedAt;
     }
 
     private byte @Nullable [] newest(int node, long sequence) {
@@ -108,14 +133,38 @@ public final class Memtable implements VersionSink {
 
     /**
      * Returns an ascending cursor over a range, with the newest version of each key at or below the sequence number.
+     * A key that a range deletion hides is either skipped or returned as a tombstone.
      */
     public EntryCursor ascending(KeyRange range, long sequence) {
-        return new AscendingCursor(list, lane, values, range, sequence);
+        return scan(range, sequence, false);
     }
 
     /** Like {@link #ascending}, in descending order. Slower, because each step is a short search. */
     public EntryCursor descending(KeyRange range, long sequence) {
-        return new DescendingCursor(list, values, range, sequence);
+        return scan(range, sequence, true);
+    }
+
+    private EntryCursor scan(KeyRange range, long sequence, boolean descending) {
+        MemtableRanges.Version deleted = ranges.at(sequence);
+        return deleted == null
+                ? open(range, sequence, descending)
+                : RangeMask.of(deleted.empty())
+                        .scan(
+                                range,
+                                descending,
+                                part -> open(part, sequence, descending).hiding(deleted.bySequence()));
+    }
+
+    private MemtableCursor open(KeyRange range, long sequence, boolean descending) {
+        return descending
+                ? new DescendingCursor(list, values, range, sequence)
+                : new AscendingCursor(list, lane, values, range, sequence);
+    }
+
+    /** Returns the union of the ranges deleted up to the sequence number. They hide all entries of older sources. */
+    public RangeTombstones deletedRanges(long sequence) {
+        MemtableRanges.Version deleted = ranges.at(sequence);
+        return deleted == null ? RangeTombstones.EMPTY : deleted.union();
     }
 
     /** Returns the heap usage of the memtable, which grows in whole chunks. */
@@ -124,6 +173,7 @@ public final class Memtable implements VersionSink {
                 + values.memoryBytes()
                 + list.laneBytes()
                 + lane.memoryBytes()
+                + ranges.bytes()
                 + filter.memoryBytes();
     }
 
@@ -132,20 +182,24 @@ public final class Memtable implements VersionSink {
      * full.
      */
     public long usedBytes() {
-        return words.usedBytes() + values.usedBytes();
+        return words.usedBytes() + values.usedBytes() + ranges.bytes();
     }
 
     public boolean isEmpty() {
-        return list.isEmpty();
+        return list.isEmpty() && ranges.deletions() == 0;
     }
 
     /** Returns the number of operations inserted, including those in progress. */
     public long versions() {
-        return list.inserts();
+        return list.inserts() + ranges.deletions();
     }
 
     SkipList list() {
         return list;
+    }
+
+    MemtableRanges ranges() {
+        return ranges;
     }
 
     ByteArena values() {

@@ -2,6 +2,7 @@ package kvstore.memtable;
 
 import kvstore.codec.Varint;
 import kvstore.sorted.EntryCursor;
+import kvstore.sorted.RangeTombstones;
 
 /**
  * Base class of the cursors over a skip list at a sequence number. Keys are unpacked into a reused buffer; values are
@@ -15,6 +16,7 @@ abstract class MemtableCursor extends EntryCursor {
     private final ByteArena values;
     private final long sequence;
 
+    private RangeTombstones deletedRanges = RangeTombstones.EMPTY;
     private boolean started;
     /** The current node; 0 at the end. */
     private int node;
@@ -25,6 +27,12 @@ abstract class MemtableCursor extends EntryCursor {
         this.list = list;
         this.values = values;
         this.sequence = sequence;
+    }
+
+    /** Makes this cursor return a version as a tombstone if a range deletion has a higher sequence number. */
+    final MemtableCursor hiding(RangeTombstones bySequence) {
+        deletedRanges = bySequence;
+        return this;
     }
 
     /** Returns the first node in iteration order, or 0. */
@@ -47,7 +55,8 @@ abstract class MemtableCursor extends EntryCursor {
             readKey();
             int version = list.versions().newest(list.nodes().versions(node), sequence);
             if (version != 0) {
-                readValue(list.versions().value(version));
+                readValue(
+                        isHidden(version) ? Versions.TOMBSTONE : list.versions().value(version));
                 return true;
             }
             node = after(node);
@@ -59,6 +68,11 @@ abstract class MemtableCursor extends EntryCursor {
     /** Does nothing: the cursor holds no resources. */
     @Override
     public final void close() {}
+
+    private boolean isHidden(int version) {
+        return !deletedRanges.isEmpty()
+                && deletedRanges.stampAt(key, 0, keyLength()) > list.versions().sequence(version);
+    }
 
     private void readKey() {
         key = list.nodes().unpackKey(node, key);

@@ -1,6 +1,7 @@
 package kvstore.memtable;
 
 import java.util.Arrays;
+import kvstore.KeyRange;
 
 /**
  * Bulk loader for a new memtable, used by log recovery. Individual inserts would each search the skip list, with a
@@ -20,6 +21,7 @@ public final class MemtableLoader implements VersionSink {
     public void put(
             long sequence, byte[] key, int keyOffset, int keyLength, byte[] value, int valueOffset, int valueLength) {
         Memtable.checkKey(keyLength);
+        memtable.ranges().put(sequence, key, keyOffset, keyLength);
         note(sequence, key, keyOffset, keyLength, memtable.values().add(value, valueOffset, valueLength));
     }
 
@@ -27,6 +29,11 @@ public final class MemtableLoader implements VersionSink {
     public void delete(long sequence, byte[] key, int keyOffset, int keyLength) {
         Memtable.checkKey(keyLength);
         note(sequence, key, keyOffset, keyLength, Versions.TOMBSTONE);
+    }
+
+    @Override
+    public void deleteRange(long sequence, KeyRange range) {
+        memtable.deleteRange(sequence, range);
     }
 
     /** Returns the number of versions added. */

@@ -20,6 +20,12 @@ final class MemtableSteps {
         }
     }
 
+    static void deletedByRange(@Nullable Trace trace) {
+        if (trace != null) {
+            trace.note(Action.SEARCH).as(Outcome.DELETED, "a range tombstone: older tables are not searched");
+        }
+    }
+
     /** @param node the node found, or 0 */
     static void searched(Trace trace, SkipList list, ExpressLane lane, byte[] key, int node, byte @Nullable [] answer) {
         Trace.Note step = trace.note(Action.SEARCH).count(Figure.STEPS, steps(list, lane, key));

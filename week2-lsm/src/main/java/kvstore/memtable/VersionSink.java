@@ -1,6 +1,8 @@
 package kvstore.memtable;
 
+import kvstore.KeyRange;
 import kvstore.Limits;
+import kvstore.codec.Operations;
 
 /** Receives versions of keys, each with the sequence number of the operation that wrote it. */
 public interface VersionSink {
@@ -14,4 +16,14 @@ public interface VersionSink {
 
     /** Like {@link #put}, but adds a tombstone. */
     void delete(long sequence, byte[] key, int keyOffset, int keyLength);
+
+    /**
+     * Adds a range tombstone. From the first one on, all operations must be added by one thread at a time, in sequence
+     * number order.
+     *
+     * @throws IllegalArgumentException if this sink accepts only single keys
+     */
+    default void deleteRange(long sequence, KeyRange range) {
+        throw Operations.Kind.DELETE_RANGE.unsupported();
+    }
 }

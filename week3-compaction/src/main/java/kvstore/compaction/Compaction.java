@@ -62,6 +62,11 @@ public final class Compaction {
         return new Compaction(levels, newer, older, outputLevel, settings, reason);
     }
 
+    /** Plans the rewrite of one table on its own level. */
+    public static Compaction inPlace(Levels levels, TableInfo table, Settings settings, String reason) {
+        return down(levels, List.of(table), table.level(), settings, reason);
+    }
+
     /** Plans a merge of adjacent sorted runs into one level-0 table. */
     static Compaction ofRuns(Levels levels, List<List<TableInfo>> runs, Settings settings, String reason) {
         Stream<TableInfo> tables = runs.stream().flatMap(List::stream);

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * An immutable assignment of tables to levels. Applying an {@link Edit} returns a new instance. The invariants are:
@@ -162,8 +163,13 @@ public final class Levels {
 
     /** Returns a copy in which all tables numbered below {@code number} are marked as outdated. */
     public Levels outdatedBefore(long number) {
+        return outdatedIf(table -> table.number() < number);
+    }
+
+    /** Returns a copy in which the tables that meet the condition are marked as outdated. */
+    public Levels outdatedIf(Predicate<TableInfo> condition) {
         return of(tables().stream()
-                .map(table -> table.number() < number ? table.asOutdated() : table)
+                .map(table -> condition.test(table) ? table.asOutdated() : table)
                 .toList());
     }
 

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param number the unique file number
  * @param level the level that contains the table
  * @param age the log number of the newest memtable that contributed data. On level 0, a larger value means a newer
- *     table. Every table on a deeper level is older than every table on level 0
+ *     table. Every table on a deeper level is older than every table on level 0. On all levels, a range tombstone
+ *     hides the entries of tables with a smaller age
  * @param bytes the file size
  * @param entries the number of keys, including tombstones
  * @param tombstones the number of tombstones

@@ -13,6 +13,7 @@ import kvstore.KeyRange;
 import kvstore.compaction.Compaction;
 import kvstore.compaction.CompactionPicker;
 import kvstore.compaction.Levels;
+import kvstore.compaction.Settings;
 import kvstore.compaction.TableInfo;
 import kvstore.io.BackgroundThreads;
 import kvstore.io.BackgroundWork;
@@ -22,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The background compaction scheduler. It runs required compactions first, then manual compactions, then those of expired
- * tables, and, when there are no writes, other compactions that reclaim space.
+ * The background compaction scheduler. It runs required compactions first, then manual compactions, then those of deleted
+ * ranges and expired tables, and, when there are no writes, other compactions that reclaim space.
  *
  * <p><b>Errors.</b> A failed compaction changes nothing and is retried later, because a full disk may have free space
  * by then. Corruption stops compaction permanently, because a retry would read the same corrupt data. Flushes and reads
@@ -38,9 +39,13 @@ final class Compactor {
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /** A store that is never idle flushes its range deletions at this interval, however slowly its memtable fills. */
+    private static final long RANGE_FLUSH_NANOS = TimeUnit.SECONDS.toNanos(10);
+
     private final LevelTables tables;
     private final CompactionPicker picker;
     private final ExpiredTables expired;
+    private final RangeReclaimer reclaimer;
 
     /** Guards the non-volatile state below, and is notified when that state changes. */
     private final Object monitor = new Object();
@@ -55,6 +60,7 @@ final class Compactor {
     private boolean waitsAfterFailure;
     private long flushedSinceWrite;
     private long retryAt;
+    private long lastRangeFlushNanos = System.nanoTime();
 
     private volatile boolean stopping;
     private volatile boolean stopped;
@@ -65,10 +71,12 @@ final class Compactor {
     private volatile long lastWriteNanos = System.nanoTime();
 
     /** @param shared an executor shared by several stores, or null */
-    Compactor(LevelTables tables, CompactionPicker picker, @Nullable ScheduledExecutorService shared) {
+    Compactor(
+            LevelTables tables, CompactionPicker picker, Settings settings, @Nullable ScheduledExecutorService shared) {
         this.tables = tables;
         this.picker = picker;
         this.expired = new ExpiredTables(picker);
+        this.reclaimer = new RangeReclaimer(tables, settings, () -> stopping);
         this.background = new BackgroundWork(new Compactions(), THREADS, shared);
     }
 
@@ -90,10 +98,10 @@ final class Compactor {
     }
 
     /** A task for the compaction thread. */
-    private record Work(Task task, String reason) {}
+    record Work(Task task, String reason) {}
 
     @FunctionalInterface
-    private interface Task {
+    interface Task {
         void run() throws IOException;
     }
 
@@ -155,9 +163,12 @@ final class Compactor {
     boolean isBusy() {
         synchronized (monitor) {
             boolean mayRun = started && !stopped && !waitsAfterFailure && !ended;
+            LevelSet current = tables.current();
             return running
                     || !requests.isEmpty()
-                    || (mayRun && picker.pick(tables.current().levels()).isPresent());
+                    || (mayRun
+                            && (picker.pick(current.levels()).isPresent()
+                                    || reclaimer.next(current).isPresent()));
         }
     }
 
@@ -281,21 +292,35 @@ final class Compactor {
     }
 
     private @Nullable Work choose() {
-        Levels levels = tables.current().levels();
-        Optional<Compaction> due = picker.pick(levels);
+        LevelSet current = tables.current();
+        Levels levels = current.levels();
+        Optional<Work> due =
+                reclaimer.urgent(current).or(() -> picker.pick(levels).map(this::merging));
         if (due.isPresent()) {
-            return merging(due.get());
+            return due.get();
         }
         while (!requests.isEmpty()) {
             Request request = requests.peek();
-            Optional<Compaction> next = picker.pickWithin(seenBy(request, levels), request.range, request.age);
+            Optional<Compaction> next = picker.pickWithin(seenBy(request, current), request.range, request.age);
             if (next.isPresent()) {
                 return merging(next.get());
             }
             finish(request, null);
         }
-        Optional<Work> expiry = forExpiry();
-        return expiry.isPresent() ? expiry.get() : whenIdle(levels);
+        Optional<Work> cleanup = reclaimer.next(current).or(this::forExpiry).or(this::forUnflushedRanges);
+        return cleanup.isPresent() ? cleanup.get() : whenIdle(levels);
+    }
+
+    private Optional<Work> forUnflushedRanges() {
+        long now = System.nanoTime();
+        if (!tables.mayHaveRanges()) {
+            lastRangeFlushNanos = now;
+        }
+        if (now - lastRangeFlushNanos < RANGE_FLUSH_NANOS) {
+            return Optional.empty();
+        }
+        lastRangeFlushNanos = now;
+        return Optional.of(new Work(tables::flushRanges, "flushing range deletions"));
     }
 
     private Optional<Work> forExpiry() {
@@ -323,16 +348,21 @@ final class Compactor {
     /**
      * Returns the levels as a manual compaction should see them. With a key filter or expiring entries, any table that
      * predates the request may contain entries to drop. Such tables are marked as outdated so that they are rewritten,
-     * even on the last level. Any merge that was running when the request arrived has finished by now.
+     * even on the last level. Otherwise only the tables under range tombstones are.
+     * Any merge that was running when the request arrived has finished by now.
      */
-    private Levels seenBy(Request request, Levels levels) {
-        if (tables.keyFilter() == KeyFilter.ALL && !tables.now().mayHide()) {
-            return levels;
+    private Levels seenBy(Request request, LevelSet current) {
+        boolean rewritesAll =
+                tables.keyFilter() != KeyFilter.ALL || tables.now().mayHide();
+        if (!rewritesAll && current.ranges().isEmpty()) {
+            return current.levels();
         }
         if (request.firstNewTable < 0) {
             request.firstNewTable = tables.files().nextNumber();
         }
-        return levels.outdatedBefore(request.firstNewTable);
+        return current.levels()
+                .outdatedIf(
+                        table -> table.number() < request.firstNewTable && (rewritesAll || current.isMasked(table)));
     }
 
     private Work merging(Compaction compaction) {

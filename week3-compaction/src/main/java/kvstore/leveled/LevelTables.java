@@ -2,10 +2,12 @@ package kvstore.leveled;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import kvstore.CompactionStrategy;
 import kvstore.CorruptionException;
 import kvstore.Durability;
@@ -18,6 +20,7 @@ import kvstore.compaction.CompactionPicker;
 import kvstore.compaction.Edit;
 import kvstore.compaction.LeveledPicker;
 import kvstore.compaction.Settings;
+import kvstore.compaction.TableInfo;
 import kvstore.compaction.TieredPicker;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
@@ -27,6 +30,8 @@ import kvstore.lsm.TableHandle;
 import kvstore.lsm.TableLayer;
 import kvstore.lsm.TableSet;
 import kvstore.memtable.Memtable;
+import kvstore.sorted.RangeTombstones;
+import kvstore.sorted.RangeTombstones.Fragment;
 import kvstore.watch.StoreListener;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -55,6 +60,8 @@ final class LevelTables implements TableLayer {
      * Filters are allocated at full size up front, and when many stores share memory, few memtables grow large.
      */
     private static final int FILTER_SHARE = 16;
+
+    private static final Edit NO_TABLES = new Edit(List.of(), List.of());
 
     private final DataDirectory directory;
     private final List<String> namesAtOpening;
@@ -100,6 +107,7 @@ final class LevelTables implements TableLayer {
         this.compactor = new Compactor(
                 this,
                 picker,
+                settings,
                 options.resources().map(StoreResources::compactions).orElse(null));
         this.manifest = Manifest.open(directory);
         this.files = new TableFiles(directory, options, counters);
@@ -135,6 +143,11 @@ final class LevelTables implements TableLayer {
     }
 
     @Override
+    public boolean supportsRanges() {
+        return true;
+    }
+
+    @Override
     public Memtable newMemtable() {
         long share = shared == null ? memtableBytes : shared.memtables().freeBytes() / FILTER_SHARE;
         return new Memtable(new MemtableFilter(Math.min(memtableBytes, share)));
@@ -153,14 +166,16 @@ final class LevelTables implements TableLayer {
     @Override
     public long add(Memtable memtable, long log, long lastOperation, Consumer<TableSet> publishFlushed)
             throws IOException {
-        if (memtable.isEmpty()) { // possible in recovery: a log may be sealed before any record in it is durable
-            install(new Edit(List.of(), List.of()), Map.of(), new Flushed(log, lastOperation), publishFlushed);
+        Flushed flushed = new Flushed(log, lastOperation, memtable.deletedRanges(Long.MAX_VALUE));
+        TableHandle handle = files.write(memtable);
+        if (handle == null) { // the memtable has only range deletions, or recovery found an empty sealed log
+            installFlush(NO_TABLES, Map.of(), flushed, publishFlushed);
+            compactor.wake();
             return 0;
         }
-        TableHandle handle = files.write(memtable);
         try {
             Edit edit = new Edit(List.of(LevelSet.info(handle, 0, log, false)), List.of());
-            install(edit, Map.of(handle.number(), handle), new Flushed(log, lastOperation), publishFlushed);
+            installFlush(edit, Map.of(handle.number(), handle), flushed, publishFlushed);
         } catch (IOException | RuntimeException | Error e) {
             abandonUnlessShown(handle, e);
             throw e;
@@ -170,12 +185,35 @@ final class LevelTables implements TableLayer {
         return handle.table().sizeBytes();
     }
 
-    /** The source of a level-0 table: the log number of its memtable, and the memtable's last operation. */
-    private record Flushed(long log, long lastOperation) {}
+    /** The source of a level-0 table: the log number, last operation and deleted ranges of its memtable. */
+    private record Flushed(long log, long lastOperation, RangeTombstones deleted) {}
+
+    /** Installs a flush together with its range tombstones, except those that overlap no older table. */
+    private synchronized void installFlush(
+            Edit edit, Map<Long, TableHandle> added, Flushed flushed, Consumer<TableSet> publishAfter)
+            throws IOException {
+        RangeTombstones ranges = current.ranges();
+        for (Fragment tombstone : current.needed(flushed.deleted, table -> RangeTombstones.UNCOVERED)) {
+            ranges = ranges.with(tombstone.range(), flushed.log);
+        }
+        install(edit, added, ranges, flushed, publishAfter);
+    }
+
+    /** Removes the range tombstones that are no longer {@linkplain LevelSet#needed needed}. */
+    synchronized void retainRanges(ToLongFunction<TableInfo> age) throws IOException {
+        Collection<Fragment> needed = current.needed(current.ranges(), age);
+        if (needed.size() < current.ranges().size()) {
+            RangeTombstones ranges = RangeTombstones.EMPTY;
+            for (Fragment tombstone : needed) {
+                ranges = ranges.with(tombstone.range(), tombstone.stamp());
+            }
+            install(NO_TABLES, Map.of(), ranges, null, this::publish);
+        }
+    }
 
     /** Replaces tables with others that hold the same data, and publishes the new set to readers. */
-    void replace(Edit edit, Map<Long, TableHandle> added) throws IOException {
-        install(edit, added, null, this::publish);
+    synchronized void replace(Edit edit, Map<Long, TableHandle> added) throws IOException {
+        install(edit, added, current.ranges(), null, this::publish);
     }
 
     /**
@@ -193,7 +231,7 @@ final class LevelTables implements TableLayer {
      */
     synchronized void heal() throws IOException {
         if (uncertain) {
-            manifest.change(current.inManifest(manifest.state().lastOperation()));
+            manifest.change(current.inManifest(manifest.state().lastOperation()).withLog(!hasNoLog()));
             uncertain = false;
         }
         files.removeAbandoned();
@@ -201,14 +239,19 @@ final class LevelTables implements TableLayer {
 
     /** @param flushed {@code null} for a compaction */
     private synchronized void install(
-            Edit edit, Map<Long, TableHandle> added, @Nullable Flushed flushed, Consumer<TableSet> publishAfter)
+            Edit edit,
+            Map<Long, TableHandle> added,
+            RangeTombstones ranges,
+            @Nullable Flushed flushed,
+            Consumer<TableSet> publishAfter)
             throws IOException {
         heal(); // another thread's edit may have just failed
         LevelSet before = current;
-        LevelSet after = before.with(edit, added, flushed == null ? before.nextLog() : flushed.log + 1);
+        LevelSet after = before.with(edit, added, flushed == null ? before.nextLog() : flushed.log + 1, ranges);
         uncertain = true; // stays set if the manifest write fails, since its outcome is then unknown
         manifest.change(flushedWithoutLog(flushed)
                 .with(after.entriesOf(edit.added()), edit.removed())
+                .withRanges(ranges)
                 .withNextLog(after.nextLog()));
         after.retain();
         current = after;
@@ -278,6 +321,14 @@ final class LevelTables implements TableLayer {
         }
     }
 
+    /** Flushes the memtable if it has range deletions, whose space is reclaimed only after a flush. */
+    void flushRanges() throws IOException {
+        Above store = above;
+        if (store != null) {
+            store.flushBeyond(Long.MAX_VALUE);
+        }
+    }
+
     @Override
     public void endWork() {
         compactor.close();
@@ -321,8 +372,10 @@ final class LevelTables implements TableLayer {
 
     @Override
     public StoreStats addTo(StoreStats stats) {
-        return new LevelStats(current.levels(), counters, files.cache().stats(), delay, compactor.hasStopped())
+        StoreStats all = new LevelStats(
+                        current.levels(), counters, files.cache().stats(), delay, compactor.hasStopped())
                 .addTo(stats);
+        return mayHaveRanges() ? all.with("range_tombstones", current.ranges().size(), "ranges") : all;
     }
 
     @Override
@@ -358,6 +411,11 @@ final class LevelTables implements TableLayer {
     /** Returns whether any entry may have a TTL. */
     boolean mayExpire() {
         return directory.mayHaveExpiringEntries();
+    }
+
+    /** Returns whether the store has ever had a range deletion. */
+    boolean mayHaveRanges() {
+        return directory.mayHaveRangeTombstones();
     }
 
     /** Returns the time against which merges evaluate expiry. */

@@ -64,7 +64,7 @@ final class LeveledLayout implements TableLayout {
     public List<FileReport> verify(DataDirectory directory) throws IOException {
         List<FileReport> reports = new ArrayList<>();
         if (directory.disk().exists(directory.file(FileNames.MANIFEST))) {
-            reports.add(asManifest(LogVerifier.verify(directory.disk(), directory.file(FileNames.MANIFEST))));
+            reports.add(asManifest(LogVerifier.verify(directory, FileNames.MANIFEST)));
         }
         for (long number : FileNames.numbers(directory.list(), FileNames::tableNumber)) {
             reports.add(TableFiles.verify(directory.disk(), directory.file(FileNames.table(number))));

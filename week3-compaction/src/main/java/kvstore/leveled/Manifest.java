@@ -3,13 +3,16 @@ package kvstore.leveled;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import kvstore.CorruptionException;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
+import kvstore.sorted.RangeTombstones;
 import kvstore.wal.FirstLog;
 import kvstore.wal.LogReader;
 import kvstore.wal.LogWriter;
@@ -63,17 +66,26 @@ final class Manifest implements Closeable {
         write(directory, disk, FIRST_NUMBER, FirstLog.SEQUENCE, state);
     }
 
-    /** Durably writes a manifest with the complete state, replacing any existing manifest. */
-    private static void write(Path directory, Disk disk, long number, long firstSequence, ManifestState state)
+    /**
+     * Durably writes a manifest with the complete state, replacing any existing manifest. The range tombstones come
+     * first, so that a truncated file cannot list the tables without them.
+     *
+     * @return the number of operations written
+     */
+    private static long write(Path directory, Disk disk, long number, long firstSequence, ManifestState state)
             throws IOException {
+        List<WriteBatch> records = new ArrayList<>(ManifestRanges.encode(state.ranges()));
+        records.add(state.changesSince(ManifestState.EMPTY));
         DataDirectory.publish(directory, disk, FileNames.MANIFEST, file -> {
             LogWriter log = LogWriter.begin(file, number, firstSequence, firstSequence - 1, state.version());
-            WriteBatch all = state.changesSince(ManifestState.EMPTY);
-            if (all.size() > 0) {
-                log.append(WriteBatchInternal.operations(all));
+            for (WriteBatch record : records) {
+                if (record.size() > 0) {
+                    log.append(WriteBatchInternal.operations(record));
+                }
             }
             log.mark();
         });
+        return records.stream().mapToLong(WriteBatch::size).sum();
     }
 
     /** @throws CorruptionException if the manifest is missing or corrupt, or the file is a different kind of log */
@@ -83,7 +95,7 @@ final class Manifest implements Closeable {
             throw DataDirectory.missing(path);
         }
         Manifest manifest = new Manifest(directory);
-        try (LogReader reader = LogReader.open(directory.disk(), path)) {
+        try (LogReader reader = LogReader.open(directory.disk(), path).allowingRanges(true)) {
             manifest.read(reader);
         }
         return manifest;
@@ -98,16 +110,22 @@ final class Manifest implements Closeable {
                     "the log of a manifest, with a number from " + FIRST_NUMBER + " on",
                     "log " + number);
         }
+        RangeTombstones ranges = RangeTombstones.EMPTY;
         ReadResult result = reader.next();
         while (result instanceof ReadResult.Batch || result instanceof ReadResult.Mark) {
             endsInMark = result instanceof ReadResult.Mark;
             if (result instanceof ReadResult.Batch batch) {
-                state = state.after(batch.operations())
-                        .orElseThrow(() -> new CorruptionException(
-                                reader.path(), batch.offset(), "an edit of the set of tables", "another record"));
+                Supplier<CorruptionException> invalid = () -> new CorruptionException(
+                        reader.path(), batch.offset(), "an edit of the set of tables", "another record");
+                if (batch.hasRanges()) {
+                    ranges = ManifestRanges.decode(batch.operations(), ranges).orElseThrow(invalid);
+                } else {
+                    state = state.after(batch.operations()).orElseThrow(invalid);
+                }
             }
             result = reader.next();
         }
+        state = state.withRanges(ranges);
         endsInMark &= result instanceof ReadResult.EndOfLog;
         nextSequence = reader.nextSequence();
         soundBytes = reader.position();
@@ -147,6 +165,7 @@ final class Manifest implements Closeable {
     /** Durably changes the manifest to the given state. */
     void change(ManifestState after) throws IOException {
         WriteBatch changes = after.changesSince(state);
+        failed |= after.ranges() != state.ranges(); // as after a failure, only a new file can record the change
         if (changes.size() == 0 && !failed) {
             return;
         }
@@ -182,8 +201,7 @@ final class Manifest implements Closeable {
             old.close();
         }
         number++;
-        write(directory.path(), directory.disk(), number, nextSequence, all);
-        nextSequence += all.changesSince(ManifestState.EMPTY).size();
+        nextSequence += write(directory.path(), directory.disk(), number, nextSequence, all);
         long size = directory.disk().size(directory.file(FileNames.MANIFEST));
         writer = LogWriter.resume(directory, FileNames.MANIFEST, number, nextSequence, size);
     }

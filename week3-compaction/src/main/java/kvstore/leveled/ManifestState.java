@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import kvstore.WriteBatch;
 import kvstore.codec.OperationCursor;
+import kvstore.sorted.RangeTombstones;
 
 /**
  * The state that results from replaying a manifest's records. Immutable.
@@ -15,8 +16,10 @@ import kvstore.codec.OperationCursor;
  * @param nextLog the number of the first log whose memtable has not been flushed
  * @param lastOperation all operations up to this one are known to have been durable
  * @param hasLog if false, all operations are in the tables, and {@code lastOperation} is the last of them
+ * @param ranges the range tombstones. They are not part of any edit; see {@link ManifestRanges}
  */
-record ManifestState(Map<Long, ManifestEntry> tables, long nextLog, long lastOperation, boolean hasLog) {
+record ManifestState(
+        Map<Long, ManifestEntry> tables, long nextLog, long lastOperation, boolean hasLog, RangeTombstones ranges) {
     static final ManifestState EMPTY = new ManifestState(Map.of(), 0, 0, true);
 
     private static final String NEXT_LOG = "next-log";
@@ -26,6 +29,11 @@ record ManifestState(Map<Long, ManifestEntry> tables, long nextLog, long lastOpe
 
     ManifestState {
         tables = Map.copyOf(tables);
+    }
+
+    /** Creates a state without range tombstones. */
+    ManifestState(Map<Long, ManifestEntry> tables, long nextLog, long lastOperation, boolean hasLog) {
+        this(tables, nextLog, lastOperation, hasLog, RangeTombstones.EMPTY);
     }
 
     /** Returns whether this is the state of a store that has never been written to. */
@@ -38,19 +46,23 @@ record ManifestState(Map<Long, ManifestEntry> tables, long nextLog, long lastOpe
         Map<Long, ManifestEntry> after = new TreeMap<>(tables);
         after.keySet().removeAll(removed);
         added.forEach(entry -> after.put(entry.number(), entry));
-        return new ManifestState(after, nextLog, lastOperation, hasLog);
+        return new ManifestState(after, nextLog, lastOperation, hasLog, ranges);
     }
 
     ManifestState withNextLog(long number) {
-        return new ManifestState(tables, number, lastOperation, hasLog);
+        return new ManifestState(tables, number, lastOperation, hasLog, ranges);
     }
 
     ManifestState withLastOperation(long operation) {
-        return new ManifestState(tables, nextLog, operation, hasLog);
+        return new ManifestState(tables, nextLog, operation, hasLog, ranges);
     }
 
     ManifestState withLog(boolean logged) {
-        return new ManifestState(tables, nextLog, lastOperation, logged);
+        return new ManifestState(tables, nextLog, lastOperation, logged, ranges);
+    }
+
+    ManifestState withRanges(RangeTombstones tombstones) {
+        return new ManifestState(tables, nextLog, lastOperation, hasLog, tombstones);
     }
 
     /**
@@ -86,7 +98,10 @@ record ManifestState(Map<Long, ManifestEntry> tables, long nextLog, long lastOpe
         return changes;
     }
 
-    /** Applies the changes of one record. Returns empty if they are not valid manifest changes. */
+    /**
+     * Applies the changes of one record. Returns empty if they are not valid manifest changes. The result has no range
+     * tombstones, because the caller reads those separately.
+     */
     Optional<ManifestState> after(OperationCursor changes) {
         Map<Long, ManifestEntry> after = new TreeMap<>(tables);
         long next = nextLog;
@@ -100,6 +115,7 @@ record ManifestState(Map<Long, ManifestEntry> tables, long nextLog, long lastOpe
             boolean deleted = switch (changes.kind()) {
                 case PUT -> false;
                 case DELETE -> true;
+                case DELETE_RANGE -> throw changes.kind().unsupported(); // ManifestRanges reads such records
             };
             if (number.isPresent() && deleted) {
                 after.remove(number.get());
@@ -123,7 +139,7 @@ record ManifestState(Map<Long, ManifestEntry> tables, long nextLog, long lastOpe
         // exercise ends
     }
 
-    private static boolean isNumber(String value) {
+    static boolean isNumber(String value) {
         return value.matches("0|[1-9][0-9]{0,17}");
     }
 

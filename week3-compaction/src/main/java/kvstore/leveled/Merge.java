@@ -20,7 +20,8 @@ import kvstore.table.BlockTableWriter;
 
 /**
  * Merges the inputs of a compaction into new tables, in key order. It keeps the newest version of each key, and drops
- * obsolete tombstones and keys that the key filter rejects. An expired entry is treated as a tombstone. The new tables
+ * obsolete tombstones, entries in deleted ranges, and keys that the key filter rejects.
+ * An expired entry is treated as a tombstone. The new tables
  * are invisible to readers until they are in the manifest.
  *
  * <p><b>Threads.</b> Not thread-safe.
@@ -107,7 +108,7 @@ final class Merge {
         List<EntryCursor> newestFirst = new ArrayList<>();
         for (List<TableInfo> run : compaction.runs()) {
             SortedTable[] tables =
-                    run.stream().map(info -> inputs.handle(info).table()).toArray(SortedTable[]::new);
+                    run.stream().map(info -> inputs.forMerge(info)).toArray(SortedTable[]::new);
             newestFirst.add(LevelIterator.ascending(tables, KeyRange.all()));
         }
         return newestFirst;

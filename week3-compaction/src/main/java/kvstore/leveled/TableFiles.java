@@ -22,6 +22,7 @@ import kvstore.io.Disk;
 import kvstore.lsm.TableHandle;
 import kvstore.memtable.Memtable;
 import kvstore.sorted.EntryCursor;
+import kvstore.sorted.RangeTombstones;
 import kvstore.sorted.SortedTable;
 import kvstore.sstable.SsTable;
 import kvstore.sstable.SsTableVerifier;
@@ -29,6 +30,7 @@ import kvstore.table.BlockCache;
 import kvstore.table.BlockTable;
 import kvstore.table.BlockTableVerifier;
 import kvstore.table.BlockTableWriter;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -96,11 +98,23 @@ final class TableFiles {
                 handles.put(entry.number(), handle);
                 tables.add(LevelSet.info(handle, entry.level(), entry.age(), isOutdated(handle.table())));
             }
-            return new LevelSet(levels(tables), handles, manifest.state().nextLog());
+            return new LevelSet(levels(tables), handles, manifest.state().nextLog(), ranges(manifest));
         } catch (IOException | RuntimeException | Error e) {
             handles.values().forEach(handle -> handle.closeAfter(e));
             throw e;
         }
+    }
+
+    private RangeTombstones ranges(Manifest manifest) throws CorruptionException {
+        RangeTombstones ranges = manifest.state().ranges();
+        if (!ranges.isEmpty() && !directory.mayHaveRangeTombstones()) {
+            throw new CorruptionException(
+                    directory.file(FileNames.MANIFEST),
+                    0,
+                    "only tables, as the store's format has no range tombstones",
+                    "a range deletion");
+        }
+        return ranges;
     }
 
     private boolean isOutdated(SortedTable table) {
@@ -142,15 +156,32 @@ final class TableFiles {
         return bytes + " bytes with checksum " + Crc32c.toString(checksum);
     }
 
-    /** Writes a non-empty memtable as a level-0 table. */
+    /** Writes a memtable as a level-0 table. Returns {@code null} if no entry remains after its range deletions. */
+    @Nullable
     TableHandle write(Memtable memtable) throws IOException {
-        return write(0, memtable.versions(), writer -> {
-            try (EntryCursor entries = memtable.ascending(KeyRange.all(), Long.MAX_VALUE)) {
-                while (entries.next()) {
-                    add(writer, entries);
-                }
+        RangeTombstones deleted = memtable.deletedRanges(Long.MAX_VALUE);
+        try (EntryCursor entries = memtable.ascending(KeyRange.all(), Long.MAX_VALUE)) {
+            if (!nextToFlush(entries, deleted)) {
+                return null;
             }
-        });
+            return write(0, memtable.versions(), writer -> {
+                do {
+                    add(writer, entries);
+                } while (nextToFlush(entries, deleted));
+            });
+        }
+    }
+
+    /** Advances a memtable's cursor, skipping the point tombstones that its range tombstones make redundant. */
+    private static boolean nextToFlush(EntryCursor entries, RangeTombstones deleted) throws IOException {
+        while (entries.next()) {
+            if (!entries.isTombstone()
+                    || deleted.stampAt(entries.keyArray(), entries.keyOffset(), entries.keyLength())
+                            == RangeTombstones.UNCOVERED) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /**
