@@ -23,7 +23,8 @@ import kvstore.lab.Promise;
 
 /**
  * Model-based test of compaction. For each strategy, it writes, overwrites and deletes more keys than fit in one table,
- * with flushes and with full and range compactions. Reads must match an in-memory map, snapshots must stay unchanged
+ * with flushes and with full and range compactions, and finally deletes ranges.
+ * Reads must match an in-memory map, snapshots must stay unchanged
  * while their tables are compacted away, and no orphaned file may remain.
  */
 final class MergeRun {
@@ -62,6 +63,7 @@ final class MergeRun {
             MergeRun run = new MergeRun(engine, strategy, seed, tally);
             run.life(ROUNDS);
             run.life(1);
+            run.deleteRanges();
         }
     }
 
@@ -79,6 +81,31 @@ final class MergeRun {
             }
             OrphanedFiles.requireNone(disk, CrashScenario.DIRECTORY, store, where);
         }
+    }
+
+    /** Deletes small ranges and puts a key into each. Checks the result in memory, after a restart and after a merge. */
+    private void deleteRanges() throws IOException {
+        WriteBatch batch = new WriteBatch();
+        for (int first = 0; first < KEYS; first += 20) {
+            batch.deleteRange(KeyRange.of(Entries.bytes(key(first)), Entries.bytes(key(first + 5))));
+            model.subMap(key(first), key(first + 5)).clear();
+            batch.put(Entries.bytes(key(first + 2)), Entries.bytes("again"));
+            model.put(key(first + 2), "again");
+        }
+        try (KeyValueStore store = engine.open(CrashScenario.DIRECTORY, options.withoutCompaction())) {
+            store.write(batch);
+            compare(store);
+            store.flush();
+        }
+        try (KeyValueStore store = engine.open(CrashScenario.DIRECTORY, options)) {
+            compare(store);
+            CrashScenario.compact(store);
+            compare(store);
+        }
+    }
+
+    private static String key(int number) {
+        return String.format(Locale.ROOT, "key%03d", number);
     }
 
     private void round(KeyValueStore store) throws IOException {
@@ -106,7 +133,7 @@ final class MergeRun {
         int first = random.nextInt(KEYS);
         boolean deletes = random.nextInt(4) == 0;
         for (int i = 0; i < CHANGES; i++) {
-            String key = String.format(Locale.ROOT, "key%03d", (first + 3 * i) % KEYS);
+            String key = key((first + 3 * i) % KEYS);
             if (deletes) {
                 batch.delete(Entries.bytes(key));
                 model.remove(key);
@@ -123,9 +150,7 @@ final class MergeRun {
         int from = random.nextInt(KEYS);
         KeyRange range = random.nextBoolean()
                 ? KeyRange.all()
-                : KeyRange.of(
-                        Entries.bytes(String.format(Locale.ROOT, "key%03d", from)),
-                        Entries.bytes(String.format(Locale.ROOT, "key%03d", from + 20)));
+                : KeyRange.of(Entries.bytes(key(from)), Entries.bytes(key(from + 20)));
         try {
             store.compact(range);
         } catch (UnsupportedOperationException e) {
@@ -136,7 +161,7 @@ final class MergeRun {
     private void compare(KeyValueStore store) throws IOException {
         require(Entries.of(store).equals(model), Promise.P13, "a scan");
         for (int i = 0; i < KEYS; i++) {
-            String key = String.format(Locale.ROOT, "key%03d", i);
+            String key = key(i);
             byte[] value = store.get(Entries.bytes(key));
             String expected = model.get(key);
             require(
