@@ -31,6 +31,24 @@ public interface StorageEngine {
     KeyValueStore open(Path directory, StoreOptions options) throws IOException;
 
     /**
+     * Opens a closed store or a checkpoint for reading. Never creates, modifies or deletes a file, so it needs no write
+     * permission. A store that crashed is recovered in memory. Methods that write, including {@code sync}, {@code
+     * flush}, {@code compact} and {@code checkpoint}, throw {@link UnsupportedOperationException}.
+     *
+     * <p>The store holds no lock. Any number of readers may open the directory, and a writer may open it afterwards.
+     * Each reader keeps the data as of its own opening, although keys still expire.
+     *
+     * @throws java.nio.file.FileSystemException if the directory is missing or is not a store
+     * @throws StoreLockedException if the store is open for writing, in this process or another one
+     * @throws WrongEngineException if the directory was written by another engine
+     * @throws CorruptionException if a file is corrupt
+     * @throws UnsupportedOperationException if the engine does not support it; all built-in engines do
+     */
+    default KeyValueStore openReadOnly(Path directory, StoreOptions options) throws IOException {
+        throw new UnsupportedOperationException("this engine cannot open a store read-only: engine=" + name());
+    }
+
+    /**
      * Checks every byte of a store: checksums, and the order of the entries. Changes nothing.
      *
      * @throws StoreLockedException if the store is open

@@ -129,6 +129,18 @@ public interface Disk {
     Closeable lock(Path file) throws IOException;
 
     /**
+     * Checks that a file is missing or not locked. The default implementation locks an existing file briefly; a disk
+     * whose {@link #lock} modifies the file or needs write permission must override it.
+     *
+     * @throws FileLockedException if the file is locked
+     */
+    default void checkNotLocked(Path file) throws IOException {
+        if (exists(file)) {
+            lock(file).close();
+        }
+    }
+
+    /**
      * Returns the ID of the process that has locked a file, or empty if there is none or it is unknown. May lock the
      * file briefly.
      */

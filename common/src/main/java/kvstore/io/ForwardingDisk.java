@@ -107,4 +107,9 @@ public abstract class ForwardingDisk implements Disk {
     public Closeable lock(Path file) throws IOException {
         return disk.lock(file);
     }
+
+    @Override
+    public void checkNotLocked(Path file) throws IOException {
+        disk.checkNotLocked(file);
+    }
 }

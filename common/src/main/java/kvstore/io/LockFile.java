@@ -13,6 +13,7 @@ import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
@@ -77,6 +78,23 @@ final class LockFile implements Closeable {
         lock(file, StandardOpenOption.READ, StandardOpenOption.WRITE).release();
     }
 
+    /**
+     * Throws if the existing file is locked. Needs only read permission. A file that its last owner closed cleanly is
+     * not opened, so that the check cannot make a starting owner fail. Otherwise the check takes a shared lock; it is
+     * synchronized because the registry admits only one caller per process.
+     */
+    static synchronized void checkNotLocked(Path file) throws IOException {
+        if (Files.size(file) == NO_OWNER.length()) {
+            return;
+        }
+        boolean interrupted = Thread.interrupted(); // an interrupt would close the channel
+        try {
+            lock(file, StandardOpenOption.READ).release();
+        } finally {
+            restore(interrupted);
+        }
+    }
+
     /** Returns the PID of the lock's owner, without interfering with a process that is about to acquire the lock. */
     static OptionalLong ownerOf(Path file) throws IOException {
         try {
@@ -110,8 +128,11 @@ final class LockFile implements Closeable {
                 throw new FileLockedException(file, OptionalLong.of(thisProcess()));
             }
             FileChannel channel = FileChannel.open(realPath, options);
-            LockFile locked = new LockFile(entry, channel, tryLock(file, realPath, channel));
-            entry.locked();
+            boolean shared = !List.of(options).contains(StandardOpenOption.WRITE);
+            LockFile locked = new LockFile(entry, channel, tryLock(file, realPath, channel, shared));
+            if (!shared) { // without a writable descriptor, the entry would appear abandoned
+                entry.locked();
+            }
             return locked;
         } catch (IOException | RuntimeException | Error e) {
             entry.remove();
@@ -133,10 +154,12 @@ final class LockFile implements Closeable {
                 && LockOwner.is(thisProcess(), realPath);
     }
 
-    private static FileLock tryLock(Path file, Path realPath, FileChannel channel) throws IOException {
+    private static FileLock tryLock(Path file, Path realPath, FileChannel channel, boolean shared) throws IOException {
         try {
             // On Windows other processes cannot read a locked region, so lock a byte after the PID.
-            FileLock lock = OperatingSystem.isWindows() ? channel.tryLock(NUMBER_BYTES, 1, false) : channel.tryLock();
+            FileLock lock = OperatingSystem.isWindows()
+                    ? channel.tryLock(NUMBER_BYTES, 1, shared)
+                    : channel.tryLock(0, Long.MAX_VALUE, shared);
             OptionalLong number = numberIn(channel);
             boolean lives = number.isPresent()
                     && number.getAsLong() != thisProcess()

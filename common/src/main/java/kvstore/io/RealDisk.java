@@ -307,6 +307,13 @@ public final class RealDisk implements Disk {
     }
 
     @Override
+    public void checkNotLocked(Path file) throws IOException {
+        if (exists(file)) {
+            LockFile.checkNotLocked(file);
+        }
+    }
+
+    @Override
     public OptionalLong lockedBy(Path file) throws IOException {
         return LockFile.ownerOf(file);
     }

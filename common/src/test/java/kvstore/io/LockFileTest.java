@@ -18,6 +18,7 @@ import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -94,6 +95,25 @@ class LockFileTest {
             holder.destroyForcibly().waitFor();
         }
 
+        disk.lock(file).close();
+    }
+
+    @Test
+    @LongTest
+    void checkNamesAnotherProcessAndLeavesTheFileUnchangedAfterItsDeath() throws Exception {
+        Path file = directory.resolve("LOCK");
+        Process holder = holder(file);
+        try {
+            assertThatThrownBy(() -> disk.checkNotLocked(file))
+                    .asInstanceOf(type(FileLockedException.class))
+                    .satisfies(e -> assertThat(e.holderPid()).hasValue(holder.pid()));
+        } finally {
+            holder.destroyForcibly().waitFor();
+        }
+
+        disk.checkNotLocked(file);
+
+        assertThat(file).hasContent(Long.toString(holder.pid()));
         disk.lock(file).close();
     }
 

@@ -1,4 +1,4 @@
-/** Tests of the embedded jar, as it is installed. */
+/** Tests of the embedded jar, and of the parts of its API that need an engine. */
 @NullMarked
 package kvstore.embedded;
 

@@ -11,6 +11,7 @@ import kvstore.VerifyReport;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.directory.Inventory;
+import kvstore.directory.ReadOnlyStore;
 import kvstore.wal.LogVerifier;
 
 /** The week 1 engine: an in-memory sorted map backed by a write-ahead log. */
@@ -35,6 +36,11 @@ public final class MapEngine implements StorageEngine {
     @Override
     public KeyValueStore open(Path directory, StoreOptions options) throws IOException {
         return MapStore.open(directory, options);
+    }
+
+    @Override
+    public KeyValueStore openReadOnly(Path directory, StoreOptions options) throws IOException {
+        return ReadOnlyStore.open(this, directory, options);
     }
 
     @Override

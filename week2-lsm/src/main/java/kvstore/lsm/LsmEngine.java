@@ -2,10 +2,12 @@ package kvstore.lsm;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import kvstore.KeyValueStore;
 import kvstore.LocalStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.VerifyReport;
+import kvstore.directory.ReadOnlyStore;
 
 /** The week 2 engine: a log-structured merge tree of memtables and tables, without compaction. */
 public final class LsmEngine implements StorageEngine {
@@ -31,6 +33,11 @@ public final class LsmEngine implements StorageEngine {
     @Override
     public LocalStore open(Path directory, StoreOptions options) throws IOException {
         return LsmStore.open(directory, options, LAYOUT);
+    }
+
+    @Override
+    public KeyValueStore openReadOnly(Path directory, StoreOptions options) throws IOException {
+        return ReadOnlyStore.open(this, directory, options);
     }
 
     @Override

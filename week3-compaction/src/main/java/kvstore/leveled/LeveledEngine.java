@@ -2,11 +2,13 @@ package kvstore.leveled;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import kvstore.KeyValueStore;
 import kvstore.LocalStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.VerifyReport;
 import kvstore.compress.BlockCodec;
+import kvstore.directory.ReadOnlyStore;
 import kvstore.lsm.LsmStore;
 import kvstore.lsm.TableLayout;
 
@@ -51,6 +53,11 @@ public final class LeveledEngine implements StorageEngine {
      */
     public static void upgrade(Path directory, StoreOptions options) throws IOException {
         Upgrade.run(directory, options);
+    }
+
+    @Override
+    public KeyValueStore openReadOnly(Path directory, StoreOptions options) throws IOException {
+        return ReadOnlyStore.open(this, directory, options);
     }
 
     @Override
