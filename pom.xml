@@ -68,6 +68,7 @@
     <fastcsv.version>4.4.0</fastcsv.version>
     <gson.version>2.13.2</gson.version>
     <grpc.version>1.85.1</grpc.version>
+    <guava-testlib.version>33.8.0-jre</guava-testlib.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.24.0</jazzer.version>
     <jedis.version>7.0.0</jedis.version>

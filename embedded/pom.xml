@@ -9,6 +9,11 @@
   <artifactId>kvstore-embedded</artifactId>
   <name>Embedded library: the API and all engines</name>
 
+  <properties>
+    <!-- The unit tests are shorter than the start of a second JVM. -->
+    <tests.forks>1</tests.forks>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
@@ -34,6 +39,12 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava-testlib</artifactId>
+      <version>${guava-testlib.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

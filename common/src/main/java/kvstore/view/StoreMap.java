@@ -1,0 +1,412 @@
+package kvstore.view;
+
+import java.io.UncheckedIOException;
+import java.util.AbstractMap;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.NoSuchElementException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentNavigableMap;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A {@link ConcurrentNavigableMap} view of a store or {@link KeySpace}. The map caches nothing, so all maps and clients
+ * that share the store see the same data.
+ *
+ * <pre>{@code
+ * Map<String, Long> visits = StoreMap.of(store, KeySpace.named("visits"), Codec.strings(), Codec.longs());
+ * visits.merge("/index.html", 1L, Long::sum);
+ * }</pre>
+ *
+ * <p><b>Keys and values</b> must not be {@code null}. Keys are identified and ordered by their {@linkplain Codec
+ * encodings}, and {@link #comparator} has the same order. Values are compared with {@link Objects#deepEquals}. The
+ * {@code equals} and {@code hashCode} methods of the map and its entries are unsuitable for arrays, as in any map.
+ * Writing a key removes its TTL.
+ *
+ * <p><b>Atomicity.</b> Each method that reads and writes an entry, such as {@code put}, {@code merge} or {@code
+ * pollFirstEntry}, is one {@linkplain KeyValueStore#transact transaction}. After a conflict, a function is called
+ * again, so it must have no side effects and must not write to the map. Bulk operations are not atomic, except that
+ * {@link #clear} has the guarantees of {@link KeyValueStore#deleteRange}. On a sharded store, polling requires a key
+ * space with a hash tag.
+ *
+ * <p><b>Iterators</b> are weakly consistent: they return each key at most once and in order, and may or may not reflect
+ * concurrent writes. They need not be closed. {@link #size} scans the whole map.
+ *
+ * <p><b>Errors.</b> A failure of the store throws {@link UncheckedIOException}. Stored bytes that a codec rejects cause
+ * an {@link IllegalStateException} that names the key.
+ *
+ * @param <K> the type of the keys
+ * @param <V> the type of the values
+ */
+public final class StoreMap<K, V> extends AbstractMap<K, V> implements ConcurrentNavigableMap<K, V> {
+    private final TypedStore<K, V> store;
+    private final Bounds bounds;
+    private final boolean descending;
+
+    private StoreMap(TypedStore<K, V> store, Bounds bounds, boolean descending) {
+        this.store = store;
+        this.bounds = bounds;
+        this.descending = descending;
+    }
+
+    /** Returns a map of all keys in a store. A key whose encoding is empty cannot be inserted. */
+    public static <K, V> StoreMap<K, V> of(KeyValueStore store, Codec<K> keys, Codec<V> values) {
+        return of(store, KeySpace.WHOLE_STORE, keys, values);
+    }
+
+    /** Returns a map of the keys in one key space. */
+    public static <K, V> StoreMap<K, V> of(KeyValueStore store, KeySpace space, Codec<K> keys, Codec<V> values) {
+        return new StoreMap<>(
+                new TypedStore<>(store, space, keys, values), new Bounds(space.range(), space.range()), false);
+    }
+
+    @Override
+    public @Nullable V get(@Nullable Object key) {
+        return lookupKey(key).flatMap(store::get).orElse(null);
+    }
+
+    @Override
+    public boolean containsKey(@Nullable Object key) {
+        return lookupKey(key).filter(store::contains).isPresent();
+    }
+
+    @Override
+    public boolean containsValue(@Nullable Object value) {
+        return values().contains(value);
+    }
+
+    @Override
+    public boolean isEmpty() {
+        return store.first(bounds.keys(), false, (key, value) -> key).isEmpty();
+    }
+
+    /** Counts the entries with a scan, which takes linear time. */
+    @Override
+    public int size() {
+        if (bounds.keys().isEmpty()) {
+            return 0;
+        }
+        return store.scan(bounds.keys(), false, cursor -> {
+            int count = 0;
+            while (count < Integer.MAX_VALUE && cursor.next()) {
+                count++;
+            }
+            return count;
+        });
+    }
+
+    @Override
+    public @Nullable V put(K key, V value) {
+        return store.exchangeIf(writeKey(key), before -> true, store.encodeValue(value))
+                .orElse(null);
+    }
+
+    /** Writes the entries one at a time, without reading them. A {@link kvstore.WriteBatch} is faster for bulk loads. */
+    @Override
+    public void putAll(Map<? extends K, ? extends V> entries) {
+        entries.forEach((key, value) -> store.put(writeKey(key), value));
+    }
+
+    @Override
+    public @Nullable V putIfAbsent(K key, V value) {
+        return store.exchangeIf(writeKey(key), Optional::isEmpty, store.encodeValue(value))
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable V replace(K key, V value) {
+        return store.exchangeIf(writeKey(key), Optional::isPresent, store.encodeValue(value))
+                .orElse(null);
+    }
+
+    @Override
+    public boolean replace(K key, V oldValue, V newValue) {
+        return compareAndSet(writeKey(key), Objects.requireNonNull(oldValue, "oldValue"), store.encodeValue(newValue));
+    }
+
+    @Override
+    public @Nullable V remove(@Nullable Object key) {
+        return lookupKey(key)
+                .flatMap(stored -> store.exchangeIf(stored, Optional::isPresent, null))
+                .orElse(null);
+    }
+
+    @Override
+    public boolean remove(@Nullable Object key, @Nullable Object value) {
+        Optional<byte[]> stored = lookupKey(key);
+        return stored.isPresent() && value != null && compareAndSet(stored.get(), value, null);
+    }
+
+    /** Removes a key without decoding its value. */
+    boolean removeKey(@Nullable Object key) {
+        Optional<byte[]> stored = lookupKey(key);
+        return stored.isPresent() && store.deleteIfPresent(stored.get());
+    }
+
+    private boolean compareAndSet(byte[] key, Object expected, byte @Nullable [] value) {
+        Optional<V> before = store.exchangeIf(key, found -> Objects.deepEquals(expected, found.orElse(null)), value);
+        return Objects.deepEquals(expected, before.orElse(null));
+    }
+
+    @Override
+    public @Nullable V computeIfAbsent(K key, Function<? super K, ? extends @Nullable V> function) {
+        Objects.requireNonNull(function, "function");
+        return store.computeIf(writeKey(key), Optional::isEmpty, absent -> Optional.ofNullable(function.apply(key)))
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable V computeIfPresent(K key, BiFunction<? super K, ? super V, ? extends @Nullable V> function) {
+        Objects.requireNonNull(function, "function");
+        return lookupKey(key)
+                .flatMap(stored -> store.computeIf(
+                        stored, Optional::isPresent, before -> before.map(value -> function.apply(key, value))))
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
+        Objects.requireNonNull(function, "function");
+        return store.computeIf(
+                        writeKey(key),
+                        before -> true,
+                        before -> Optional.ofNullable(function.apply(key, before.orElse(null))))
+                .orElse(null);
+    }
+
+    @Override
+    public @Nullable V merge(K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function) {
+        Objects.requireNonNull(value, "value");
+        Objects.requireNonNull(function, "function");
+        return compute(key, (same, before) -> before == null ? value : function.apply(before, value));
+    }
+
+    @Override
+    public void replaceAll(BiFunction<? super K, ? super V, ? extends V> function) {
+        Objects.requireNonNull(function, "function");
+        for (K key : keySet()) {
+            computeIfPresent(key, (same, value) -> Objects.requireNonNull(function.apply(key, value), "value"));
+        }
+    }
+
+    @Override
+    public void clear() {
+        if (!bounds.keys().isEmpty()) {
+            store.deleteRange(bounds.keys());
+        }
+    }
+
+    /** Returns the stored form of a key, or empty if the map cannot contain it. */
+    private Optional<byte[]> lookupKey(@Nullable Object key) {
+        return Optional.of(store.encodeKey(key)).filter(bounds::mayContain);
+    }
+
+    /** Returns the stored form of a key, which must be within the map's bounds. */
+    private byte[] writeKey(K key) {
+        return bounds.check(store.encodeKey(key), true);
+    }
+
+    /** Returns the order of the keys' encodings, reversed in a descending map. Never returns {@code null}. */
+    @Override
+    public Comparator<K> comparator() {
+        Comparator<K> ascending = store::compare;
+        return descending ? ascending.reversed() : ascending;
+    }
+
+    @Override
+    public K firstKey() {
+        return keyAtEnd(descending);
+    }
+
+    @Override
+    public K lastKey() {
+        return keyAtEnd(!descending);
+    }
+
+    private K keyAtEnd(boolean highest) {
+        return store.first(bounds.keys(), highest, this::decodeKey)
+                .orElseThrow(() -> new NoSuchElementException("the map is empty"));
+    }
+
+    @Override
+    public Map.@Nullable Entry<K, V> firstEntry() {
+        return store.first(bounds.keys(), descending, store::decodeEntry).orElse(null);
+    }
+
+    @Override
+    public Map.@Nullable Entry<K, V> lastEntry() {
+        return descendingMap().firstEntry();
+    }
+
+    @Override
+    public Map.@Nullable Entry<K, V> pollFirstEntry() {
+        return store.poll(bounds.keys(), descending, store::decodeEntry).orElse(null);
+    }
+
+    @Override
+    public Map.@Nullable Entry<K, V> pollLastEntry() {
+        return descendingMap().pollFirstEntry();
+    }
+
+    @Nullable
+    K pollFirstKey() {
+        return store.poll(bounds.keys(), descending, this::decodeKey).orElse(null);
+    }
+
+    @Override
+    public Map.@Nullable Entry<K, V> lowerEntry(K key) {
+        return nearest(key, false, !descending, store::decodeEntry);
+    }
+
+    @Override
+    public @Nullable K lowerKey(K key) {
+        return nearest(key, false, !descending, this::decodeKey);
+    }
+
+    @Override
+    public Map.@Nullable Entry<K, V> floorEntry(K key) {
+        return nearest(key, true, !descending, store::decodeEntry);
+    }
+
+    @Override
+    public @Nullable K floorKey(K key) {
+        return nearest(key, true, !descending, this::decodeKey);
+    }
+
+    @Override
+    public Map.@Nullable Entry<K, V> ceilingEntry(K key) {
+        return nearest(key, true, descending, store::decodeEntry);
+    }
+
+    @Override
+    public @Nullable K ceilingKey(K key) {
+        return nearest(key, true, descending, this::decodeKey);
+    }
+
+    @Override
+    public Map.@Nullable Entry<K, V> higherEntry(K key) {
+        return nearest(key, false, descending, store::decodeEntry);
+    }
+
+    @Override
+    public @Nullable K higherKey(K key) {
+        return nearest(key, false, descending, this::decodeKey);
+    }
+
+    /** @param reverse whether to search towards smaller stored keys */
+    private <T> @Nullable T nearest(K key, boolean inclusive, boolean reverse, TypedStore.Decoder<T> decoder) {
+        KeyRange candidates = bounds.keys().intersection(Bounds.after(store.encodeKey(key), inclusive, reverse));
+        return store.first(candidates, reverse, decoder).orElse(null);
+    }
+
+    private K decodeKey(byte[] key, byte[] unusedValue) {
+        return store.decodeKey(key);
+    }
+
+    @Override
+    public StoreMap<K, V> subMap(K fromKey, boolean fromInclusive, K toKey, boolean toInclusive) {
+        if (comparator().compare(fromKey, toKey) > 0) {
+            throw new IllegalArgumentException(
+                    "a submap must not end before it starts: fromKey=" + fromKey + ", toKey=" + toKey);
+        }
+        byte[] from = bounds.check(store.encodeKey(fromKey), fromInclusive);
+        byte[] to = bounds.check(store.encodeKey(toKey), toInclusive);
+        return within(bounds.narrow(from, fromInclusive, descending).narrow(to, toInclusive, !descending));
+    }
+
+    @Override
+    public StoreMap<K, V> subMap(K fromKey, K toKey) {
+        return subMap(fromKey, true, toKey, false);
+    }
+
+    @Override
+    public StoreMap<K, V> headMap(K toKey, boolean inclusive) {
+        return within(bounds.narrow(bounds.check(store.encodeKey(toKey), inclusive), inclusive, !descending));
+    }
+
+    @Override
+    public StoreMap<K, V> headMap(K toKey) {
+        return headMap(toKey, false);
+    }
+
+    @Override
+    public StoreMap<K, V> tailMap(K fromKey, boolean inclusive) {
+        return within(bounds.narrow(bounds.check(store.encodeKey(fromKey), inclusive), inclusive, descending));
+    }
+
+    @Override
+    public StoreMap<K, V> tailMap(K fromKey) {
+        return tailMap(fromKey, true);
+    }
+
+    private StoreMap<K, V> within(Bounds narrower) {
+        return new StoreMap<>(store, narrower, descending);
+    }
+
+    @Override
+    public StoreMap<K, V> descendingMap() {
+        return new StoreMap<>(store, bounds, !descending);
+    }
+
+    @Override
+    public NavigableSet<K> keySet() {
+        return new MapViews.Keys<>(this);
+    }
+
+    @Override
+    public NavigableSet<K> navigableKeySet() {
+        return keySet();
+    }
+
+    @Override
+    public NavigableSet<K> descendingKeySet() {
+        return descendingMap().keySet();
+    }
+
+    @Override
+    public Collection<V> values() {
+        return new MapViews.Values<>(this);
+    }
+
+    /** Returns the entries. Their {@code setValue} method writes to the store. */
+    @Override
+    public Set<Map.Entry<K, V>> entrySet() {
+        return new MapViews.Entries<>(this);
+    }
+
+    Iterator<K> keyIterator() {
+        return new PagedIterator<>(store, bounds.keys(), descending, this::decodeKey);
+    }
+
+    Iterator<V> valueIterator() {
+        return new PagedIterator<>(store, bounds.keys(), descending, store::decodeValue);
+    }
+
+    Iterator<Map.Entry<K, V>> entryIterator() {
+        return new PagedIterator<>(store, bounds.keys(), descending, WriteThroughEntry::new);
+    }
+
+    private final class WriteThroughEntry extends AbstractMap.SimpleEntry<K, V> {
+        private final byte[] storedKey;
+
+        WriteThroughEntry(byte[] key, byte[] value) {
+            super(store.decodeKey(key), store.decodeValue(key, value));
+            this.storedKey = key;
+        }
+
+        @Override
+        public V setValue(V value) {
+            store.put(storedKey, value);
+            return super.setValue(value);
+        }
+    }
+}

@@ -1,0 +1,223 @@
+package kvstore.view;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import kvstore.Cursor;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import kvstore.Reader;
+import kvstore.StoreTransaction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The store operations and codecs that a {@link StoreMap} shares with its submaps. All arrays and ranges are in stored
+ * form, including the key space's prefix. An {@link IOException} is rethrown as {@link UncheckedIOException}.
+ */
+final class TypedStore<K, V> {
+    private final KeyValueStore store;
+    private final KeySpace space;
+    private final Codec<K> keys;
+    private final Codec<V> values;
+
+    /** An operation that returns a result. */
+    @FunctionalInterface
+    interface Io<S, T> {
+        T apply(S source) throws IOException;
+    }
+
+    /** Decodes the parts of a stored key and value that the caller needs. */
+    @FunctionalInterface
+    interface Decoder<T> extends BiFunction<byte[], byte[], T> {}
+
+    TypedStore(KeyValueStore store, KeySpace space, Codec<K> keys, Codec<V> values) {
+        this.store = Objects.requireNonNull(store, "store");
+        this.space = Objects.requireNonNull(space, "space");
+        this.keys = Objects.requireNonNull(keys, "keys");
+        this.values = Objects.requireNonNull(values, "values");
+    }
+
+    /** @throws ClassCastException if the codec does not accept the key's type */
+    @SuppressWarnings("unchecked")
+    byte[] encodeKey(@Nullable Object key) {
+        return space.toStored(keys.encode((K) Objects.requireNonNull(key, "key")));
+    }
+
+    byte[] encodeValue(V value) {
+        return values.encode(Objects.requireNonNull(value, "value"));
+    }
+
+    int compare(K one, K other) {
+        return Arrays.compareUnsigned(encodeKey(one), encodeKey(other));
+    }
+
+    K decodeKey(byte[] key) {
+        return decode(keys, space.fromStored(key), "", key);
+    }
+
+    V decodeValue(byte[] key, byte[] value) {
+        return decode(values, value, "the value of ", key);
+    }
+
+    Map.Entry<K, V> decodeEntry(byte[] key, byte[] value) {
+        return Map.entry(decodeKey(key), decodeValue(key, value));
+    }
+
+    private static <T> T decode(Codec<T> codec, byte[] bytes, String part, byte[] key) {
+        try {
+            return Objects.requireNonNull(codec.decode(bytes), "the codec returned null");
+        } catch (RuntimeException e) {
+            throw new IllegalStateException(
+                    "cannot decode " + part + KeyRange.only(key).describe() + ": " + e.getMessage()
+                            + "; use the codec that wrote it, and keep other data in another key space",
+                    e);
+        }
+    }
+
+    Optional<V> get(byte[] key) {
+        return call(reader -> read(reader, key));
+    }
+
+    boolean contains(byte[] key) {
+        return call(reader -> reader.get(key) != null);
+    }
+
+    /** Returns the first entry of a range in the given direction. */
+    <T> Optional<T> first(KeyRange range, boolean descending, Decoder<T> decoder) {
+        if (range.isEmpty()) {
+            return Optional.empty();
+        }
+        return scan(
+                range,
+                descending,
+                cursor -> cursor.next() ? Optional.of(decoder.apply(cursor.key(), cursor.value())) : Optional.empty());
+    }
+
+    /** Passes a cursor to the action, and closes it. */
+    <T> T scan(KeyRange range, boolean descending, Io<Cursor, T> action) {
+        return call(reader -> {
+            try (Cursor cursor = open(reader, range, descending)) {
+                return action.apply(cursor);
+            }
+        });
+    }
+
+    /** Atomically removes and returns the first entry of a range in the given direction. */
+    <T> Optional<T> poll(KeyRange range, boolean descending, Decoder<T> decoder) {
+        if (range.isEmpty()) {
+            return Optional.empty();
+        }
+        return transact(transaction -> {
+            try (Cursor cursor = open(transaction, range, descending)) {
+                if (!cursor.next()) {
+                    return Optional.empty();
+                }
+                transaction.delete(cursor.key());
+                return Optional.of(decoder.apply(cursor.key(), cursor.value()));
+            }
+        });
+    }
+
+    /**
+     * Atomically writes a value if the current one satisfies the condition. Returns the value before the call.
+     *
+     * @param value {@code null} to delete the key
+     */
+    Optional<V> exchangeIf(byte[] key, Predicate<Optional<V>> condition, byte @Nullable [] value) {
+        return transact(transaction -> {
+            Optional<V> before = read(transaction, key);
+            if (condition.test(before)) {
+                write(transaction, key, value);
+            }
+            return before;
+        });
+    }
+
+    /** Atomically applies a function to the value if it satisfies the condition. Returns the value after the call. */
+    Optional<V> computeIf(byte[] key, Predicate<Optional<V>> condition, Function<Optional<V>, Optional<V>> function) {
+        return transact(transaction -> {
+            Optional<V> before = read(transaction, key);
+            if (!condition.test(before)) {
+                return before;
+            }
+            Optional<V> after = function.apply(before);
+            if (before.isPresent() || after.isPresent()) {
+                write(transaction, key, after.map(this::encodeValue).orElse(null));
+            }
+            return after;
+        });
+    }
+
+    /** Atomically deletes a key without decoding its value. Returns whether the key existed. */
+    boolean deleteIfPresent(byte[] key) {
+        return transact(transaction -> {
+            boolean present = transaction.get(key) != null;
+            if (present) {
+                transaction.delete(key);
+            }
+            return present;
+        });
+    }
+
+    void put(byte[] key, V value) {
+        try {
+            store.put(key, encodeValue(value));
+        } catch (IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    void delete(byte[] key) {
+        try {
+            store.delete(key);
+        } catch (IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    void deleteRange(KeyRange range) {
+        try {
+            store.deleteRange(range);
+        } catch (IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    private Optional<V> read(Reader reader, byte[] key) throws IOException {
+        return Optional.ofNullable(reader.get(key)).map(value -> decodeValue(key, value));
+    }
+
+    private static void write(StoreTransaction transaction, byte[] key, byte @Nullable [] value) throws IOException {
+        if (value == null) {
+            transaction.delete(key);
+        } else {
+            transaction.put(key, value);
+        }
+    }
+
+    private static Cursor open(Reader reader, KeyRange range, boolean descending) throws IOException {
+        return descending ? reader.scanReverse(range) : reader.scan(range);
+    }
+
+    private <T> T transact(StoreTransaction.Body<T> body) {
+        return call(source -> source.transact(body));
+    }
+
+    private <T> T call(Io<KeyValueStore, T> operation) {
+        try {
+            return operation.apply(store);
+        } catch (IOException e) {
+            throw unchecked(e);
+        }
+    }
+
+    private static UncheckedIOException unchecked(IOException e) {
+        return new UncheckedIOException(e.getMessage(), e);
+    }
+}
