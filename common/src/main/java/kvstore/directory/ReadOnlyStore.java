@@ -39,7 +39,7 @@ public final class ReadOnlyStore extends ForwardingStore {
         this.directory = directory;
     }
 
-    /** @param engine must use {@link StoreOptions#disk} for all I/O, and open all of its files during recovery */
+    /** Opens a store. The engine must use {@link StoreOptions#disk} for all I/O, and open all files during recovery. */
     public static KeyValueStore open(StorageEngine engine, Path directory, StoreOptions options) throws IOException {
         Disk disk = options.disk();
         if (!disk.isDirectory(directory)) {
