@@ -83,7 +83,7 @@ public interface Codec<T> {
         return of(Codec::encodeUuid, Codec::decodeUuid);
     }
 
-    /** Returns the identity codec. Arrays are ordered as by {@link java.util.Arrays#compareUnsigned(byte[], byte[])}. */
+    /** Returns the identity codec. The order is that of {@link java.util.Arrays#compareUnsigned(byte[], byte[])}. */
     static Codec<byte[]> bytes() {
         return of(bytes -> bytes, bytes -> bytes);
     }

@@ -110,7 +110,7 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
                 .orElse(null);
     }
 
-    /** Writes the entries one at a time, without reading them. A {@link kvstore.WriteBatch} is faster for bulk loads. */
+    /** Writes the entries one at a time, without reading them. A {@link kvstore.WriteBatch} loads data faster. */
     @Override
     public void putAll(Map<? extends K, ? extends V> entries) {
         entries.forEach((key, value) -> store.put(writeKey(key), value));
