@@ -123,6 +123,10 @@ class LayersIT {
             .definedBy("kvstore.map..")
             .optionalLayer("wal")
             .definedBy("kvstore.wal..")
+            .optionalLayer("serializable")
+            .definedBy("kvstore.serializable..", "kvstore.optimistic..")
+            .layer("view")
+            .definedBy("kvstore.view..")
             .layer("directory")
             .definedBy("kvstore.directory..")
             .layer("fields")
@@ -225,6 +229,12 @@ class LayersIT {
                     "leveled",
                     "cli",
                     "course")
+            .whereLayer("serializable")
+            .mayOnlyBeAccessedByLayers("course")
+            .whereLayer("serializable")
+            .mayOnlyAccessLayers("api", "codec")
+            .whereLayer("view")
+            .mayOnlyAccessLayers("api")
             .whereLayer("fields")
             .mayOnlyBeAccessedByLayers("directory", "wal", "tables", "net", "cli", "course")
             .whereLayer("fields")
