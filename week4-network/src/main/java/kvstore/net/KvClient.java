@@ -4,9 +4,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -15,9 +13,14 @@ import kvstore.CheckpointMode;
 import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
+import kvstore.RangeDeletes;
+import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.StoreStats;
+import kvstore.StoreTransaction;
+import kvstore.Transactions;
 import kvstore.WriteBatch;
+import kvstore.WriteBatchInternal;
 import kvstore.net.client.CallTimeout;
 import kvstore.net.client.FailoverCursor;
 import kvstore.net.client.FirstConnection;
@@ -25,6 +28,7 @@ import kvstore.net.client.HandshakeState;
 import kvstore.net.client.NumberedWrites;
 import kvstore.net.client.RemoteCursor;
 import kvstore.net.client.RemoteSnapshot;
+import kvstore.net.client.RemoteTransactions;
 import kvstore.net.client.RemoteWatch;
 import kvstore.net.client.ReplyDecoder;
 import kvstore.net.client.RetryLoop;
@@ -32,7 +36,6 @@ import kvstore.net.client.Route;
 import kvstore.net.client.Writes;
 import kvstore.net.link.Ranges;
 import kvstore.net.v1.Compact;
-import kvstore.net.v1.Figure;
 import kvstore.net.v1.Flush;
 import kvstore.net.v1.Get;
 import kvstore.net.v1.OpenSnapshot;
@@ -54,7 +57,8 @@ import org.jspecify.annotations.Nullable;
  * are much faster than sequential ones. Writes reach a server in call order. In a cluster they may be reordered while
  * the client discovers the leader, so if order matters, wait for the earlier write. Pending requests stay in memory, so
  * limit their number. A network thread completes the futures, so dependent actions must not block: use {@code
- * thenApplyAsync} for those that do.
+ * thenApplyAsync} for those that do. Of the methods that take a batch, only {@link #write} and {@link #writeIf(ReadSet,
+ * WriteBatch)} accept range deletions.
  *
  * <p><b>Errors.</b> If a connection is lost, the client reconnects, to the next address if there are several. It
  * retries reads, and also writes if the server deduplicates them. Otherwise an unacknowledged write fails with a {@link
@@ -286,7 +290,31 @@ public final class KvClient implements ClusterStore {
 
     @Override
     public void write(WriteBatch batch) throws IOException {
-        ReplyDecoder.await(writeAsync(batch));
+        if (WriteBatchInternal.hasRanges(batch)) {
+            RangeDeletes.write(this, transactions()::snapshot, batch);
+        } else {
+            ReplyDecoder.await(writeAsync(batch));
+        }
+    }
+
+    @Override
+    public void deleteRange(KeyRange range) throws IOException {
+        RangeDeletes.deleteInBatches(this, range, this::writeEach);
+    }
+
+    @Override
+    public StoreTransaction beginTransaction(Duration timeout) throws IOException {
+        return Transactions.begin(this, transactions()::snapshot, timeout);
+    }
+
+    @Override
+    public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+        transactions().writeIf(reads, batch);
+    }
+
+    private RemoteTransactions transactions() {
+        checkOpen();
+        return new RemoteTransactions(this, greeting, writes, timeout);
     }
 
     /**
@@ -378,7 +406,7 @@ public final class KvClient implements ClusterStore {
         checkOpen();
         Request request =
                 Request.newBuilder().setStats(Stats.getDefaultInstance()).build();
-        return ReplyDecoder.awaitUnchecked(ask(request, null, true, KvClient::stats));
+        return ReplyDecoder.awaitUnchecked(ask(request, null, true, ReplyDecoder::stats));
     }
 
     /** @throws UnsupportedOperationException always, because the files are on the server */
@@ -449,22 +477,6 @@ public final class KvClient implements ClusterStore {
             ScanRequest request = Ranges.scan(rest, descending, 0);
             return open(connection -> RemoteCursor.open(connection, request, timeout));
         });
-    }
-
-    private static StoreStats stats(Reply reply) {
-        Map<String, Figure> metrics = new LinkedHashMap<>();
-        reply.getFigures().getFiguresList().forEach(stat -> metrics.put(stat.getName(), stat));
-        // Start with the two statistics that every store reports.
-        StoreStats stats = StoreStats.of(take(metrics, "memtable_size"), take(metrics, "num_sstables"));
-        for (Figure stat : metrics.values()) {
-            stats = stats.with(stat.getName(), stat.getValue(), stat.getUnit());
-        }
-        return stats;
-    }
-
-    private static long take(Map<String, Figure> metrics, String name) {
-        Figure stat = metrics.remove(name);
-        return stat == null ? 0 : stat.getValue();
     }
 
     private void checkOpen() {

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.protobuf.ByteString;
 import java.util.Arrays;
+import java.util.OptionalInt;
+import kvstore.KeyRange;
 
 /**
  * Maps keys to 16,384 hash slots, as Redis Cluster does: by the CRC16 (XMODEM) of the key or of its hash tag. The hash
@@ -42,11 +44,33 @@ public final class Slots {
         return crc & (COUNT - 1);
     }
 
+    /**
+     * Returns the slot of all keys of a range, or empty if they may be in different slots. A range is in one slot if it
+     * has only one key, or lies within a prefix that contains a whole hash tag.
+     */
+    public static OptionalInt ofRange(KeyRange range) {
+        byte[] from = range.from();
+        if (from == null) {
+            return OptionalInt.empty();
+        }
+        ByteString first = ByteString.copyFrom(from);
+        int close = endOfTag(first);
+        boolean oneSlot = range.onlyKey() != null
+                || (close >= 0 && range.equals(range.intersection(KeyRange.prefix(Arrays.copyOf(from, close + 1)))));
+        return oneSlot ? OptionalInt.of(of(first)) : OptionalInt.empty();
+    }
+
     /** Returns the hash tag, or the whole key if it has none. */
     private static ByteString tag(ByteString key) {
+        int close = endOfTag(key);
+        return close < 0 ? key : key.substring(indexOf(key, '{', 0) + 1, close);
+    }
+
+    /** Returns the position of the brace that closes the hash tag, or -1 if the key has no tag. */
+    private static int endOfTag(ByteString key) {
         int open = indexOf(key, '{', 0);
         int close = open < 0 ? -1 : indexOf(key, '}', open);
-        return close > open + 1 ? key.substring(open + 1, close) : key;
+        return close > open + 1 ? close : -1;
     }
 
     private static int indexOf(ByteString key, char wanted, int from) {

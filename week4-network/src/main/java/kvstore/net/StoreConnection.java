@@ -210,6 +210,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
     }
 
     /** Returns the cluster ID from the server's handshake; empty if it has not reported one. */
+    @Override
     public String cluster() {
         return cluster;
     }

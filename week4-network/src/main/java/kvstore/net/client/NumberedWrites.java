@@ -49,7 +49,22 @@ public final class NumberedWrites {
     }
 
     public <T extends @Nullable Object> CompletableFuture<T> send(Write.Builder write, Function<Reply, T> read) {
+        return send(write, "", read);
+    }
+
+    /**
+     * Sends a write that is meaningful in one cluster only, because it refers to that cluster's revisions. Fails with
+     * {@code SNAPSHOT_GONE} instead of sending the write to another cluster.
+     *
+     * @param cluster the cluster ID; empty for a write that may go to any server
+     */
+    <T extends @Nullable Object> CompletableFuture<T> send(
+            Write.Builder write, String cluster, Function<Reply, T> read) {
         ClientId client = greeting.client();
+        if (!cluster.isEmpty() && !cluster.equals(client.cluster())) {
+            return CompletableFuture.failedFuture(
+                    new RefusedException(Reason.SNAPSHOT_GONE, "its snapshot is from another cluster"));
+        }
         if (client.value() == 0) {
             return ask(write, false, connection -> true, route::follow, read);
         }
@@ -73,6 +88,7 @@ public final class NumberedWrites {
                                 WriteNumbers.rest(
                                         write.build(),
                                         Objects.requireNonNull(last.get()).getFailure()),
+                                cluster,
                                 read))
                 : CompletableFuture.failedFuture(failure));
         return ReplyDecoder.abandonTogether(written, result);

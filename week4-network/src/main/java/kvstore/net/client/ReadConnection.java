@@ -15,6 +15,8 @@ public interface ReadConnection {
 
     PageStream pages();
 
+    String cluster();
+
     <T extends @Nullable Object> CompletableFuture<T> fromAnyServer(CompletableFuture<T> answer);
 
     void repeat(long everyMillis, BooleanSupplier work);

@@ -2,14 +2,19 @@ package kvstore.net.client;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import kvstore.Cursor;
+import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.Snapshot;
+import kvstore.net.VersionedSnapshot;
 import kvstore.net.link.Ranges;
 import kvstore.net.v1.CloseSnapshot;
 import kvstore.net.v1.Get;
+import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.RenewSnapshot;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
@@ -17,12 +22,13 @@ import kvstore.net.v1.SnapshotLease;
 import org.jspecify.annotations.Nullable;
 
 /** A handle to a leased snapshot on a server. It is valid only as long as the connection that opened it. */
-public final class RemoteSnapshot implements Snapshot {
+public final class RemoteSnapshot implements VersionedSnapshot {
     /** Allows two renewals to fail before the lease expires. */
     private static final int RENEWALS_IN_A_LEASE = 3;
 
     private final ReadConnection connection;
     private final long id;
+    private final List<ReadPoint> readPoints;
     private final CallTimeout timeout;
 
     // Set once, by close.
@@ -32,6 +38,7 @@ public final class RemoteSnapshot implements Snapshot {
         this.timeout = timeout;
         this.connection = connection;
         this.id = lease.getSnapshot();
+        this.readPoints = lease.getReadPointsList();
         connection.repeat(Math.max(1, lease.getLeaseMillis() / RENEWALS_IN_A_LEASE), this::renew);
     }
 
@@ -47,7 +54,26 @@ public final class RemoteSnapshot implements Snapshot {
     }
 
     @Override
+    public List<ReadPoint> readPoints() {
+        return readPoints;
+    }
+
+    /** Returns the ID of the cluster that took the snapshot; empty for a single server. */
+    String cluster() {
+        return connection.cluster();
+    }
+
+    @Override
     public byte @Nullable [] get(byte[] key) throws IOException {
+        return read(key, ReplyDecoder::value);
+    }
+
+    @Override
+    public @Nullable Entry find(byte[] key) throws IOException {
+        return read(key, ReplyDecoder::entry);
+    }
+
+    private <T extends @Nullable Object> T read(byte[] key, Function<Reply, T> decode) throws IOException {
         Limits.checkKey(key);
         checkOpen();
         Get get = Get.newBuilder()
@@ -55,7 +81,7 @@ public final class RemoteSnapshot implements Snapshot {
                 .setSnapshot(id)
                 .build();
         return ReplyDecoder.await(timeout.limit(ReplyDecoder.result(
-                connection.ask(Request.newBuilder().setGet(get).build()), ReplyDecoder::value)));
+                connection.ask(Request.newBuilder().setGet(get).build()), decode)));
     }
 
     @Override

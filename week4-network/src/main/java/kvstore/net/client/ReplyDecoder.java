@@ -5,6 +5,8 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -13,9 +15,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import kvstore.Entry;
+import kvstore.StoreStats;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.link.NetworkThread;
+import kvstore.net.v1.Figure;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Reply;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +76,23 @@ public final class ReplyDecoder {
                         expiry(left, found.getDeadlineMillis()),
                         left == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(left)))
                 : null;
+    }
+
+    /** The statistics in a reply. */
+    public static StoreStats stats(Reply reply) {
+        Map<String, Figure> metrics = new LinkedHashMap<>();
+        reply.getFigures().getFiguresList().forEach(stat -> metrics.put(stat.getName(), stat));
+        // Start with the two statistics that every store reports.
+        StoreStats stats = StoreStats.of(take(metrics, "memtable_size"), take(metrics, "num_sstables"));
+        for (Figure stat : metrics.values()) {
+            stats = stats.with(stat.getName(), stat.getValue(), stat.getUnit());
+        }
+        return stats;
+    }
+
+    private static long take(Map<String, Figure> metrics, String name) {
+        Figure stat = metrics.remove(name);
+        return stat == null ? 0 : stat.getValue();
     }
 
     /** Returns the expiry time of an entry. Clusters and older servers report only the remaining TTL. */

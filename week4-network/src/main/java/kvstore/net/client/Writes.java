@@ -1,13 +1,16 @@
 package kvstore.net.client;
 
 import com.google.protobuf.ByteString;
+import kvstore.ReadSet;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.codec.ExpiringValue;
 import kvstore.codec.OperationCursor;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.link.WriteLimits;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
+import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +44,26 @@ public final class Writes {
                         value == null ? condition.setAbsent(true) : condition.setValue(ByteString.copyFrom(value)));
     }
 
+    /** Builds the commit of a transaction. Without reads, that is a plain batch. */
+    static Write.Builder commit(ReadSet reads, ReadPoint readPoint, WriteBatch batch, HandshakeState greeting) {
+        Write.Builder write = batch(batch, greeting);
+        for (ReadSet.Read read : reads.reads()) {
+            if (!read.range().isEmpty()) {
+                write.addConditions(ReadConditions.of(read));
+            }
+        }
+        if (write.getConditionsCount() > 0) {
+            greeting.limits().checkCommit(write.setReadPoint(readPoint).build());
+        }
+        return write;
+    }
+
+    /** @throws UnsupportedOperationException if the batch has a range deletion, which the protocol cannot express */
     public static Write.Builder batch(WriteBatch batch, HandshakeState greeting) {
+        if (WriteBatchInternal.hasRanges(batch)) {
+            throw new UnsupportedOperationException("this call does not accept a batch with a range deletion, because"
+                    + " the range must be read first; use write(batch) or a transaction");
+        }
         WriteLimits limits = greeting.limits();
         Write.Builder write = Write.newBuilder();
         long writeBytes = 0;

@@ -2,6 +2,7 @@ package kvstore.net.link;
 
 import kvstore.Limits;
 import kvstore.net.v1.HelloReply;
+import kvstore.net.v1.Write;
 
 /**
  * A server's size limits for keys, values and writes, as advertised in {@link HelloReply}. The client checks them
@@ -11,6 +12,9 @@ public record WriteLimits(int maxKeyBytes, int maxValueBytes, int maxWriteBytes)
     /** The limits of a single-server store. */
     public static final WriteLimits OF_STORES =
             new WriteLimits(Limits.MAX_KEY_BYTES, Limits.MAX_VALUE_BYTES, MessageSizes.MAX_WRITE_BYTES);
+
+    /** The maximum size of the client ID and sequence numbers, which are added to a write after it has been checked. */
+    private static final int COMMIT_HEADER_BYTES = 33;
 
     public static WriteLimits of(HelloReply hello) {
         return new WriteLimits(
@@ -46,6 +50,16 @@ public record WriteLimits(int maxKeyBytes, int maxValueBytes, int maxWriteBytes)
         if (writeBytes > maxWriteBytes) {
             throw new IllegalArgumentException("a write to this server has at most " + maxWriteBytes
                     + " bytes; divide it into smaller batches: writeBytes=" + writeBytes);
+        }
+    }
+
+    /** Rejects the commit of a transaction whose conditions and changes together exceed the write limit. */
+    public void checkCommit(Write commit) {
+        int commitBytes = commit.getSerializedSize() + COMMIT_HEADER_BYTES;
+        if (commitBytes > maxWriteBytes) {
+            throw new IllegalArgumentException("a transaction on this server has at most " + maxWriteBytes
+                    + " bytes, counting its writes and the keys that it has read; split it, or read through"
+                    + " unchecked(): commitBytes=" + commitBytes);
         }
     }
 

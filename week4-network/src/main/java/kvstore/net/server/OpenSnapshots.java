@@ -11,6 +11,7 @@ import java.util.function.LongSupplier;
 import kvstore.Snapshot;
 import kvstore.net.Caller;
 import kvstore.net.RefusedException;
+import kvstore.net.VersionedSnapshot;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.SnapshotLease;
 import org.jspecify.annotations.Nullable;
@@ -71,7 +72,9 @@ public final class OpenSnapshots {
         do {
             id = RANDOM.nextLong(1, Long.MAX_VALUE);
         } while (held.putIfAbsent(id, added) != null);
-        return lease(id);
+        return lease(id).toBuilder()
+                .addAllReadPoints(VersionedSnapshot.readPointsOf(snapshot))
+                .build();
     }
 
     /**

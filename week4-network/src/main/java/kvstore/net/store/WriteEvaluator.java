@@ -27,7 +27,7 @@ public final class WriteEvaluator<V extends VersionedValue> {
      *
      * @param position the 1-based position of the first failed condition. A touch (TTL update) of a missing key also
      *     fails; changes are numbered after the conditions
-     * @param current the value of that key; {@code null} if it is absent
+     * @param current the value of that key; {@code null} if it is absent, or if the condition is a transaction's
      */
     public record Refusal<V extends VersionedValue>(
             int position, @Nullable V current) {}
@@ -59,8 +59,8 @@ public final class WriteEvaluator<V extends VersionedValue> {
     public @Nullable Refusal<V> check(Write write) throws IOException {
         for (int i = 0; i < write.getConditionsCount(); i++) {
             Condition condition = write.getConditions(i);
-            V current = target.find(condition.getKey());
-            if (!holds(condition, current)) {
+            V current = condition.hasUnchanged() ? null : target.find(condition.getKey());
+            if (!holds(write, condition, current)) {
                 return new Refusal<>(i + 1, current);
             }
         }
@@ -73,11 +73,12 @@ public final class WriteEvaluator<V extends VersionedValue> {
         return null;
     }
 
-    private boolean holds(Condition condition, @Nullable V current) throws IOException {
+    private boolean holds(Write write, Condition condition, @Nullable V current) throws IOException {
         return switch (condition.getHoldsCase()) {
             case ABSENT -> condition.getAbsent() == (current == null);
             case VERSION -> condition.getVersion() == (current == null ? 0 : current.version());
             case VALUE -> current != null && current.value().equals(condition.getValue());
+            case UNCHANGED -> target.isUnchanged(write.getReadPoint(), condition);
             case HOLDS_NOT_SET -> throw target.unknown("a condition of another kind");
         };
     }

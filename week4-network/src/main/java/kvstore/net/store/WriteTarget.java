@@ -3,6 +3,8 @@ package kvstore.net.store;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import kvstore.net.v1.Change;
+import kvstore.net.v1.Condition;
+import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,14 @@ public interface WriteTarget<V extends VersionedValue> {
     /** Returns the value of a key, including pending changes, or {@code null} if the key is absent or has expired. */
     @Nullable
     V find(ByteString key) throws IOException;
+
+    /**
+     * Evaluates an {@code Unchanged} condition of a transaction's commit, including pending changes. By default, that
+     * kind of condition is {@linkplain #unknown unknown}.
+     */
+    default boolean isUnchanged(ReadPoint since, Condition condition) throws IOException {
+        throw unknown("transactions");
+    }
 
     /** Returns the revision for a write that is about to change values. Called at most once per write. */
     long nextRevision(Write write);

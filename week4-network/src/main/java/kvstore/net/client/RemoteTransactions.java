@@ -1,0 +1,106 @@
+package kvstore.net.client;
+
+import java.io.IOException;
+import java.util.List;
+import kvstore.ConflictException;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import kvstore.RangeDeletes;
+import kvstore.ReadSet;
+import kvstore.Snapshot;
+import kvstore.WriteBatch;
+import kvstore.WriteBatchInternal;
+import kvstore.net.RefusedException;
+import kvstore.net.link.ReadConditions;
+import kvstore.net.link.SingleShard;
+import kvstore.net.v1.Failure.Reason;
+import kvstore.net.v1.ReadPoint;
+import kvstore.net.v1.Reply;
+import kvstore.net.v1.Write;
+
+/**
+ * The client side of transactions. A transaction reads a leased snapshot, and commits with one write whose conditions
+ * are the ranges that it has read. A transaction that only reads sends no commit.
+ *
+ * <p>A commit throws {@link ConflictException} only if it was certainly not applied. Any other failure is propagated,
+ * as for a plain write.
+ *
+ * <p><b>Threads.</b> Any.
+ */
+public final class RemoteTransactions {
+    private final KeyValueStore client;
+    private final HandshakeState greeting;
+    private final NumberedWrites writes;
+    private final CallTimeout timeout;
+
+    public RemoteTransactions(
+            KeyValueStore client, HandshakeState greeting, NumberedWrites writes, CallTimeout timeout) {
+        this.client = client;
+        this.greeting = greeting;
+        this.writes = writes;
+        this.timeout = timeout;
+    }
+
+    /** Opens the snapshot for a transaction. */
+    public Snapshot snapshot() throws IOException {
+        checkSupported();
+        return new TransactionSnapshot(client.snapshot());
+    }
+
+    private void checkSupported() {
+        if (!greeting.has(ReadConditions.FEATURE)) {
+            throw unsupported();
+        }
+    }
+
+    private UnsupportedOperationException unsupported() {
+        return new UnsupportedOperationException("this server does not support transactions or atomic range deletion;"
+                + " upgrade it (in a cluster, all nodes): engine=" + greeting.engine());
+    }
+
+    /** Implements {@link KeyValueStore#writeIf}. */
+    public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+        checkSupported();
+        if (!(TransactionSnapshot.unwrap(reads.snapshot()) instanceof RemoteSnapshot snapshot)) {
+            throw new IllegalArgumentException("the snapshot of a read set must be one that this client has opened");
+        }
+        ReadPoint readPoint = readPoint(snapshot.readPoints(), reads, batch);
+        if (WriteBatchInternal.hasRanges(batch)) {
+            RangeDeletes.writeIf(client, reads, batch);
+        } else if (batch.size() > 0) {
+            commit(Writes.commit(reads, readPoint, batch, greeting), snapshot.cluster());
+        }
+    }
+
+    /** Returns the read point of the transaction's shard, and rejects a transaction that spans shards. */
+    private ReadPoint readPoint(List<ReadPoint> shards, ReadSet reads, WriteBatch batch) {
+        if (shards.isEmpty()) {
+            throw unsupported(); // an older server or node took the snapshot
+        }
+        List<KeyRange> ranges = shards.size() == 1 ? List.of() : SingleShard.ranges(reads, batch);
+        return shards.get(ranges.isEmpty() ? 0 : SingleShard.of(ranges, slot -> indexOfShard(shards, slot)));
+    }
+
+    private static int indexOfShard(List<ReadPoint> shards, int slot) {
+        for (int i = 0; i < shards.size(); i++) {
+            ReadPoint shard = shards.get(i);
+            if (slot >= shard.getFirstSlot() && slot < shard.getFirstSlot() + shard.getSlots()) {
+                return i;
+            }
+        }
+        throw new IllegalStateException("the server's snapshot has no shard for a hash slot: slot=" + slot);
+    }
+
+    private void commit(Write.Builder commit, String cluster) throws IOException {
+        int refused;
+        try {
+            refused = ReplyDecoder.await(timeout.limit(writes.send(commit, cluster, Reply::getWritten)))
+                    .getRefusedCondition();
+        } catch (RefusedException e) {
+            throw e.reason() == Reason.SNAPSHOT_GONE ? new ConflictException(e) : e;
+        }
+        if (refused != 0) {
+            throw new ConflictException(ReadConditions.range(commit.getConditions(refused - 1)));
+        }
+    }
+}

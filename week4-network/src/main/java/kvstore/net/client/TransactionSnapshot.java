@@ -1,0 +1,103 @@
+package kvstore.net.client;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import kvstore.ConflictException;
+import kvstore.Cursor;
+import kvstore.Entry;
+import kvstore.KeyRange;
+import kvstore.Snapshot;
+import kvstore.net.ConnectionLostException;
+import kvstore.net.RefusedException;
+import kvstore.net.v1.Failure.Reason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The snapshot of a transaction on remote data. Reports the loss of the snapshot as a {@link ConflictException},
+ * because nothing has been written yet and another attempt can take a new snapshot.
+ */
+public final class TransactionSnapshot implements Snapshot {
+    private final Snapshot snapshot;
+
+    public TransactionSnapshot(Snapshot snapshot) {
+        this.snapshot = snapshot;
+    }
+
+    /** Returns the snapshot that a transaction's snapshot reads from, or any other snapshot itself. */
+    public static Snapshot unwrap(Snapshot snapshot) {
+        return snapshot instanceof TransactionSnapshot wrapper ? wrapper.snapshot : snapshot;
+    }
+
+    private interface Read<T extends @Nullable Object> {
+        T run() throws IOException;
+    }
+
+    private static <T extends @Nullable Object> T conflictIfLost(Read<T> read) throws IOException {
+        try {
+            return read.run();
+        } catch (ConnectionLostException e) {
+            throw new ConflictException(e);
+        } catch (RefusedException e) {
+            throw e.reason() == Reason.SNAPSHOT_GONE || e.reason() == Reason.UNAVAILABLE ? new ConflictException(e) : e;
+        }
+    }
+
+    @Override
+    public byte @Nullable [] get(byte[] key) throws IOException {
+        return TransactionSnapshot.<byte @Nullable []>conflictIfLost(() -> snapshot.get(key));
+    }
+
+    @Override
+    public @Nullable Entry find(byte[] key) throws IOException {
+        return TransactionSnapshot.<@Nullable Entry>conflictIfLost(() -> snapshot.find(key));
+    }
+
+    @Override
+    public Cursor scan(KeyRange range) throws IOException {
+        return new Scan(conflictIfLost(() -> snapshot.scan(range)));
+    }
+
+    @Override
+    public Cursor scanReverse(KeyRange range) throws IOException {
+        return new Scan(conflictIfLost(() -> snapshot.scanReverse(range)));
+    }
+
+    @Override
+    public void close() throws IOException {
+        snapshot.close();
+    }
+
+    private record Scan(Cursor cursor) implements Cursor {
+        @Override
+        public boolean next() throws IOException {
+            return conflictIfLost(cursor::next);
+        }
+
+        @Override
+        public byte[] key() {
+            return cursor.key();
+        }
+
+        @Override
+        public byte[] value() {
+            return cursor.value();
+        }
+
+        @Override
+        public Optional<Duration> timeToLive() {
+            return cursor.timeToLive();
+        }
+
+        @Override
+        public Optional<Instant> expiry() {
+            return cursor.expiry();
+        }
+
+        @Override
+        public void close() throws IOException {
+            cursor.close();
+        }
+    }
+}
