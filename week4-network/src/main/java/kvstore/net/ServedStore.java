@@ -18,11 +18,13 @@ import kvstore.Snapshot;
 import kvstore.net.link.Failures;
 import kvstore.net.link.MessageSizes;
 import kvstore.net.link.Ranges;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SoftwareVersion;
 import kvstore.net.link.Workers;
 import kvstore.net.store.GroupedWrites;
 import kvstore.net.store.LatencyAverage;
 import kvstore.net.store.ServedChanges;
+import kvstore.net.store.ServedTransactions;
 import kvstore.net.store.ServedWatches;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Found;
@@ -39,7 +41,9 @@ import org.jspecify.annotations.Nullable;
  * direct write may leave the key's version unchanged, and watchers are not notified.
  *
  * <p>A single thread applies writes in arrival order; see {@link GroupedWrites}. Reads run on a small pool, or on the
- * calling thread while they are fast. Each long-running request, such as a compaction, gets its own thread.
+ * calling thread while they are fast. The commit of a transaction is {@linkplain ServedTransactions validated} in the
+ * same way before it joins the writes, so later writes may overtake it. Each long-running request, such as a
+ * compaction, gets its own thread.
  *
  * <p><b>Lifecycle.</b> This service does not own the store. Close the server, then this service, then the store.
  */
@@ -54,6 +58,8 @@ public final class ServedStore implements StoreService, Closeable {
     private final ExecutorService writer = Executors.newSingleThreadExecutor(Workers.named("kv-write"));
     private final ServedChanges changes;
     private final GroupedWrites writes;
+    private final ServedTransactions transactions;
+    private final ExecutorService validators = Workers.few("kv-validate");
     private final LatencyAverage readSpeed = new LatencyAverage();
     private final ExecutorService readers = Workers.few("kv-read");
     private final ExecutorService longWork = Workers.atMost(LONG_WORK_AT_ONCE, "kv-maintain");
@@ -67,6 +73,7 @@ public final class ServedStore implements StoreService, Closeable {
         this.engine = engine;
         this.changes = new ServedChanges(store);
         this.writes = new GroupedWrites(store, changes, writer);
+        this.transactions = new ServedTransactions(store, changes, writes);
     }
 
     @Override
@@ -82,6 +89,7 @@ public final class ServedStore implements StoreService, Closeable {
                 .addFeatures("compare")
                 .addFeatures("ttl")
                 .addFeatures("deadline")
+                .addFeatures(ReadConditions.FEATURE)
                 .build());
     }
 
@@ -90,7 +98,7 @@ public final class ServedStore implements StoreService, Closeable {
         List<Request> reads = new ArrayList<>();
         for (Request request : requests) {
             switch (request.getOperationCase()) {
-                case WRITE -> writes.add(request, answer);
+                case WRITE -> addWrite(request, answer);
                 case GET -> reads.add(request);
                 default -> maintain(request, answer);
             }
@@ -103,6 +111,28 @@ public final class ServedStore implements StoreService, Closeable {
             } else {
                 readers.execute(() -> get(some, answer));
             }
+        }
+    }
+
+    private void addWrite(Request request, Consumer<Reply> answer) {
+        if (!ReadConditions.isCommit(request.getWrite())) {
+            writes.add(request, answer);
+        } else if (readSpeed.isQuick() && ServedTransactions.hasOnlyGets(request.getWrite(), READS_AT_ONCE)) {
+            addCommit(request, answer);
+        } else {
+            validators.execute(() -> {
+                addCommit(request, answer);
+                writes.begin();
+            });
+        }
+    }
+
+    /** Also samples the read latency, because the gets of transactions go to their snapshots and are not measured. */
+    private void addCommit(Request request, Consumer<Reply> answer) {
+        long began = System.nanoTime();
+        transactions.add(request, answer);
+        if (ServedTransactions.hasOnlyGets(request.getWrite(), READS_AT_ONCE)) {
+            readSpeed.done(began);
         }
     }
 
@@ -135,7 +165,7 @@ public final class ServedStore implements StoreService, Closeable {
         CompletableFuture<Snapshot> snapshot = new CompletableFuture<>();
         readers.execute(() -> {
             try {
-                snapshot.complete(store.snapshot());
+                snapshot.complete(transactions.snapshot());
             } catch (IOException | RuntimeException | Error e) {
                 snapshot.completeExceptionally(e);
             }
@@ -165,6 +195,7 @@ public final class ServedStore implements StoreService, Closeable {
                 watches.close();
             }
         }
+        Workers.close(validators); // first, because they submit to the writer
         Workers.close(writer);
         Workers.close(readers);
         Workers.close(longWork);

@@ -25,6 +25,7 @@ import kvstore.net.client.PageStream;
 import kvstore.net.client.ReadConnection;
 import kvstore.net.client.RemoteSnapshot;
 import kvstore.net.client.RequestStream;
+import kvstore.net.client.SnapshotLeases;
 import kvstore.net.client.WatchStream;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Channels;
@@ -65,6 +66,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
     private final CallOptions options;
     private final RequestStream stream;
     private final OpenCalls calls = new OpenCalls();
+    private final SnapshotLeases leases = new SnapshotLeases(this);
 
     /** Pending operations outside the request stream that any server could handle. */
     private final Map<Object, CompletableFuture<?>> begun = new ConcurrentHashMap<>();
@@ -273,6 +275,12 @@ public final class StoreConnection implements Closeable, ReadConnection {
         closedHere = true;
         closed = true;
         stream.end(Status.CANCELLED.withDescription("this client has closed it"));
+    }
+
+    /** Returns the leases of the snapshots that were opened on this connection. */
+    @Override
+    public SnapshotLeases leases() {
+        return leases;
     }
 
     /** Begins a scan. */

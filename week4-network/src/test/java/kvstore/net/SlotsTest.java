@@ -3,6 +3,8 @@ package kvstore.net;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import kvstore.KeyRange;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +30,29 @@ class SlotsTest {
     })
     void aSuggestionPutsTwoKeysInOneSlot(String first, String second, String both) {
         assertThat(Slots.suggestion(bytes(first), bytes(second))).isEqualTo(both);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"{foo}, {foo~", "{foo}:, {foo};", "a{foo}b, a{foo}c", "{foo}a{x}, {foo}a{y}"})
+    void aRangeWithinAPrefixThatHasAWholeTagIsInTheSlotOfTheTag(String from, String to) {
+        assertThat(Slots.ofRange(range(from, to))).hasValue(12182);
+    }
+
+    @ParameterizedTest
+    @CsvSource({",", "{foo},", ", {foo}", "foo, fop", "{foo, {fop", "{foo}, {foo~a", "a{foo}, b{foo}", "{}a, {}b"})
+    void anyOtherRangeOfSeveralKeysHasNoSlot(@Nullable String from, @Nullable String to) {
+        assertThat(Slots.ofRange(range(from, to))).isEmpty();
+    }
+
+    @Test
+    void aRangeOfOneKeyIsInTheSlotOfThatKey() {
+        assertThat(Slots.ofRange(KeyRange.only(bytes("foo").toByteArray()))).hasValue(12182);
+    }
+
+    private static KeyRange range(@Nullable String from, @Nullable String to) {
+        return KeyRange.of(
+                from == null ? null : bytes(from).toByteArray(),
+                to == null ? null : bytes(to).toByteArray());
     }
 
     @Test

@@ -17,6 +17,8 @@ public interface ReadConnection {
 
     String cluster();
 
+    SnapshotLeases leases();
+
     <T extends @Nullable Object> CompletableFuture<T> fromAnyServer(CompletableFuture<T> answer);
 
     void repeat(long everyMillis, BooleanSupplier work);

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import kvstore.Cursor;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
@@ -44,11 +45,19 @@ public final class RemoteCursor implements Cursor {
         this.mayGoOn = first.getMayGoOn();
     }
 
-    /** Starts a snapshot scan without blocking, so that scans of several servers can start in parallel. */
-    static RemoteCursor begin(ReadConnection connection, ScanRequest request, CallTimeout timeout) {
+    /**
+     * Starts a snapshot scan without blocking, so that scans of several servers can start in parallel.
+     *
+     * @param firstPage decorates the future of the first page
+     */
+    static RemoteCursor begin(
+            ReadConnection connection,
+            ScanRequest request,
+            CallTimeout timeout,
+            UnaryOperator<CompletableFuture<ScanPage>> firstPage) {
         RemoteCursor cursor = new RemoteCursor(connection, connection.pages(), ScanPage.getDefaultInstance(), timeout);
-        cursor.ahead = cursor.pages.next(
-                request.toBuilder().setPageBytes(FIRST_PAGE_BYTES).build());
+        cursor.ahead = firstPage.apply(cursor.pages.next(
+                request.toBuilder().setPageBytes(FIRST_PAGE_BYTES).build()));
         return cursor;
     }
 

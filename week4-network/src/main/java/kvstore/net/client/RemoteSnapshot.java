@@ -12,10 +12,8 @@ import kvstore.Limits;
 import kvstore.Snapshot;
 import kvstore.net.VersionedSnapshot;
 import kvstore.net.link.Ranges;
-import kvstore.net.v1.CloseSnapshot;
 import kvstore.net.v1.Get;
 import kvstore.net.v1.ReadPoint;
-import kvstore.net.v1.RenewSnapshot;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.SnapshotLease;
@@ -23,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** A handle to a leased snapshot on a server. It is valid only as long as the connection that opened it. */
 public final class RemoteSnapshot implements VersionedSnapshot {
-    /** Allows two renewals to fail before the lease expires. */
-    private static final int RENEWALS_IN_A_LEASE = 3;
-
     private final ReadConnection connection;
     private final long id;
     private final List<ReadPoint> readPoints;
@@ -34,12 +29,15 @@ public final class RemoteSnapshot implements VersionedSnapshot {
     // Set once, by close.
     private volatile boolean closed;
 
+    // Set once, before the first read.
+    private volatile boolean replaceable;
+
     private RemoteSnapshot(ReadConnection connection, SnapshotLease lease, CallTimeout timeout) {
         this.timeout = timeout;
         this.connection = connection;
         this.id = lease.getSnapshot();
         this.readPoints = lease.getReadPointsList();
-        connection.repeat(Math.max(1, lease.getLeaseMillis() / RENEWALS_IN_A_LEASE), this::renew);
+        connection.leases().add(lease);
     }
 
     /**
@@ -56,6 +54,14 @@ public final class RemoteSnapshot implements VersionedSnapshot {
     @Override
     public List<ReadPoint> readPoints() {
         return readPoints;
+    }
+
+    /**
+     * Makes reads fail as soon as a cluster's node is unresponsive, for a caller that can start over with a snapshot from
+     * another node.
+     */
+    void markReplaceable() {
+        replaceable = true;
     }
 
     /** Returns the ID of the cluster that took the snapshot; empty for a single server. */
@@ -81,7 +87,7 @@ public final class RemoteSnapshot implements VersionedSnapshot {
                 .setSnapshot(id)
                 .build();
         return ReplyDecoder.await(timeout.limit(ReplyDecoder.result(
-                connection.ask(Request.newBuilder().setGet(get).build()), decode)));
+                watched(connection.ask(Request.newBuilder().setGet(get).build())), decode)));
     }
 
     @Override
@@ -96,28 +102,17 @@ public final class RemoteSnapshot implements VersionedSnapshot {
 
     @Override
     public void close() {
-        if (!closed) {
-            closed = true;
-            // If this request is lost, the lease simply expires.
-            CompletableFuture<Reply> unused = connection.ask(Request.newBuilder()
-                    .setCloseSnapshot(CloseSnapshot.newBuilder().setSnapshot(id))
-                    .build());
-        }
+        closed = true;
+        connection.leases().release(id);
     }
 
     private Cursor scan(KeyRange range, boolean descending) throws IOException {
         checkOpen();
-        return RemoteCursor.begin(connection, Ranges.scan(range, descending, id), timeout);
+        return RemoteCursor.begin(connection, Ranges.scan(range, descending, id), timeout, this::watched);
     }
 
-    /** Renews the lease and ignores the reply: the next read reports a failure. */
-    private boolean renew() {
-        if (!closed) {
-            CompletableFuture<Reply> unused = connection.ask(Request.newBuilder()
-                    .setRenewSnapshot(RenewSnapshot.newBuilder().setSnapshot(id))
-                    .build());
-        }
-        return !closed;
+    private <T> CompletableFuture<T> watched(CompletableFuture<T> answer) {
+        return replaceable ? connection.fromAnyServer(answer) : answer;
     }
 
     private void checkOpen() {

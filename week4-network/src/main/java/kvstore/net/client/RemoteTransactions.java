@@ -44,7 +44,11 @@ public final class RemoteTransactions {
     /** Opens the snapshot for a transaction. */
     public Snapshot snapshot() throws IOException {
         checkSupported();
-        return new TransactionSnapshot(client.snapshot());
+        Snapshot snapshot = client.snapshot();
+        if (snapshot instanceof RemoteSnapshot remote) {
+            remote.markReplaceable();
+        }
+        return new TransactionSnapshot(snapshot);
     }
 
     private void checkSupported() {

@@ -59,11 +59,15 @@ public final class Writes {
     }
 
     /** @throws UnsupportedOperationException if the batch has a range deletion, which the protocol cannot express */
-    public static Write.Builder batch(WriteBatch batch, HandshakeState greeting) {
+    public static void checkNoRanges(WriteBatch batch) {
         if (WriteBatchInternal.hasRanges(batch)) {
             throw new UnsupportedOperationException("this call does not accept a batch with a range deletion, because"
-                    + " the range must be read first; use write(batch) or a transaction");
+                    + " the range must be read first; use write(batch), deleteRange(range) or a transaction");
         }
+    }
+
+    public static Write.Builder batch(WriteBatch batch, HandshakeState greeting) {
+        checkNoRanges(batch);
         WriteLimits limits = greeting.limits();
         Write.Builder write = Write.newBuilder();
         long writeBytes = 0;

@@ -4,6 +4,7 @@ import java.util.concurrent.CompletionException;
 import kvstore.CorruptionException;
 import kvstore.WritesStoppedException;
 import kvstore.io.Reasons;
+import kvstore.net.ConnectionLostException;
 import kvstore.net.CrossSlotException;
 import kvstore.net.RefusedException;
 import kvstore.net.Slots;
@@ -24,6 +25,13 @@ public class Failures {
         Throwable failure =
                 thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
         return of(reason(failure), Reasons.of(failure), failure instanceof CrossSlotException);
+    }
+
+    /** Like {@link #of(Throwable)}, for a read. If it was forwarded over a lost connection, the client may retry it. */
+    public static Failure ofRead(Throwable thrown) {
+        return thrown instanceof ConnectionLostException
+                ? of(Reason.UNAVAILABLE, String.valueOf(thrown.getMessage()))
+                : of(thrown);
     }
 
     public static Failure of(Reason reason, String message) {

@@ -12,13 +12,11 @@ import java.util.function.Consumer;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
-import kvstore.net.ConnectionLostException;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.link.MessageSizes;
 import kvstore.net.link.Ranges;
 import kvstore.net.v1.Entry;
-import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.ScanPage;
 import kvstore.net.v1.ScanRequest;
 import org.jspecify.annotations.Nullable;
@@ -177,13 +175,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     }
 
     private static ScanPage failed(Throwable failure) {
-        boolean otherServerFailed = failure instanceof ConnectionLostException;
-        return ScanPage.newBuilder()
-                .setFailure(
-                        otherServerFailed
-                                ? Failures.of(Reason.UNAVAILABLE, String.valueOf(failure.getMessage()))
-                                : Failures.of(failure))
-                .build();
+        return ScanPage.newBuilder().setFailure(Failures.ofRead(failure)).build();
     }
 
     private void send(ScanPage page) {

@@ -103,7 +103,7 @@ final class SnapshotRequests {
             }
             return reply.build();
         } catch (IOException | RuntimeException | Error e) {
-            return Failures.reply(request.getId(), Failures.of(e));
+            return Failures.reply(request.getId(), Failures.ofRead(e));
         }
     }
 

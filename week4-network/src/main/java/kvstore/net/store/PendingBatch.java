@@ -5,12 +5,15 @@ import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import kvstore.Entry;
 import kvstore.KeyValueStore;
 import kvstore.Snapshot;
@@ -51,6 +54,11 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
     private final Map<ByteString, Operation> latest = new HashMap<>();
 
     private int indexed;
+
+    /** The keys of the first {@link #sorted} operations. Filled on demand, because only transactions read it. */
+    private final NavigableSet<byte[]> sortedKeys = new TreeSet<>(Arrays::compareUnsigned);
+
+    private int sorted;
     private long revision;
 
     // State of the current write.
@@ -193,6 +201,14 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
     @Override
     public IOException unknown(String what) {
         return new IOException("this server is older than the client and does not know " + what);
+    }
+
+    /** Returns the keys that the batch changes so far. */
+    NavigableSet<byte[]> sortedKeys() {
+        for (; sorted < operations.size(); sorted++) {
+            sortedKeys.add(operations.get(sorted).key.toByteArray());
+        }
+        return sortedKeys;
     }
 
     WriteBatch batch() {

@@ -4,7 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -15,6 +18,7 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.net.v1.Event;
 import kvstore.net.v1.Failure;
+import kvstore.net.v1.Write;
 import kvstore.net.watches.RecentChanges;
 import kvstore.net.watches.RecentChanges.Made;
 import kvstore.net.watches.VersionedEntries;
@@ -41,6 +45,10 @@ public final class ServedChanges implements WatchedEntries {
     private final String group;
     private final EntryVersions versions;
     private final Expirations expirations = new Expirations();
+    private final CommitTracker commits = new CommitTracker();
+
+    /** The validated transactions that are queued, by the identity of their writes. */
+    private final Map<Write, CommitTracker.Commit> queued = Collections.synchronizedMap(new IdentityHashMap<>());
 
     /**
      * Held during writes, so that a scan corresponds to one revision. Fair, because back-to-back writes could starve
@@ -74,6 +82,19 @@ public final class ServedChanges implements WatchedEntries {
         return versions;
     }
 
+    CommitTracker commits() {
+        return commits;
+    }
+
+    /** Makes a write conditional on a validated transaction. The group that takes the write closes the commit. */
+    void expect(Write write, CommitTracker.Commit commit) {
+        queued.put(write, commit);
+    }
+
+    private CommitTracker.@Nullable Commit take(Write write) {
+        return queued.isEmpty() ? null : queued.remove(write); // spares plain writes the identity hash
+    }
+
     /**
      * Writes a group while holding the write lock.
      *
@@ -83,7 +104,7 @@ public final class ServedChanges implements WatchedEntries {
     <T> T write(Function<WriteGroup, T> write) {
         order.lock();
         try {
-            WriteGroup group = new WriteGroup(store, versions, expirations, revision);
+            WriteGroup group = new WriteGroup(store, versions, expirations, revision, this::take);
             try {
                 return write.apply(group);
             } finally {
@@ -97,6 +118,7 @@ public final class ServedChanges implements WatchedEntries {
     private void note(WriteGroup group) {
         revision = group.revision();
         group.publishVersions();
+        commits.written(group::sortedKeys);
         if (group.isWritten()) {
             tell(group.made());
         } else if (recent != null) {

@@ -3,11 +3,13 @@ package kvstore.net.store;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
+import java.util.NavigableSet;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.Snapshot;
 import kvstore.WriteBatchInternal;
 import kvstore.net.link.WriteLimits;
+import kvstore.net.store.CommitTracker.Commit;
 import kvstore.net.store.PendingBatch.Value;
 import kvstore.net.store.WriteEvaluator.Refusal;
 import kvstore.net.v1.Change;
@@ -16,6 +18,7 @@ import kvstore.net.v1.Found;
 import kvstore.net.v1.Write;
 import kvstore.net.v1.Written;
 import kvstore.net.watches.RecentChanges.Made;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Combines writes into one batch of a store. Each write is validated and then evaluated by {@link WriteEvaluator} as if
@@ -25,11 +28,20 @@ final class WriteGroup {
     private final KeyValueStore store;
     private final PendingBatch pending;
     private final WriteEvaluator<Value> evaluator;
+    private final Commits commits;
     private boolean written;
 
+    /** The transactions that have been validated for queued writes. */
+    interface Commits {
+        /** Removes and returns the transaction that a write commits, or {@code null} for any other write. */
+        @Nullable
+        Commit take(Write write);
+    }
+
     /** @param revision the last revision before this group */
-    WriteGroup(KeyValueStore store, EntryVersions versions, Expirations expirations, long revision) {
+    WriteGroup(KeyValueStore store, EntryVersions versions, Expirations expirations, long revision, Commits commits) {
         this.store = store;
+        this.commits = commits;
         this.pending = new PendingBatch(store, versions, expirations, revision);
         this.evaluator = new WriteEvaluator<>(pending);
     }
@@ -43,21 +55,39 @@ final class WriteGroup {
      * @throws UnsupportedOperationException if a single server does not support the write; nothing was added
      */
     Written add(Write write) throws IOException {
-        check(write);
-        if (WriteEvaluator.isBlind(write)) {
-            pending.begin(write, null);
-            return apply(write);
+        try (Commit commit = commits.take(write)) {
+            check(write);
+            if (WriteEvaluator.isBlind(write)) {
+                return add(write, commit, null);
+            }
+            // Reads of the store itself would each consult the clock, and a key could expire between two of them.
+            try (Snapshot snapshot = store.snapshot()) {
+                return add(write, commit, snapshot);
+            }
         }
-        // Reads of the store itself would each consult the clock, and a key could expire between two of them.
-        try (Snapshot snapshot = store.snapshot()) {
-            pending.begin(write, snapshot);
+    }
+
+    /**
+     * @param commit replaces the conditions of a transaction's write
+     * @param snapshot {@code null} for a blind write
+     */
+    private Written add(Write write, @Nullable Commit commit, @Nullable Snapshot snapshot) throws IOException {
+        pending.begin(write, snapshot);
+        if (commit != null) {
+            commit.checkAgainst(pending.sortedKeys());
+            int changed = commit.firstChanged(store.time());
+            if (changed != CommitTracker.UNCHANGED) {
+                return refused(changed + 1, null);
+            }
+        }
+        if (snapshot != null) {
             Refusal<Value> refusal = evaluator.check(write);
             if (refusal != null) {
-                return refused(refusal);
+                return refused(refusal.position() + (commit == null ? 0 : commit.size()), refusal.current());
             }
             checkKeptValues(write);
-            return apply(write);
         }
+        return apply(write);
     }
 
     private Written apply(Write write) throws IOException {
@@ -66,15 +96,14 @@ final class WriteGroup {
         return Written.newBuilder().setVersion(version).build();
     }
 
-    private Written refused(Refusal<Value> refusal) {
-        Value current = refusal.current();
+    private Written refused(int position, @Nullable Value current) {
         Found found = current == null
                 ? Found.getDefaultInstance()
                 : current.found(pending.clockMillis()).toBuilder()
                         .setDeadlineMillis(current.deadlineMillis())
                         .build();
         return Written.newBuilder()
-                .setRefusedCondition(refusal.position())
+                .setRefusedCondition(position)
                 .setCurrent(found)
                 .build();
     }
@@ -97,6 +126,11 @@ final class WriteGroup {
     /** Returns the writes and expiries that have revisions, in order. */
     List<Made> made() {
         return pending.made();
+    }
+
+    /** Returns the keys that the group changes. */
+    NavigableSet<byte[]> sortedKeys() {
+        return pending.sortedKeys();
     }
 
     /** Publishes the new versions of the changed keys. */
