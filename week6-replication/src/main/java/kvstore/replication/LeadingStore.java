@@ -14,12 +14,15 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.LocalStore;
+import kvstore.RangeDeletes;
+import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.codec.Operations;
+import kvstore.net.store.CommitTracker;
 import kvstore.replication.v1.FetchReply;
 import kvstore.replication.v1.FetchRequest;
 import kvstore.replication.v1.Refusal;
@@ -45,6 +48,8 @@ public final class LeadingStore implements LocalStore {
     private final boolean syncs;
     private final StandbyProgress copies;
     private final Object writing = new Object();
+    private final CommitTracker commits = new CommitTracker();
+    private final LeaderTransactions transactions;
 
     /** Notified after a write, when a confirmation round starts, and on close. */
     private final Object changeSignal = new Object();
@@ -57,6 +62,7 @@ public final class LeadingStore implements LocalStore {
         this.leading = leading;
         this.copies = new StandbyProgress(leading.confirmations());
         this.syncs = syncs;
+        this.transactions = new LeaderTransactions(store, commits, this::writeHereIf);
     }
 
     /**
@@ -109,7 +115,20 @@ public final class LeadingStore implements LocalStore {
      */
     @Override
     public void write(WriteBatch batch) throws IOException {
-        long operation = writeHere(batch);
+        awaitConfirmation(writeHere(batch));
+    }
+
+    /** Commits a transaction, and waits for standbys like {@link #write}. They then also have all that it has read. */
+    @Override
+    public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+        checkLeads();
+        if (batch.size() > 0) {
+            transactions.writeIf(reads, batch);
+            awaitConfirmation(replicated.position());
+        }
+    }
+
+    private void awaitConfirmation(long operation) throws IOException {
         int needed = leading.confirmations();
         if (needed > 0) {
             try {
@@ -131,8 +150,18 @@ public final class LeadingStore implements LocalStore {
      * Writes locally without waiting for standbys. Returns the number of the last operation, for {@link #isConfirmed}.
      */
     public long writeHere(WriteBatch batch) throws IOException {
+        if (WriteBatchInternal.hasRanges(batch)) {
+            RangeDeletes.write(transactions, this::snapshot, batch);
+        } else {
+            writeHereIf(LeaderTransactions.Precondition.NONE, batch);
+        }
+        return replicated.position();
+    }
+
+    private void writeHereIf(LeaderTransactions.Precondition precondition, WriteBatch batch) throws IOException {
         synchronized (writing) {
             checkLeads();
+            precondition.check();
             if (batch.size() > 0) {
                 write(WriteBatchInternal.operations(batch), batch);
             }
@@ -140,7 +169,6 @@ public final class LeadingStore implements LocalStore {
         synchronized (changeSignal) {
             changeSignal.notifyAll();
         }
-        return replicated.position();
     }
 
     /** Converts TTLs to absolute expiry times for the write, because a relative TTL would restart on each standby. */
@@ -150,6 +178,7 @@ public final class LeadingStore implements LocalStore {
         try {
             replicated.write(List.of(batch), batch);
         } finally {
+            commits.written(batch);
             if (counted) {
                 operations.countAnew();
             }

@@ -53,11 +53,15 @@ record ReceivedBatches(List<WriteBatch> each, WriteBatch all) {
             switch (operations.kind()) {
                 case PUT -> WriteBatchInternal.putStored(batch, operations.key(), operations.value());
                 case DELETE -> batch.delete(operations.key());
-                case DELETE_RANGE -> throw operations.kind().unsupported();
+                case DELETE_RANGE -> throw unreadable(message); // a leader replaces ranges with their keys
             }
         }
         if (operations.malformed() || batch.size() - before != message.getCount()) {
-            throw new IOException("the leader sent a batch that cannot be read: operation=" + message.getFirst());
+            throw unreadable(message);
         }
+    }
+
+    private static IOException unreadable(Batch message) {
+        return new IOException("the leader sent a batch that cannot be read: operation=" + message.getFirst());
     }
 }

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import kvstore.Snapshot;
 import kvstore.net.RefusedException;
 import kvstore.net.StoreService;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Figure;
@@ -26,8 +27,8 @@ public final class StandbyService implements StoreService {
     /** The engine name that a standby reports to clients. */
     public static final String ENGINE = "standby";
 
-    /** Excludes versions and watches, which only the leader provides. */
-    private static final List<String> FEATURES = List.of("ttl", "deadline", "stale");
+    /** Excludes versions and watches, which only the leader provides. Transactions can only read. */
+    private static final List<String> FEATURES = List.of("ttl", "deadline", "stale", ReadConditions.FEATURE);
 
     private static final String UNFINISHED = "this standby is still being copied; ask again later";
 

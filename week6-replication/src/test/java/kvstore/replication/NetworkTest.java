@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import kvstore.StoreTransaction;
 import kvstore.net.ClusterEntry;
 import kvstore.net.KvClient;
 import kvstore.net.KvServer;
@@ -71,6 +72,27 @@ class NetworkTest {
             assertThat(entries(standby.store())).isEqualTo(Map.of("a", "1"));
             assertThat(client.get(bytes("a"))).isEqualTo(bytes("1")); // needs a round trip to the standby
             assertThat(entries(client)).isEqualTo(Map.of("a", "1"));
+        }
+    }
+
+    @Test
+    void transactionCommitsOnThePrimaryAndCanOnlyReadOnTheStandby() throws IOException {
+        StoreTransaction.Body<Boolean> claim = transaction -> {
+            transaction.put(bytes("a"), bytes(transaction.get(bytes("a")) == null ? "1" : "2"));
+            return true;
+        };
+        try (KvClient client = KvClient.connect(server.address());
+                ServedStore copy = new ServedStore(standby.store(), "map");
+                KvServer reads = KvServer.start(
+                        new StandbyService(copy, server.address(), following::progress), "127.0.0.1", 0);
+                KvClient reader = KvClient.connect(reads.address())) {
+            client.transact(claim);
+
+            assertThatThrownBy(() -> reader.transact(claim))
+                    .isInstanceOf(UnsupportedOperationException.class)
+                    .hasMessageContaining("only follows");
+            Map<String, String> seen = reader.transact(Machine::entries);
+            assertThat(seen).isEqualTo(Map.of("a", "1"));
         }
     }
 

@@ -1,0 +1,59 @@
+package kvstore.replication;
+
+import java.io.IOException;
+import kvstore.ConflictException;
+import kvstore.ForwardingStore;
+import kvstore.KeyValueStore;
+import kvstore.RangeDeletes;
+import kvstore.ReadSet;
+import kvstore.WriteBatch;
+import kvstore.WriteBatchInternal;
+import kvstore.net.store.CommitTracker;
+
+/**
+ * Commits the transactions of a {@link LeadingStore} locally, without waiting for standbys. The engine cannot validate
+ * them, because a batch enters the {@link ChangeLog} before it reaches the engine. Range deletions are replaced with
+ * deletes of their keys, so that standbys of any version and engine can apply them.
+ *
+ * <p>Only {@link #writeIf} writes through the change log. This class is a store so that {@link RangeDeletes} can call it.
+ */
+final class LeaderTransactions extends ForwardingStore {
+    /** A check that runs under the leader's write lock, and throws to prevent the write. */
+    interface Precondition {
+        Precondition NONE = () -> {};
+
+        void check() throws IOException;
+    }
+
+    /** Writes a batch without range deletions, and reports it to the {@link CommitTracker}. */
+    interface Writer {
+        void writeIf(Precondition precondition, WriteBatch batch) throws IOException;
+    }
+
+    private final CommitTracker commits;
+    private final Writer writer;
+
+    LeaderTransactions(KeyValueStore store, CommitTracker commits, Writer writer) {
+        super(store);
+        this.commits = commits;
+        this.writer = writer;
+    }
+
+    @Override
+    public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+        if (WriteBatchInternal.hasRanges(batch)) {
+            RangeDeletes.writeIf(this, reads, batch);
+        } else if (batch.size() > 0) {
+            try (CommitTracker.Commit commit = commits.validate(reads, store)) {
+                writer.writeIf(() -> checkUnchanged(commit, reads), batch);
+            }
+        }
+    }
+
+    private void checkUnchanged(CommitTracker.Commit commit, ReadSet reads) throws ConflictException {
+        int changed = commit.firstChanged(store.time());
+        if (changed != CommitTracker.UNCHANGED) {
+            throw new ConflictException(reads.reads().get(changed).range());
+        }
+    }
+}
