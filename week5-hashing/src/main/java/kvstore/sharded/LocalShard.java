@@ -11,7 +11,7 @@ import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import org.jspecify.annotations.Nullable;
 
-/** A shard backed by an in-process store. All writes to the store must go through this object. */
+/** A shard backed by an in-process store. All writes except transactions must go through this object. */
 final class LocalShard implements Shard {
     private final KeyValueStore store;
 

@@ -76,6 +76,11 @@ final class ReservedKeys {
     /** @throws IllegalArgumentException if the key is invalid or reserved */
     static void check(byte[] key) {
         Limits.checkKey(key);
+        checkNotReserved(key);
+    }
+
+    /** Like {@link #check}, for a bound of a range, which may have any length. */
+    static void checkNotReserved(byte[] key) {
         if (isReserved(key)) {
             throw new IllegalArgumentException(
                     "keys that begin with a zero byte and 'kv-shards' are reserved for the list of"

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * ListRecord}, so a delayed request from a client with an older record has no effect.
  */
 interface Shard extends Closeable {
-    /** Returns the underlying store, for all operations except writes. */
+    /** Returns the underlying store, for reads and for transactions, which {@linkplain ShardedTransactions fence themselves}. */
     KeyValueStore store() throws IOException;
 
     /**

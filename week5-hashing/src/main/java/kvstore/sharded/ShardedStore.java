@@ -14,9 +14,14 @@ import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.RangeDeletes;
+import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.StoreStats;
+import kvstore.StoreTransaction;
+import kvstore.Transactions;
 import kvstore.WriteBatch;
+import kvstore.WriteBatchInternal;
 import kvstore.hashing.Method;
 import kvstore.net.ClusterEntry;
 import kvstore.net.ClusterStore;
@@ -26,6 +31,7 @@ import kvstore.net.UpdateResult;
 import kvstore.net.Watch;
 import kvstore.net.WatchQuery;
 import kvstore.net.WireForms;
+import kvstore.net.client.Writes;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +42,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Guarantees.</b> Each key has all the guarantees of a single store. A batch is atomic if its keys have the same
  * hash tag (the part in braces), such as <code>{user:1}:name</code> and <code>{user:1}:cart</code>; any other batch is
  * rejected. Scans and snapshots are point-in-time consistent per server, but not across servers.
+ *
+ * <p><b>Transactions</b> must read and write keys with one hash tag, and scan only within a prefix that contains the
+ * whole tag. A transaction takes its snapshot at its first read, and needs only the server that owns the tag.
  *
  * <p><b>Versions, conditions and watches</b> behave as on a single server, except that all keys of an update need the
  * same hash tag. A key that moves to another server gets a higher version, and a watch restarts after a rebalance.
@@ -52,6 +61,7 @@ import org.jspecify.annotations.Nullable;
 public final class ShardedStore implements ClusterStore {
     private final Shards shards;
     private final VersionedCalls versioned;
+    private final ShardedTransactions transactions;
 
     // Set once, by close().
     private volatile boolean closed;
@@ -59,6 +69,7 @@ public final class ShardedStore implements ClusterStore {
     private ShardedStore(Shards shards) {
         this.shards = shards;
         this.versioned = new VersionedCalls(shards);
+        this.transactions = new ShardedTransactions(this, shards);
     }
 
     /**
@@ -148,17 +159,39 @@ public final class ShardedStore implements ClusterStore {
     @Override
     public void write(WriteBatch batch) throws IOException {
         checkOpen();
-        if (batch.size() > 0) {
+        if (WriteBatchInternal.hasRanges(batch)) {
+            RangeDeletes.write(this, () -> new OnDemandSnapshot(shards), batch);
+        } else if (batch.size() > 0) {
             write(SingleSlotCheck.of(batch), batch);
         }
+    }
+
+    @Override
+    public void deleteRange(KeyRange range) throws IOException {
+        RangeDeletes.deleteInBatches(this, range, this::writeEach);
+    }
+
+    @Override
+    public StoreTransaction beginTransaction(Duration timeout) throws IOException {
+        checkOpen();
+        return Transactions.begin(this, () -> new OnDemandSnapshot(shards), timeout);
+    }
+
+    @Override
+    public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+        checkOpen();
+        transactions.writeIf(reads, batch);
     }
 
     /**
      * Writes many entries non-atomically, as one batch per server, for example to import a file. After a failure, some
      * of the entries may have been written.
+     *
+     * @throws UnsupportedOperationException if the batch has a range deletion
      */
     public void writeEach(WriteBatch batch) throws IOException {
         checkOpen();
+        Writes.checkNoRanges(batch);
         Batches.keys(batch).forEach(ReservedKeys::check);
         List<WriteBatch> left = new ArrayList<>(List.of(batch));
         while (!left.isEmpty()) {
