@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -260,7 +261,7 @@ class RemoteTransactionsTest {
     void aWatchReceivesATransactionAsOneWriteWithTheKeysOfItsRanges() throws Exception {
         served.store.put(bytes("a"), VALUE);
         try (KvClient client = served.connect();
-                Watch watch = client.watch(WatchQuery.prefix(new byte[0]).onlyNew())) {
+                Watch watch = client.watch(WatchQuery.prefix(new byte[0]))) {
             WatchNews news = watch.next();
             while (!news.isReady()) {
                 news = watch.next();
@@ -300,6 +301,46 @@ class RemoteTransactionsTest {
                 assertThat(cursor.key()).isEqualTo(bytes("z"));
             }
         }
+    }
+
+    @Test
+    @LongTest
+    void concurrentTransactionsThatScanAndGetLoseNoUpdate() throws Exception {
+        int threads = 8;
+        int appends = 25;
+        try (KvClient client = served.connect()) {
+            List<FutureTask<Void>> writers = new ArrayList<>();
+            for (int i = 0; i < threads; i++) {
+                boolean scans = i % 2 == 0;
+                writers.add(new FutureTask<>(() -> {
+                    for (int append = 0; append < appends; append++) {
+                        client.transact(Duration.ofMinutes(5), transaction -> append(transaction, scans));
+                    }
+                    return null;
+                }));
+                new Thread(writers.get(i)).start();
+            }
+            for (FutureTask<Void> writer : writers) {
+                writer.get();
+            }
+
+            assertThat(client.get(KEY)).hasSize(threads * appends);
+        }
+    }
+
+    /** Lengthens the value of the only key by one byte. */
+    private static int append(StoreTransaction transaction, boolean scans) throws IOException {
+        byte[] value;
+        if (scans) {
+            try (Cursor cursor = transaction.scan(KeyRange.all())) {
+                value = cursor.next() ? cursor.value() : null;
+            }
+        } else {
+            value = transaction.get(KEY);
+        }
+        int length = value == null ? 1 : value.length + 1;
+        transaction.put(KEY, new byte[length]);
+        return length;
     }
 
     private static boolean putIfAbsent(StoreTransaction transaction) throws IOException {

@@ -84,7 +84,9 @@ class ShardedTransactionsTest {
 
     @Test
     void aTransactionNeedsOnlyTheServerOfItsKeys() throws IOException {
-        servers.open("ab").close();
+        try (ShardedStore first = servers.open("ab")) {
+            first.delete(keyOn("b", "ab")); // brings the settled list to b
+        }
         Shards withoutA = new Shards(server -> server.name().equals("a") ? new DownShard() : servers.at("b"));
         try (ShardedStore store = ShardedStore.open(LocalServers.list("ab"), withoutA)) {
             int value = store.transact(transaction -> increment(transaction, keyOn("b", "ab")));

@@ -63,7 +63,8 @@ class LeaderTransactionsTest {
                 return cursor;
             }
         };
-        try (LeadingStore leader = LeadingStore.open(engine, Machine.DIRECTORY, here.options(), LeaderOptions.defaults());
+        try (LeadingStore leader =
+                        LeadingStore.open(engine, Machine.DIRECTORY, here.options(), LeaderOptions.defaults());
                 StoreTransaction transaction = leader.beginTransaction()) {
             insertIfEmpty(transaction, "a");
             writesDuringNextScan.add(leader);

@@ -39,14 +39,16 @@ public final class SnapshotLeases {
     /** Closes a snapshot on the server, unless it is already closed. If the request is lost, the lease expires. */
     void release(long id) {
         if (open.remove(id)) {
-            send(Request.newBuilder().setCloseSnapshot(CloseSnapshot.newBuilder().setSnapshot(id)));
+            send(Request.newBuilder()
+                    .setCloseSnapshot(CloseSnapshot.newBuilder().setSnapshot(id)));
         }
     }
 
     /** Ignores the replies, because the next read of a snapshot reports a failure. */
     private boolean renewAll() {
         for (long id : open) {
-            send(Request.newBuilder().setRenewSnapshot(RenewSnapshot.newBuilder().setSnapshot(id)));
+            send(Request.newBuilder()
+                    .setRenewSnapshot(RenewSnapshot.newBuilder().setSnapshot(id)));
         }
         return true;
     }

@@ -30,38 +30,47 @@ public final class TransactionSnapshot implements Snapshot {
         return snapshot instanceof TransactionSnapshot wrapper ? wrapper.snapshot : snapshot;
     }
 
-    private interface Read<T extends @Nullable Object> {
-        T run() throws IOException;
-    }
-
-    private static <T extends @Nullable Object> T conflictIfLost(Read<T> read) throws IOException {
-        try {
-            return read.run();
-        } catch (ConnectionLostException e) {
-            throw new ConflictException(e);
-        } catch (RefusedException e) {
-            throw e.reason() == Reason.SNAPSHOT_GONE || e.reason() == Reason.UNAVAILABLE ? new ConflictException(e) : e;
-        }
+    private static IOException conflictIfLost(IOException failure) {
+        boolean lost = failure instanceof RefusedException refused
+                ? refused.reason() == Reason.SNAPSHOT_GONE || refused.reason() == Reason.UNAVAILABLE
+                : failure instanceof ConnectionLostException;
+        return lost ? new ConflictException(failure) : failure;
     }
 
     @Override
     public byte @Nullable [] get(byte[] key) throws IOException {
-        return TransactionSnapshot.<byte @Nullable []>conflictIfLost(() -> snapshot.get(key));
+        try {
+            return snapshot.get(key);
+        } catch (IOException e) {
+            throw conflictIfLost(e);
+        }
     }
 
     @Override
     public @Nullable Entry find(byte[] key) throws IOException {
-        return TransactionSnapshot.<@Nullable Entry>conflictIfLost(() -> snapshot.find(key));
+        try {
+            return snapshot.find(key);
+        } catch (IOException e) {
+            throw conflictIfLost(e);
+        }
     }
 
     @Override
     public Cursor scan(KeyRange range) throws IOException {
-        return new Scan(conflictIfLost(() -> snapshot.scan(range)));
+        try {
+            return new Scan(snapshot.scan(range));
+        } catch (IOException e) {
+            throw conflictIfLost(e);
+        }
     }
 
     @Override
     public Cursor scanReverse(KeyRange range) throws IOException {
-        return new Scan(conflictIfLost(() -> snapshot.scanReverse(range)));
+        try {
+            return new Scan(snapshot.scanReverse(range));
+        } catch (IOException e) {
+            throw conflictIfLost(e);
+        }
     }
 
     @Override
@@ -72,7 +81,11 @@ public final class TransactionSnapshot implements Snapshot {
     private record Scan(Cursor cursor) implements Cursor {
         @Override
         public boolean next() throws IOException {
-            return conflictIfLost(cursor::next);
+            try {
+                return cursor.next();
+            } catch (IOException e) {
+                throw conflictIfLost(e);
+            }
         }
 
         @Override

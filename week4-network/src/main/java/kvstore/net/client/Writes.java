@@ -58,7 +58,7 @@ public final class Writes {
         return write;
     }
 
-    /** @throws UnsupportedOperationException if the batch has a range deletion, which the protocol cannot express */
+    /** Rejects a batch with a range deletion, which the protocol cannot express, as unsupported. */
     public static void checkNoRanges(WriteBatch batch) {
         if (WriteBatchInternal.hasRanges(batch)) {
             throw new UnsupportedOperationException("this call does not accept a batch with a range deletion, because"

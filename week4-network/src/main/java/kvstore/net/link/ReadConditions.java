@@ -50,7 +50,8 @@ public final class ReadConditions {
             return KeyRange.only(key);
         }
         ByteString to = condition.getUnchanged().getTo();
-        return KeyRange.of(condition.getKey().equals(SMALLEST_KEY) ? null : key, to.isEmpty() ? null : to.toByteArray());
+        return KeyRange.of(
+                condition.getKey().equals(SMALLEST_KEY) ? null : key, to.isEmpty() ? null : to.toByteArray());
     }
 
     /** Returns whether a write is the commit of a transaction, that is, has an {@link Unchanged} condition. */

@@ -219,7 +219,8 @@ class ServedTransactionsTest {
     @Test
     void theSnapshotOfAnEarlierServerMatchesNoNewSnapshot() throws IOException {
         ServedTransactions restarted = new ServedTransactions(store, changes, writes);
-        try (VersionedSnapshot unused = restarted.snapshot()) {
+        try (VersionedSnapshot later = restarted.snapshot()) {
+            assertThat(later.readPoints()).isNotEqualTo(snapshot.readPoints());
             restarted.add(request(commitOf(put("b"), GET_A)), replies::add);
         }
 
