@@ -9,6 +9,7 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.FutureTask;
@@ -18,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import kvstore.ConflictException;
 import kvstore.Cursor;
+import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.Snapshot;
@@ -92,9 +94,9 @@ class RemoteTransactionsTest {
     void aTransactionThatOnlyReadsSendsNoCommit() throws IOException {
         served.store.put(KEY, VALUE, Duration.ofHours(1));
         try (KvClient client = connect()) {
-            assertThat(client.transact(transaction -> transaction.find(KEY)).timeToLive())
-                    .isPresent();
+            Entry entry = client.transact(transaction -> Objects.requireNonNull(transaction.find(KEY)));
 
+            assertThat(entry.timeToLive()).isPresent();
             assertThat(front.writes).isEmpty();
         }
     }
@@ -309,18 +311,18 @@ class RemoteTransactionsTest {
         int threads = 8;
         int appends = 25;
         try (KvClient client = served.connect()) {
-            List<FutureTask<Void>> writers = new ArrayList<>();
+            List<FutureTask<Integer>> writers = new ArrayList<>();
             for (int i = 0; i < threads; i++) {
                 boolean scans = i % 2 == 0;
                 writers.add(new FutureTask<>(() -> {
                     for (int append = 0; append < appends; append++) {
                         client.transact(Duration.ofMinutes(5), transaction -> append(transaction, scans));
                     }
-                    return null;
+                    return appends;
                 }));
                 new Thread(writers.get(i)).start();
             }
-            for (FutureTask<Void> writer : writers) {
+            for (FutureTask<Integer> writer : writers) {
                 writer.get();
             }
 

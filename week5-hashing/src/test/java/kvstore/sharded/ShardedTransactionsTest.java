@@ -40,7 +40,7 @@ class ShardedTransactionsTest {
         try (ShardedStore store = servers.open("ab")) {
             assertThatThrownBy(() -> store.transact(transaction -> {
                         transaction.get(bytes("user:1:name"));
-                        return transaction.get(bytes("user:1:cart"));
+                        return transaction.get(bytes("user:1:cart")) != null;
                     }))
                     .isInstanceOf(CrossSlotException.class)
                     .hasMessageContaining("{user:1}:name and {user:1}:cart");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import kvstore.Cursor;
 import kvstore.ForwardingStore;
@@ -44,11 +45,11 @@ class ServedTransactionsTest {
     }
 
     private static final class ManualTime implements TimeSource {
-        private volatile long millis = 1_000_000;
+        private final AtomicLong millis = new AtomicLong(1_000_000);
 
         @Override
         public long wallMillis() {
-            return millis;
+            return millis.get();
         }
 
         @Override
@@ -58,7 +59,7 @@ class ServedTransactionsTest {
 
         @Override
         public void sleep(long duration) {
-            millis += duration;
+            millis.addAndGet(duration);
         }
     }
 
