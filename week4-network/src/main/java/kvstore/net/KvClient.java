@@ -314,7 +314,7 @@ public final class KvClient implements ClusterStore {
 
     private RemoteTransactions transactions() {
         checkOpen();
-        return new RemoteTransactions(this, greeting, writes, timeout);
+        return new RemoteTransactions(this, () -> snapshot(true), greeting, writes, timeout);
     }
 
     /**
@@ -374,9 +374,13 @@ public final class KvClient implements ClusterStore {
     /** Opens a snapshot, which becomes invalid if its connection is lost. */
     @Override
     public Snapshot snapshot() throws IOException {
+        return snapshot(false);
+    }
+
+    private Snapshot snapshot(boolean forTransaction) throws IOException {
         checkOpen();
         Request request = Request.newBuilder()
-                .setOpenSnapshot(OpenSnapshot.getDefaultInstance())
+                .setOpenSnapshot(OpenSnapshot.newBuilder().setForTransaction(forTransaction))
                 .build();
         return open(connection -> RemoteSnapshot.open(connection, request, timeout));
     }

@@ -79,6 +79,11 @@ public interface StoreService {
      */
     CompletableFuture<Snapshot> snapshot(boolean forwarded);
 
+    /** Like {@link #snapshot}, for a client's transaction. Reads of shards that are unavailable now may fail. */
+    default CompletableFuture<Snapshot> transactionSnapshot() {
+        return snapshot(false);
+    }
+
     /**
      * Returns whether a scan may resume after its last key on another server, because {@link #snapshot} is not a
      * point-in-time view anyway. Once true, it stays true.

@@ -71,23 +71,28 @@ public final class RemoteSnapshot implements VersionedSnapshot {
 
     @Override
     public byte @Nullable [] get(byte[] key) throws IOException {
-        return read(key, ReplyDecoder::value);
+        return ReplyDecoder.await(read(key, ReplyDecoder::value));
     }
 
     @Override
     public @Nullable Entry find(byte[] key) throws IOException {
+        return ReplyDecoder.await(findRemote(key));
+    }
+
+    @Override
+    public CompletableFuture<@Nullable Entry> findRemote(byte[] key) {
         return read(key, ReplyDecoder::entry);
     }
 
-    private <T extends @Nullable Object> T read(byte[] key, Function<Reply, T> decode) throws IOException {
+    private <T extends @Nullable Object> CompletableFuture<T> read(byte[] key, Function<Reply, T> decode) {
         Limits.checkKey(key);
         checkOpen();
         Get get = Get.newBuilder()
                 .setKey(ByteString.copyFrom(key))
                 .setSnapshot(id)
                 .build();
-        return ReplyDecoder.await(timeout.limit(ReplyDecoder.result(
-                watched(connection.ask(Request.newBuilder().setGet(get).build())), decode)));
+        return timeout.limit(ReplyDecoder.result(
+                watched(connection.ask(Request.newBuilder().setGet(get).build())), decode));
     }
 
     @Override

@@ -8,11 +8,13 @@ import kvstore.KeyValueStore;
 import kvstore.RangeDeletes;
 import kvstore.ReadSet;
 import kvstore.Snapshot;
+import kvstore.Transactions.SnapshotSource;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.net.RefusedException;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SingleShard;
+import kvstore.net.link.TtlChecksum;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.Reply;
@@ -29,13 +31,19 @@ import kvstore.net.v1.Write;
  */
 public final class RemoteTransactions {
     private final KeyValueStore client;
+    private final SnapshotSource snapshots;
     private final HandshakeState greeting;
     private final NumberedWrites writes;
     private final CallTimeout timeout;
 
     public RemoteTransactions(
-            KeyValueStore client, HandshakeState greeting, NumberedWrites writes, CallTimeout timeout) {
+            KeyValueStore client,
+            SnapshotSource snapshots,
+            HandshakeState greeting,
+            NumberedWrites writes,
+            CallTimeout timeout) {
         this.client = client;
+        this.snapshots = snapshots;
         this.greeting = greeting;
         this.writes = writes;
         this.timeout = timeout;
@@ -44,7 +52,7 @@ public final class RemoteTransactions {
     /** Opens the snapshot for a transaction. */
     public Snapshot snapshot() throws IOException {
         checkSupported();
-        Snapshot snapshot = client.snapshot();
+        Snapshot snapshot = snapshots.snapshot();
         if (snapshot instanceof RemoteSnapshot remote) {
             remote.markReplaceable();
         }
@@ -72,7 +80,11 @@ public final class RemoteTransactions {
         if (WriteBatchInternal.hasRanges(batch)) {
             RangeDeletes.writeIf(client, reads, batch);
         } else if (batch.size() > 0) {
-            commit(Writes.commit(reads, readPoint, batch, greeting), snapshot.cluster());
+            Write.Builder commit = Writes.commit(reads, readPoint, batch, greeting);
+            if (!snapshot.cluster().isEmpty() && TransactionSnapshot.mayHaveReadTtls(reads.snapshot())) {
+                TtlChecksum.addTo(commit, reads.snapshot());
+            }
+            commit(commit, snapshot.cluster());
         }
     }
 

@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionSnapshot implements Snapshot {
     private final Snapshot snapshot;
 
+    // Set once, by the first read of a TTL.
+    private volatile boolean ttlsRead;
+
     public TransactionSnapshot(Snapshot snapshot) {
         this.snapshot = snapshot;
     }
@@ -28,6 +31,11 @@ public final class TransactionSnapshot implements Snapshot {
     /** Returns the snapshot that a transaction's snapshot reads from, or any other snapshot itself. */
     public static Snapshot unwrap(Snapshot snapshot) {
         return snapshot instanceof TransactionSnapshot wrapper ? wrapper.snapshot : snapshot;
+    }
+
+    /** Returns false only for a transaction's snapshot from which nothing but keys and values has been read. */
+    static boolean mayHaveReadTtls(Snapshot snapshot) {
+        return !(snapshot instanceof TransactionSnapshot wrapper) || wrapper.ttlsRead;
     }
 
     private static IOException conflictIfLost(IOException failure) {
@@ -48,6 +56,7 @@ public final class TransactionSnapshot implements Snapshot {
 
     @Override
     public @Nullable Entry find(byte[] key) throws IOException {
+        ttlsRead = true;
         try {
             return snapshot.find(key);
         } catch (IOException e) {
@@ -78,7 +87,13 @@ public final class TransactionSnapshot implements Snapshot {
         snapshot.close();
     }
 
-    private record Scan(Cursor cursor) implements Cursor {
+    private final class Scan implements Cursor {
+        private final Cursor cursor;
+
+        Scan(Cursor cursor) {
+            this.cursor = cursor;
+        }
+
         @Override
         public boolean next() throws IOException {
             try {
@@ -100,11 +115,13 @@ public final class TransactionSnapshot implements Snapshot {
 
         @Override
         public Optional<Duration> timeToLive() {
+            ttlsRead = true;
             return cursor.timeToLive();
         }
 
         @Override
         public Optional<Instant> expiry() {
+            ttlsRead = true;
             return cursor.expiry();
         }
 

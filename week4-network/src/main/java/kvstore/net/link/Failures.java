@@ -22,16 +22,16 @@ public class Failures {
 
     /** Converts an exception to the failure that the server sends. */
     public static Failure of(Throwable thrown) {
-        Throwable failure =
-                thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
+        Throwable failure = unwrap(thrown);
         return of(reason(failure), Reasons.of(failure), failure instanceof CrossSlotException);
     }
 
     /** Like {@link #of(Throwable)}, for a read. If it was forwarded over a lost connection, the client may retry it. */
     public static Failure ofRead(Throwable thrown) {
-        return thrown instanceof ConnectionLostException
-                ? of(Reason.UNAVAILABLE, String.valueOf(thrown.getMessage()))
-                : of(thrown);
+        Throwable failure = unwrap(thrown);
+        return failure instanceof ConnectionLostException
+                ? of(Reason.UNAVAILABLE, String.valueOf(failure.getMessage()))
+                : of(failure);
     }
 
     public static Failure of(Reason reason, String message) {
@@ -70,6 +70,10 @@ public class Failures {
             case WRITES_STOPPED -> new WritesStoppedException(message);
             default -> new RefusedException(failure.getReason(), message);
         };
+    }
+
+    private static Throwable unwrap(Throwable thrown) {
+        return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
     }
 
     private static Reason reason(Throwable failure) {

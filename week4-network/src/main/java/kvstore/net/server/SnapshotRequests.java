@@ -1,6 +1,7 @@
 package kvstore.net.server;
 
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -10,13 +11,14 @@ import kvstore.Snapshot;
 import kvstore.net.RefusedException;
 import kvstore.net.ServedStore;
 import kvstore.net.StoreService;
+import kvstore.net.VersionedSnapshot;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Get;
+import kvstore.net.v1.OpenSnapshot;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
-import kvstore.net.v1.Request.OperationCase;
 import org.jspecify.annotations.Nullable;
 
 /** Handles snapshot requests in the server, and delegates all other requests to the service. */
@@ -36,7 +38,7 @@ final class SnapshotRequests {
     void ask(List<Request> requests, Consumer<Reply> answer) {
         List<Request> others = requests;
         if (requests.stream().anyMatch(SnapshotRequests::isOurs)) {
-            requests.stream().filter(SnapshotRequests::isOurs).forEach(request -> answer(request, answer));
+            answer(requests.stream().filter(SnapshotRequests::isOurs).toList(), answer);
             others = requests.stream().filter(request -> !isOurs(request)).toList();
         }
         if (!others.isEmpty()) {
@@ -69,23 +71,63 @@ final class SnapshotRequests {
         };
     }
 
-    private void answer(Request request, Consumer<Reply> answer) {
-        if (request.getOperationCase() == OperationCase.OPEN_SNAPSHOT) {
-            String group = request.getOpenSnapshot().getGroup();
-            Callbacks.whenDone(
-                    group.isEmpty()
-                            ? service.snapshot(request.getForwarded())
-                            : service.snapshotOf(group, request.getForwarded()),
-                    (snapshot, failure) -> answer.accept(
-                            failure == null
-                                    ? Reply.newBuilder()
-                                            .setId(request.getId())
-                                            .setSnapshot(snapshots.add(snapshot))
-                                            .build()
-                                    : Failures.reply(request.getId(), Failures.of(failure))));
-            return;
+    /** Hands the requests that may block on the disk to a worker together, because transactions send many. */
+    private void answer(List<Request> requests, Consumer<Reply> answer) {
+        List<Request> blocking = new ArrayList<>(requests.size());
+        for (Request request : requests) {
+            if (request.hasOpenSnapshot()) {
+                open(request, answer);
+            } else if (!request.hasGet() || !forwardGet(request, answer)) {
+                blocking.add(request);
+            }
         }
-        workers.execute(() -> answer.accept(answered(request)));
+        if (!blocking.isEmpty()) {
+            workers.execute(() -> blocking.forEach(request -> answer.accept(answered(request))));
+        }
+    }
+
+    private void open(Request request, Consumer<Reply> answer) {
+        Callbacks.whenDone(
+                open(request.getOpenSnapshot(), request.getForwarded()),
+                (snapshot, failure) -> answer.accept(
+                        failure == null
+                                ? Reply.newBuilder()
+                                        .setId(request.getId())
+                                        .setSnapshot(snapshots.add(snapshot))
+                                        .build()
+                                : Failures.reply(request.getId(), Failures.of(failure))));
+    }
+
+    /** Answers a get without a worker if another server has the key, or if the get is rejected. Returns whether so. */
+    private boolean forwardGet(Request request, Consumer<Reply> answer) {
+        CompletableFuture<@Nullable Entry> found;
+        try {
+            Get get = request.getGet();
+            found = VersionedSnapshot.findRemote(
+                    snapshots.use(get.getSnapshot()), get.getKey().toByteArray());
+        } catch (IOException | RuntimeException e) {
+            found = CompletableFuture.failedFuture(e);
+        }
+        if (found == null) {
+            return false;
+        }
+        Callbacks.whenDone(
+                found,
+                (entry, failure) -> answer.accept(
+                        failure == null
+                                ? Reply.newBuilder()
+                                        .setId(request.getId())
+                                        .setFound(ServedStore.found(entry, 0))
+                                        .build()
+                                : Failures.reply(request.getId(), Failures.ofRead(failure))));
+        return true;
+    }
+
+    private CompletableFuture<Snapshot> open(OpenSnapshot open, boolean forwarded) {
+        if (!open.getGroup().isEmpty()) {
+            return service.snapshotOf(open.getGroup(), forwarded);
+        }
+        return open.getForTransaction() ? service.transactionSnapshot() : service.snapshot(forwarded);
     }
 
     private Reply answered(Request request) {
