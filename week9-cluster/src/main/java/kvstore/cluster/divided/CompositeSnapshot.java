@@ -3,6 +3,7 @@ package kvstore.cluster.divided;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -10,13 +11,18 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import kvstore.Cursor;
+import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
+import kvstore.cluster.v1.PlacedGroup;
+import kvstore.net.Slots;
+import kvstore.net.VersionedSnapshot;
+import kvstore.net.v1.ReadPoint;
 import kvstore.sharded.MergedCursor;
 import org.jspecify.annotations.Nullable;
 
 /** A snapshot composed of one snapshot per shard. Each shows a single point in time, but not all the same one. */
-public final class CompositeSnapshot implements Snapshot {
+public final class CompositeSnapshot implements VersionedSnapshot {
     private final SlotMap slots;
     private final Map<String, Snapshot> parts;
 
@@ -44,6 +50,25 @@ public final class CompositeSnapshot implements Snapshot {
                 });
     }
 
+    /**
+     * Like {@link #of}, but fails only if no shard's snapshot can be opened. Reads of the other shards fail instead. For
+     * a transaction, which uses only one shard.
+     */
+    public static CompletableFuture<Snapshot> ofAvailable(
+            SlotMap slots, Map<String, CompletableFuture<Snapshot>> parts) {
+        Map<String, CompletableFuture<Snapshot>> tolerant = new HashMap<>();
+        for (PlacedGroup shard : slots.groups()) {
+            tolerant.put(
+                    shard.getGroup(),
+                    Objects.requireNonNull(parts.get(shard.getGroup()))
+                            .exceptionally(failure -> new UnavailableShard(shard, failure)));
+        }
+        return of(slots, tolerant)
+                .thenCompose(whole -> parts.values().stream().allMatch(CompletableFuture::isCompletedExceptionally)
+                        ? of(slots, parts)
+                        : CompletableFuture.completedFuture(whole));
+    }
+
     private void closeQuietly(Throwable because) {
         try {
             close();
@@ -52,30 +77,59 @@ public final class CompositeSnapshot implements Snapshot {
         }
     }
 
+    /** Returns none if an older node took the snapshot of a shard. */
+    @Override
+    public List<ReadPoint> readPoints() {
+        List<ReadPoint> all = parts.values().stream()
+                .flatMap(part -> VersionedSnapshot.readPointsOf(part).stream())
+                .toList();
+        return all.size() == parts.size() ? all : List.of();
+    }
+
     @Override
     public byte @Nullable [] get(byte[] key) throws IOException {
+        return partOf(key).get(key);
+    }
+
+    @Override
+    public @Nullable Entry find(byte[] key) throws IOException {
+        return partOf(key).find(key);
+    }
+
+    @Override
+    public @Nullable CompletableFuture<@Nullable Entry> findRemote(byte[] key) throws IOException {
+        return VersionedSnapshot.findRemote(partOf(key), key);
+    }
+
+    private Snapshot partOf(byte[] key) {
         String group = slots.groupOf(ByteString.copyFrom(key)).getGroup();
-        return Objects.requireNonNull(parts.get(group)).get(key);
+        return Objects.requireNonNull(parts.get(group));
+    }
+
+    /** Returns only one part for a range within a hash tag. */
+    private Collection<Snapshot> partsOf(KeyRange range) {
+        byte[] from = range.from();
+        return from != null && Slots.ofRange(range).isPresent() ? List.of(partOf(from)) : parts.values();
     }
 
     @Override
     public Cursor scan(KeyRange range) throws IOException {
-        return merged(snapshot -> snapshot.scan(range), false);
+        return merged(partsOf(range), snapshot -> snapshot.scan(range), false);
     }
 
     @Override
     public Cursor scanReverse(KeyRange range) throws IOException {
-        return merged(snapshot -> snapshot.scanReverse(range), true);
+        return merged(partsOf(range), snapshot -> snapshot.scanReverse(range), true);
     }
 
     private interface Scan {
         Cursor of(Snapshot snapshot) throws IOException;
     }
 
-    private Cursor merged(Scan scan, boolean descending) throws IOException {
+    private static Cursor merged(Collection<Snapshot> scanned, Scan scan, boolean descending) throws IOException {
         List<MergedCursor.Part> cursors = new ArrayList<>();
         try {
-            for (Snapshot part : parts.values()) {
+            for (Snapshot part : scanned) {
                 cursors.add(new MergedCursor.Part(scan.of(part), key -> true));
             }
         } catch (IOException | RuntimeException | Error e) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kvstore.net.CrossSlotException;
 import kvstore.net.Slots;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Request;
@@ -23,6 +24,10 @@ public final class WriteSplitter {
      */
     public static Map<String, Request> parts(Request request, SlotMap slots) {
         Write write = request.getWrite();
+        if (ReadConditions.isCommit(write)) {
+            // Even if its keys have been split up since: this may be the retry of a commit that was applied before.
+            return Map.of(slots.groupOf(write.getConditions(0).getKey()).getGroup(), request);
+        }
         List<ByteString> keys = Stream.concat(
                         write.getConditionsList().stream().map(Condition::getKey),
                         write.getChangesList().stream().map(Change::getKey))

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import kvstore.Limits;
 import kvstore.cluster.state.Outcome;
 import kvstore.consensus.Consensus;
 import kvstore.net.v1.Write;
@@ -26,6 +27,9 @@ final class WaitingWrites {
     /** Size charged for a touch, which rewrites the whole value. Limits a log entry to about a hundred touches. */
     private static final int TOUCH_BYTES = Consensus.MAX_ENTRY_BYTES / Touches.MAX_IN_WRITE;
 
+    /** Size charged for each entry that a transaction has read. Limits the validation work of a log entry. */
+    private static final int READ_BYTES = Consensus.MAX_ENTRY_BYTES / (2 * Limits.MAX_TRANSACTION_READS);
+
     private final long maxBytes;
 
     /** Non-empty queues by client ID, in the order in which they are served. */
@@ -34,10 +38,18 @@ final class WaitingWrites {
     private int count;
     private long bytes;
 
-    /** A queued write and the future for its outcome. */
-    record Waiting(Write write, int bytes, int touches, CompletableFuture<Outcome> outcome) {
+    /**
+     * A queued write and the future for its outcome.
+     *
+     * @param workBytes the size charged in addition, for the work of applying the write
+     */
+    record Waiting(Write write, int bytes, long workBytes, CompletableFuture<Outcome> outcome) {
         static Waiting of(Write write) {
-            return new Waiting(write, write.getSerializedSize(), Touches.in(write), new CompletableFuture<>());
+            long workBytes = (long) Touches.in(write) * TOUCH_BYTES;
+            for (int i = 0; i < write.getConditionsCount(); i++) {
+                workBytes += (long) write.getConditions(i).getUnchanged().getEntries() * READ_BYTES;
+            }
+            return new Waiting(write, write.getSerializedSize(), workBytes, new CompletableFuture<>());
         }
     }
 
@@ -72,7 +84,7 @@ final class WaitingWrites {
         while (count > 0) {
             Line line = lines.values().iterator().next();
             Waiting next = line.writes.getFirst();
-            entryBytes += next.bytes + WRITE_OVERHEAD_BYTES + (long) next.touches * TOUCH_BYTES;
+            entryBytes += next.bytes + WRITE_OVERHEAD_BYTES + next.workBytes;
             if (entryBytes > Consensus.MAX_ENTRY_BYTES && !taken.isEmpty()) {
                 break;
             }

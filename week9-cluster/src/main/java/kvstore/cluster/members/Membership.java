@@ -96,8 +96,15 @@ public final class Membership {
     }
 
     private void refuseOlder(JoinRequest request) {
-        boolean isNew = !voters.members().has(request.getMember().getId());
-        if (isNew && member.settings().containsKey(Settings.FORMAT) && request.getLogVersion() < Settings.LOG_VERSION) {
+        if (voters.members().has(request.getMember().getId())) {
+            return;
+        }
+        int format = Settings.formatOf(member.settings());
+        if (format >= Settings.WITH_TRANSACTIONS && request.getLogVersion() < Settings.TRANSACTIONS_LOG_VERSION) {
+            throw new IllegalArgumentException(
+                    "this cluster uses transactions, which the release of the new node does not support; upgrade it first");
+        }
+        if (format >= Settings.WITH_SETTINGS && request.getLogVersion() < Settings.LOG_VERSION) {
             throw new IllegalArgumentException(
                     "this cluster has users or limits, which the release of the new node does not know; upgrade it first");
         }

@@ -23,6 +23,7 @@ import kvstore.cluster.requests.CallerService;
 import kvstore.cluster.requests.Maintenance;
 import kvstore.cluster.requests.PartOfGroup;
 import kvstore.cluster.requests.RemoteShards;
+import kvstore.cluster.requests.TransactionGate;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.net.Caller;
@@ -30,6 +31,7 @@ import kvstore.net.Slots;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
@@ -52,15 +54,17 @@ final class ClusterService implements StoreService, Closeable {
     private final Maintenance maintenance;
     private final RemoteShards others;
     private final NodeRights rights;
+    private final TransactionGate transactions;
 
     /** The cached slot map, rebuilt for each placement. */
     private volatile @Nullable Known known;
 
     private record Known(Placement placement, SlotMap slots) {}
 
-    ClusterService(HostedGroups groups, Forwarder forwarder, NodeRights rights) {
+    ClusterService(HostedGroups groups, Forwarder forwarder, NodeRights rights, ClusterSettings settings) {
         this.groups = groups;
         this.rights = rights;
+        this.transactions = new TransactionGate(settings::allowTransactions, settings::enableTransactions);
         this.maintenance = new Maintenance(
                 () -> groups.all().stream().map(HostedGroup::member).toList());
         this.others = new RemoteShards(groups.first().member(), forwarder);
@@ -103,7 +107,9 @@ final class ClusterService implements StoreService, Closeable {
         for (Request request : requests) {
             switch (request.getOperationCase()) {
                 case GET, WRITE, SYNC -> {
-                    if (slots == null || !request.getGroup().isEmpty()) {
+                    if (ReadConditions.isCommit(request.getWrite()) && !transactions.isOpen()) {
+                        transactions.open(request, answer, () -> ask(List.of(request), answer));
+                    } else if (slots == null || !request.getGroup().isEmpty()) {
                         add(request, request.getGroup(), byGroup);
                     } else {
                         divide(request, slots, answer, byGroup);
@@ -161,9 +167,18 @@ final class ClusterService implements StoreService, Closeable {
     @Override
     public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
         SlotMap slots = slots();
-        if (slots == null) {
-            return groups.first().service().snapshot(Slots.COUNT, forwarded);
-        }
+        return slots == null
+                ? groups.first().service().snapshot(Slots.COUNT, forwarded)
+                : CompositeSnapshot.of(slots, shardSnapshots(slots));
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> transactionSnapshot() {
+        SlotMap slots = slots();
+        return slots == null ? snapshot(false) : CompositeSnapshot.ofAvailable(slots, shardSnapshots(slots));
+    }
+
+    private Map<String, CompletableFuture<Snapshot>> shardSnapshots(SlotMap slots) {
         Map<String, CompletableFuture<Snapshot>> parts = new HashMap<>();
         for (PlacedGroup group : slots.groups()) {
             parts.put(
@@ -172,7 +187,7 @@ final class ClusterService implements StoreService, Closeable {
                             .map(here -> here.service().snapshot(group.getSlots(), false))
                             .orElseGet(() -> others.snapshot(group)));
         }
-        return CompositeSnapshot.of(slots, parts);
+        return parts;
     }
 
     @Override

@@ -1,8 +1,10 @@
 package kvstore.cluster.node;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
@@ -17,13 +19,14 @@ import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.SettingsReply;
 import kvstore.io.Disk;
+import kvstore.net.v1.Write;
 
 /**
  * Reads and changes a cluster's {@link Settings} for an operator.
  *
- * <p>An older release cannot read a log with settings. The first setting is therefore written only after every member
- * has reported support. Each node then raises its directory's format, so that an older release refuses to start with a
- * clear error.
+ * <p>An older release cannot read a log with settings or transactions. The first of each is therefore written only after
+ * every member has reported support. Each node then raises its directory's format, so that an older release refuses to
+ * start with a clear error.
  *
  * <p><b>Threads.</b> Thread-safe; the methods block.
  */
@@ -31,6 +34,12 @@ final class ClusterSettings {
     private static final int MAX_VALUE_BYTES = 64 << 10;
     private static final int MAX_BYTES = 2 << 20;
     private static final Pattern NAME = Pattern.compile("[a-z]+/[!-~]{1,200}");
+
+    /** The only request that changes the format directly. */
+    private static final ChangeSettingRequest ENABLE_TRANSACTIONS = ChangeSettingRequest.newBuilder()
+            .setName(Settings.FORMAT)
+            .setValue(Settings.formatValue(Settings.WITH_TRANSACTIONS))
+            .build();
 
     private final HostedGroup first;
     private final GroupMember member;
@@ -63,11 +72,7 @@ final class ClusterSettings {
                 .run(
                         "cannot change the setting",
                         request.getForwarded(),
-                        () -> {
-                            check(request);
-                            return after(member.write(
-                                    Settings.change(request.getName(), request.getExpected(), request.getValue())));
-                        },
+                        () -> after(member.write(writeFor(request))),
                         leading -> leading.changeSetting(
                                 request.toBuilder().setForwarded(true).build()));
     }
@@ -100,11 +105,75 @@ final class ClusterSettings {
                     "all settings together have at most " + MAX_BYTES + " bytes; remove users first");
         }
         if (!member.settings().containsKey(Settings.FORMAT)) {
-            requireAllNewEnough();
+            requireSettingsSupport();
         }
     }
 
-    private void requireAllNewEnough() throws IOException {
+    /** Returns whether the locally applied settings allow transactions. */
+    boolean allowTransactions() {
+        return Settings.formatOf(member.settings()) >= Settings.WITH_TRANSACTIONS;
+    }
+
+    /**
+     * Raises the format for transactions, unless that has been done.
+     *
+     * @throws UnsupportedOperationException if a member runs an older release
+     * @throws IOException if a member or the quorum is unreachable
+     */
+    void enableTransactions() throws IOException {
+        Map<String, ByteString> latest =
+                get(GetSettingsRequest.getDefaultInstance()).getSettingsMap();
+        if (Settings.formatOf(latest) < Settings.WITH_TRANSACTIONS) {
+            requireTransactionSupport(); // the leader checks too, but only if it is not an older node itself
+            var unused = change(ENABLE_TRANSACTIONS);
+        }
+    }
+
+    /** Validates a request on the leader, and returns its write. */
+    private Write writeFor(ChangeSettingRequest request) throws IOException {
+        if (request.toBuilder().clearForwarded().build().equals(ENABLE_TRANSACTIONS)) {
+            if (!allowTransactions()) {
+                requireTransactionSupport();
+            }
+            return Settings.raiseFormat(Settings.WITH_TRANSACTIONS);
+        }
+        check(request);
+        return Settings.change(request.getName(), request.getExpected(), request.getValue());
+    }
+
+    private void requireSettingsSupport() throws IOException {
+        Optional<Unsupported> node = findMemberBelow(Settings.LOG_VERSION);
+        if (node.isPresent()) {
+            throw new IllegalArgumentException(
+                    "nothing was changed: older releases do not support users or limits, and "
+                            + node.get().describe());
+        }
+    }
+
+    private void requireTransactionSupport() throws IOException {
+        Optional<Unsupported> node = findMemberBelow(Settings.TRANSACTIONS_LOG_VERSION);
+        if (node.isEmpty()) {
+            return;
+        }
+        String message = "the first transaction of a cluster needs all nodes to support transactions, and "
+                + node.get().describe();
+        if (node.get().reachable) {
+            throw new UnsupportedOperationException(message);
+        }
+        throw new IOException(message);
+    }
+
+    /** A member that runs an older release, or may do so because it is unreachable. */
+    private record Unsupported(String id, boolean reachable) {
+        String describe() {
+            return "node " + NodeName.of(id)
+                    + (reachable
+                            ? " runs an older release; upgrade it first"
+                            : " has not reported its release; start or remove it first");
+        }
+    }
+
+    private Optional<Unsupported> findMemberBelow(int logVersion) throws IOException {
         Map<String, NodeStatus> statuses = NodeStatuses.of(member.members(), member.contacts());
         for (Member node : member.members()) {
             NodeStatus status = statuses.get(node.getId());
@@ -114,22 +183,19 @@ final class ClusterSettings {
                 throw new IOException(
                         "node " + NodeName.of(node.getId()) + " has not reported its release yet; try again");
             }
-            if (status == null || status.getLogVersion() < Settings.LOG_VERSION) {
-                throw new IllegalArgumentException(
-                        "nothing was changed: older releases do not support users or limits, and node "
-                                + NodeName.of(node.getId())
-                                + (status == null
-                                        ? " has not reported its release; start or remove it first"
-                                        : " runs an older release; upgrade it first"));
+            if (status == null || status.getLogVersion() < logVersion) {
+                return Optional.of(new Unsupported(node.getId(), status != null));
             }
         }
+        return Optional.empty();
     }
 
-    /** Raises the directory's format once the log has settings. Call periodically. */
+    /** Raises the directory's format to that of the log. Call periodically. */
     synchronized void markDirectory() throws IOException {
-        if (identity.format() < Settings.WITH_SETTINGS && member.settings().containsKey(Settings.FORMAT)) {
-            identity.withSettings().write(directory, disk);
-            identity = identity.withSettings();
+        int format = Math.min(Settings.formatOf(member.settings()), Settings.WITH_TRANSACTIONS);
+        if (identity.format() < format) {
+            identity.withFormat(format).write(directory, disk);
+            identity = identity.withFormat(format);
         }
     }
 }

@@ -104,7 +104,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setDiskBytes(diskUse.bytes())
                 .setSoftware(SoftwareVersion.VERSION)
                 .setRedisAddress(redisAddress)
-                .setLogVersion(Settings.LOG_VERSION)
+                .setLogVersion(Settings.TRANSACTIONS_LOG_VERSION)
                 .setZone(zone)
                 .setRests(joining || leadership.rests() || room.isFull())
                 .setLastBackupSeconds(lastBackup.seconds())

@@ -93,6 +93,11 @@ public final class CallerService implements StoreService {
     }
 
     @Override
+    public CompletableFuture<Snapshot> transactionSnapshot() {
+        return node.transactionSnapshot();
+    }
+
+    @Override
     public boolean scansMayGoOn() {
         return node.scansMayGoOn();
     }

@@ -4,9 +4,13 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import kvstore.KeyRange;
+import kvstore.ReadSet.Read;
 import kvstore.cluster.group.Touches;
 import kvstore.net.CrossSlotException;
 import kvstore.net.Slots;
+import kvstore.net.link.ReadConditions;
+import kvstore.net.link.SingleShard;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Write;
@@ -40,7 +44,9 @@ public final class ClusterLimits {
             throw new IllegalArgumentException("a batch in a cluster renews at most " + Touches.MAX_IN_WRITE
                     + " TTLs; split it: touches=" + touches);
         }
-        if (write.getConditionsCount() > 0 || touches > 0) {
+        if (ReadConditions.isCommit(write)) {
+            checkCommit(write);
+        } else if (write.getConditionsCount() > 0 || touches > 0) {
             checkSlots(write);
         }
     }
@@ -48,6 +54,11 @@ public final class ClusterLimits {
     private static void check(Condition condition) {
         checkKey(condition.getKey());
         checkValue(condition.getValue());
+        int endBytes = condition.getUnchanged().getTo().size();
+        if (endBytes > MAX_KEY_BYTES + 1) { // a range that ends after a key has one more byte
+            throw new IllegalArgumentException("the end of a range that a transaction reads in a cluster has at most "
+                    + (MAX_KEY_BYTES + 1) + " bytes: endBytes=" + endBytes);
+        }
         if (condition.getHoldsCase() == Condition.HoldsCase.HOLDS_NOT_SET) {
             throw new UnsupportedOperationException(
                     "this node is older than the client and does not know such a condition");
@@ -90,6 +101,30 @@ public final class ClusterLimits {
         if (valueBytes > MAX_VALUE_BYTES) {
             throw new IllegalArgumentException(
                     "a value in a cluster has at most " + MAX_VALUE_BYTES + " bytes (1 MiB): valueBytes=" + valueBytes);
+        }
+    }
+
+    /**
+     * Requires all keys and ranges of a transaction to be in the shard of its read point. That shard applies the commit
+     * only if it still has the same slots.
+     */
+    private static void checkCommit(Write commit) {
+        List<Read> reads = ReadConditions.reads(commit);
+        int first = commit.getReadPoint().getFirstSlot();
+        int count = commit.getReadPoint().getSlots();
+        if (first == 0 && count == Slots.COUNT) {
+            return;
+        }
+        List<KeyRange> ranges = Stream.concat(
+                        reads.stream().map(Read::range),
+                        commit.getChangesList().stream()
+                                .map(change -> KeyRange.only(change.getKey().toByteArray())))
+                .toList();
+        boolean valid = first >= 0 && count > 0 && count <= Slots.COUNT - first;
+        if (!valid || SingleShard.of(ranges, slot -> slot >= first && slot < first + count ? 1 : 0) == 0) {
+            throw new IllegalArgumentException("the read point is not that of the transaction's shard; send the one"
+                    + " from the snapshot's lease that has the slot of its keys: firstSlot="
+                    + Integer.toUnsignedString(first) + ", slots=" + Integer.toUnsignedString(count));
         }
     }
 

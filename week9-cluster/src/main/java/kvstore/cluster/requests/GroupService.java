@@ -28,6 +28,7 @@ import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SoftwareVersion;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
@@ -47,7 +48,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 public final class GroupService implements Closeable {
-    private static final List<String> FEATURES = List.of("conditions", "ttl", "watch");
+    private static final List<String> FEATURES = List.of("conditions", "ttl", "watch", ReadConditions.FEATURE);
 
     private final GroupMember member;
     private final Neighbours neighbours;
@@ -273,9 +274,7 @@ public final class GroupService implements Closeable {
     public CompletableFuture<Snapshot> snapshot(int slots, boolean forwarded) {
         Optional<Member> leader = member.leader();
         if (member.leads()) {
-            return member.fresh()
-                    .thenApplyAsync(fresh -> snapshot(slots), readers)
-                    .exceptionallyCompose(this::unavailable);
+            return member.fresh().thenCompose(fresh -> localSnapshot(slots)).exceptionallyCompose(this::unavailable);
         }
         boolean isPart = group.isEmpty() && slots < Slots.COUNT;
         String asked = isPart ? new PartOfGroup(member.group(), Optional.of(slots)).toString() : group;
@@ -293,17 +292,32 @@ public final class GroupService implements Closeable {
         return watches.watch(request, slots, client);
     }
 
+    /** Every transaction begins here, so the snapshot is taken on the calling thread unless that needs the disk. */
+    private CompletableFuture<Snapshot> localSnapshot(int slots) {
+        try {
+            Optional<GroupSnapshot> taken = member.use(store -> Optional.ofNullable(store.trySnapshot()));
+            return taken.isPresent()
+                    ? CompletableFuture.completedFuture(requireSlots(taken.get(), slots))
+                    : CompletableFuture.supplyAsync(() -> snapshot(slots), readers);
+        } catch (IOException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+    }
+
     private Snapshot snapshot(int slots) {
         try {
-            GroupSnapshot taken = member.use(GroupStore::snapshot);
-            if (taken.slotCount() != slots) {
-                taken.close();
-                throw GroupStore.moved();
-            }
-            return taken;
+            return requireSlots(member.use(GroupStore::snapshot), slots);
         } catch (IOException e) {
             throw new CompletionException(e);
         }
+    }
+
+    private static Snapshot requireSlots(GroupSnapshot taken, int slots) throws IOException {
+        if (taken.slotCount() != slots) {
+            taken.close();
+            throw GroupStore.moved();
+        }
+        return taken;
     }
 
     private <T> CompletableFuture<T> unavailable(Throwable cause) {

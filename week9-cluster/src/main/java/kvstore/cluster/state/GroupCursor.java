@@ -49,10 +49,7 @@ public final class GroupCursor implements Cursor {
     /** Measured from the time of the snapshot. */
     @Override
     public Optional<Duration> timeToLive() {
-        long deadlineMillis = current == null ? StoredEntry.NEVER : current.deadlineMillis();
-        return deadlineMillis == StoredEntry.NEVER
-                ? Optional.empty()
-                : Optional.of(Duration.ofMillis(Math.max(1, deadlineMillis - clockMillis)));
+        return current == null ? Optional.empty() : current.timeToLive(clockMillis);
     }
 
     /** Returns the version of the current key. */

@@ -1,15 +1,21 @@
 package kvstore.cluster.state;
 
 import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import kvstore.Entry;
 import kvstore.KeyRange;
+import kvstore.Limits;
 import kvstore.Snapshot;
 import kvstore.cluster.v1.Progress;
+import kvstore.net.VersionedSnapshot;
+import kvstore.net.v1.ReadPoint;
 import org.jspecify.annotations.Nullable;
 
 /** A point-in-time view of a group's key-value pairs, without its metadata records. */
-public final class GroupSnapshot implements Snapshot {
-    private static final byte[] AFTER_ENTRIES = {StoredEntry.ENTRY + 1};
-
+public final class GroupSnapshot implements VersionedSnapshot {
     private final Snapshot stored;
     private final SlotRange slots;
     private final long revision;
@@ -35,20 +41,50 @@ public final class GroupSnapshot implements Snapshot {
         return revision;
     }
 
+    @Override
+    public List<ReadPoint> readPoints() {
+        return List.of(ReadPoint.newBuilder()
+                .setFirstSlot(slots.first())
+                .setSlots(slots.count())
+                .setRevision(revision)
+                .setClockMillis(clockMillis)
+                .build());
+    }
+
     /** Maps a range of user keys to the range of stored keys. */
     static KeyRange stored(KeyRange range) {
         byte[] from = range.from();
         byte[] to = range.to();
         return KeyRange.of(
                 from == null ? new byte[] {StoredEntry.ENTRY} : StoredEntry.key(from),
-                to == null ? AFTER_ENTRIES : StoredEntry.key(to));
+                to == null ? StoredEntry.afterAllKeys() : StoredEntry.key(to));
     }
 
     @Override
     public byte @Nullable [] get(byte[] key) throws IOException {
-        byte[] value = stored.get(StoredEntry.key(key));
+        StoredEntry entry = live(key);
+        return entry == null ? null : entry.copyOfValue();
+    }
+
+    @Override
+    public @Nullable Entry find(byte[] key) throws IOException {
+        StoredEntry entry = live(key);
+        if (entry == null) {
+            return null;
+        }
+        Optional<Duration> timeToLive = entry.timeToLive(clockMillis);
+        return new Entry(
+                entry.copyOfValue(), timeToLive.map(left -> Instant.now().plus(left)), timeToLive);
+    }
+
+    private @Nullable StoredEntry live(byte[] key) throws IOException {
+        Limits.checkKey(key);
+        byte[] storedKey = StoredEntry.key(key);
+        // A key that is too long for the store has never been written.
+        boolean possible = storedKey.length <= Limits.MAX_KEY_BYTES && slots.hasStored(storedKey);
+        byte[] value = possible ? stored.get(storedKey) : null;
         StoredEntry entry = value == null ? null : StoredEntry.of(value);
-        return entry == null || entry.isExpired(clockMillis) ? null : entry.copyOfValue();
+        return entry == null || entry.isExpired(clockMillis) ? null : entry;
     }
 
     @Override

@@ -204,6 +204,7 @@ public final class GroupStore implements Closeable {
             division.save(entry.getPlacement(), batch);
         }
         Progress after = writeBatch(term, index, before.getClients() + entry.getNewClients());
+        entries.end();
         settings.use();
         if (placed) {
             division.use(entry.getPlacement());
@@ -364,6 +365,21 @@ public final class GroupStore implements Closeable {
                 throw e;
             }
         }
+    }
+
+    /**
+     * Like {@link #snapshot}, but never reads from disk. Returns {@code null} if a log entry is just being applied, or
+     * if all slots have moved.
+     */
+    public @Nullable GroupSnapshot trySnapshot() throws IOException {
+        Position applied = position; // read first: the slots are published before the position
+        SlotRange slots = division.slots();
+        Snapshot stored = store.snapshot();
+        if (store.lastOperation() == applied.operation && slots.count() > 0) {
+            return new GroupSnapshot(stored, slots, applied.progress);
+        }
+        stored.close();
+        return null;
     }
 
     /**

@@ -3,14 +3,19 @@ package kvstore.cluster.state;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import kvstore.LocalStore;
 import kvstore.WriteBatch;
 import kvstore.net.store.WriteTarget;
 import kvstore.net.v1.Change;
+import kvstore.net.v1.Condition;
+import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.Write;
 import kvstore.net.watches.RecentChanges;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +29,19 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 final class PendingEntries implements WriteTarget<StoredEntry> {
+    static final Comparator<ByteString> KEY_ORDER = ByteString.unsignedLexicographicalComparator();
+
     private final LocalStore store;
     private final SlotOwnership division;
     private final ExpiryIndex deadlines;
     private final WriteBatch batch;
+    private final ReadValidator validator;
 
     /** The overlay of changed keys; empty for a deleted key. */
     private final Map<ByteString, Optional<StoredEntry>> changed = new HashMap<>();
+
+    /** The keys that have a value in the overlay, in order; {@code null} until a condition on a range needs them. */
+    private @Nullable NavigableSet<ByteString> putKeys;
 
     /** The revisions created by the current log entry. */
     private final List<RecentChanges.Made> revisions = new ArrayList<>();
@@ -45,6 +56,7 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
         this.division = division;
         this.deadlines = deadlines;
         this.batch = batch;
+        this.validator = new ReadValidator(store, division);
     }
 
     /**
@@ -56,6 +68,7 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
      */
     void begin(long nowMillis, long lastRevision, boolean willRead, boolean mayExpire) throws IOException {
         changed.clear();
+        putKeys = null;
         revisions.clear();
         clockMillis = nowMillis;
         revision = lastRevision;
@@ -64,6 +77,11 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
             deadlines.expire(this, batch);
         }
         readable = willRead || hasExpired();
+    }
+
+    /** Ends the current log entry. Call after its batch has been written. */
+    void end() {
+        validator.written(batch);
     }
 
     @Override
@@ -109,6 +127,26 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
         byte[] stored = store.get(StoredEntry.key(key));
         return stored == null ? null : StoredEntry.of(stored);
         // exercise ends
+    }
+
+    @Override
+    public boolean isUnchanged(ReadPoint since, Condition condition) throws IOException {
+        return validator.isUnchanged(since, condition, this);
+    }
+
+    /** Returns whether the current log entry has put or removed a key. */
+    boolean isChanged(ByteString key) {
+        return changed.containsKey(key);
+    }
+
+    /** Returns the keys that the current log entry has put, in order, starting at a lower bound. */
+    Iterable<ByteString> putKeysFrom(ByteString from) {
+        if (putKeys == null) {
+            NavigableSet<ByteString> sorted = new TreeSet<>(KEY_ORDER);
+            changed.forEach((key, entry) -> entry.ifPresent(present -> sorted.add(key)));
+            putKeys = sorted;
+        }
+        return putKeys.tailSet(from, true);
     }
 
     /** Removes a key if it has expired. */
@@ -173,6 +211,9 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
         if (readable) {
             changed.put(key, Optional.of(StoredEntry.of(stored)));
         }
+        if (putKeys != null) {
+            putKeys.add(key);
+        }
     }
 
     @Override
@@ -180,6 +221,9 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
         batch.delete(StoredEntry.key(key));
         if (readable) {
             changed.put(key, Optional.empty());
+        }
+        if (putKeys != null) {
+            putKeys.remove(key);
         }
     }
 }

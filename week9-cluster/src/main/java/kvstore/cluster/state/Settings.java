@@ -30,6 +30,12 @@ public final class Settings {
     /** The log version that a node reports in its status if it supports settings. */
     public static final int LOG_VERSION = 3;
 
+    /** The value of {@link #FORMAT} when the logs of all groups may also have transactions. */
+    public static final int WITH_TRANSACTIONS = 3;
+
+    /** The log version that a node reports in its status if it also supports transactions. */
+    public static final int TRANSACTIONS_LOG_VERSION = 4;
+
     private static final ByteString RECORD = ByteString.copyFrom(new byte[] {0, 'o'});
 
     private volatile Map<String, ByteString> all;
@@ -68,9 +74,31 @@ public final class Settings {
                 .addConditions(Condition.newBuilder()
                         .setKey(ByteString.copyFromUtf8(name))
                         .setValue(expected))
-                .addChanges(change(FORMAT, ByteString.copyFromUtf8(Integer.toString(WITH_SETTINGS))))
+                .addChanges(change(FORMAT, formatValue(WITH_SETTINGS)))
                 .addChanges(change(name, value))
                 .build();
+    }
+
+    /** Returns a write that raises the format. It has no effect if the format is already higher. */
+    public static Write raiseFormat(int format) {
+        return Write.newBuilder()
+                .addChanges(change(FORMAT, formatValue(format)))
+                .build();
+    }
+
+    /** Encodes a value of {@link #FORMAT}. */
+    public static ByteString formatValue(int format) {
+        return ByteString.copyFromUtf8(Integer.toString(format));
+    }
+
+    /** Returns the format that the settings record, or 1 if they have none. */
+    public static int formatOf(Map<String, ByteString> settings) {
+        ByteString value = settings.get(FORMAT);
+        return value == null ? 1 : parseFormat(value);
+    }
+
+    private static int parseFormat(ByteString value) {
+        return Integer.parseInt(value.toStringUtf8());
     }
 
     private static Change.Builder change(String name, ByteString value) {
@@ -95,6 +123,9 @@ public final class Settings {
         Map<String, ByteString> next = new HashMap<>(pending);
         for (Change change : write.getChangesList()) {
             String name = change.getKey().toStringUtf8();
+            if (name.equals(FORMAT) && parseFormat(change.getValue()) < formatOf(next)) {
+                continue; // the format never decreases
+            }
             if (change.getValue().isEmpty()) {
                 next.remove(name);
                 batch.delete(record(name));

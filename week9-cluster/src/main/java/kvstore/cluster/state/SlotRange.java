@@ -6,8 +6,10 @@ import com.google.protobuf.UnsafeByteOperations;
 import kvstore.cluster.v1.OwnedSlots;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.net.Slots;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
+import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +23,10 @@ record SlotRange(int first, int count) {
 
     static SlotRange of(PlacedGroup group) {
         return new SlotRange(group.getFirstSlot(), group.getSlots());
+    }
+
+    static SlotRange of(ReadPoint readPoint) {
+        return new SlotRange(readPoint.getFirstSlot(), readPoint.getSlots());
     }
 
     /** @param stored the result of {@link #toStored}; {@code null} for a group that owns all slots */
@@ -65,10 +71,16 @@ record SlotRange(int first, int count) {
         return hasStored(key, 0, key.length);
     }
 
-    /** Returns whether all keys of a write are in this range. */
+    /**
+     * Returns whether all keys of a write are in this range. For the commit of a transaction, the first key decides:
+     * its shard deduplicates a retry even if the keys have been split up since, and otherwise reports a conflict.
+     */
     boolean has(Write write) {
         if (isAll()) {
             return true;
+        }
+        if (ReadConditions.isCommit(write)) {
+            return has(write.getConditions(0).getKey());
         }
         // exercise week9/slots
         for (Condition condition : write.getConditionsList()) {

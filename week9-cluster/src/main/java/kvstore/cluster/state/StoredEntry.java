@@ -3,7 +3,9 @@ package kvstore.cluster.state;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Optional;
 import kvstore.net.store.VersionedValue;
 
 /**
@@ -51,6 +53,11 @@ final class StoredEntry implements VersionedValue {
         return stored;
     }
 
+    /** Returns the exclusive upper bound of all stored user keys. */
+    static byte[] afterAllKeys() {
+        return new byte[] {ENTRY + 1};
+    }
+
     /** The inverse of {@link #key}. */
     static byte[] userKey(byte[] stored) {
         return Arrays.copyOfRange(stored, 1, stored.length);
@@ -92,6 +99,16 @@ final class StoredEntry implements VersionedValue {
     @Override
     public long deadlineMillis() {
         return deadlineMillis;
+    }
+
+    /** Returns the TTL that remains at a time, which is at least 1; or 0 if the entry does not expire. */
+    long ttlMillis(long clockMillis) {
+        return deadlineMillis == NEVER ? 0 : Math.max(1, deadlineMillis - clockMillis);
+    }
+
+    /** Like {@link #ttlMillis}, but empty if the entry does not expire. */
+    Optional<Duration> timeToLive(long clockMillis) {
+        return deadlineMillis == NEVER ? Optional.empty() : Optional.of(Duration.ofMillis(ttlMillis(clockMillis)));
     }
 
     byte[] copyOfValue() {

@@ -3,6 +3,7 @@ package kvstore.cluster.state;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import kvstore.cluster.v1.LogEntry;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.store.WriteEvaluator;
 import kvstore.net.store.WriteEvaluator.Refusal;
 import kvstore.net.v1.Change;
@@ -87,6 +88,9 @@ final class WriteApplier {
      * since.
      */
     private Outcome refuseAgain(Outcome refusal, Write write) throws IOException {
+        if (ReadConditions.isCommit(write)) {
+            return refused(refusal.refusedCondition(), null); // a conflict never has a value
+        }
         ByteString key = refusedKey(write, refusal.refusedCondition());
         StoredEntry current = key == null ? null : entries.find(key);
         boolean unchanged = key != null && (current == null ? 0 : current.version()) == refusal.version();

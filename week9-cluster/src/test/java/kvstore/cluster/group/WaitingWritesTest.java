@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import kvstore.KeyRange;
+import kvstore.Limits;
+import kvstore.ReadSet.Read;
 import kvstore.cluster.group.WaitingWrites.Waiting;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import org.junit.jupiter.api.Test;
@@ -50,6 +54,18 @@ class WaitingWritesTest {
                 .containsSubsequence("1.1", "1.2", "1.3", "1.4", "1.5")
                 .containsSubsequence("2.1", "2.2", "2.3");
         assertThat(waiting.bytes()).isZero();
+    }
+
+    @Test
+    void logEntryHasFewTransactionsThatReadManyKeys() {
+        Write commit = Write.newBuilder()
+                .addConditions(ReadConditions.of(new Read(KeyRange.all(), Limits.MAX_TRANSACTION_READS)))
+                .build();
+        for (int i = 0; i < 10; i++) {
+            waiting.add(Waiting.of(commit), refused);
+        }
+
+        assertThat(waiting.takeEntry()).hasSizeBetween(1, 2);
     }
 
     private void add(long client, int writes, int bytes) {

@@ -21,6 +21,7 @@ import kvstore.cluster.node.NumberedKeys;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.state.LiveDirectory;
 import kvstore.cluster.v1.GroupStatus;
+import kvstore.net.CrossSlotException;
 import kvstore.net.KvClient;
 import kvstore.net.RefusedException;
 import kvstore.net.Watch;
@@ -191,6 +192,31 @@ class ShardedClusterIT {
                 .hasMessageContaining("{apart0}");
         client.writeEach(apart);
         assertThat(client.get(bytes("apart49"))).isEqualTo(bytes("49"));
+    }
+
+    @Test
+    void transactionReadsAndDeletesWithinAHashTag() throws IOException {
+        client.put(bytes("{cart}:tea"), bytes("1"));
+
+        client.transact(Duration.ofMinutes(5), transaction -> {
+            assertThat(transaction.get(bytes("{cart}:tea"))).isEqualTo(bytes("1"));
+            transaction.deleteRange(KeyRange.prefix(bytes("{cart}:")));
+            transaction.put(bytes("{cart}:paid"), bytes("1"));
+            return null;
+        });
+
+        assertThat(client.get(bytes("{cart}:tea"))).isNull();
+        assertThat(client.get(bytes("{cart}:paid"))).isEqualTo(bytes("1"));
+    }
+
+    @Test
+    void readOnlyTransactionThatSpansShardsIsRejected() {
+        assertThatThrownBy(() -> client.transact(Duration.ofMinutes(5), transaction -> {
+                    var unused = transaction.get(bytes("{a}"));
+                    return transaction.get(bytes("{b}"));
+                }))
+                .isInstanceOf(CrossSlotException.class)
+                .hasMessageContaining("hash tag");
     }
 
     @Test

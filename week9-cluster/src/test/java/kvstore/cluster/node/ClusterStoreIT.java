@@ -12,6 +12,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import kvstore.ConflictException;
+import kvstore.KeyRange;
+import kvstore.StoreTransaction;
 import kvstore.net.ClusterEntry;
 import kvstore.net.ClusterStore;
 import kvstore.net.KvClient;
@@ -50,6 +53,48 @@ class ClusterStoreIT {
                 assertThat(entry.version()).isEqualTo(version);
                 assertThat(entry.timeToLive().orElseThrow()).isBetween(Duration.ofMinutes(55), HOUR);
                 assertThat(store.getEntry(bytes("entry/none")).isPresent()).isFalse();
+            }
+        }
+    }
+
+    @Test
+    void transactionThroughAFollowerSeesTheLatestWriteAndUsesKeysOfAnySlots() throws Exception {
+        try (KvClient writer = cluster.client();
+                KvClient follower = cluster.client(cluster.follower())) {
+            writer.put(bytes("txn/from"), bytes("10"));
+
+            try (StoreTransaction transaction = follower.beginTransaction(HOUR)) {
+                assertThat(transaction.get(bytes("txn/from"))).isEqualTo(bytes("10"));
+                transaction.deleteRange(KeyRange.prefix(bytes("txn/")));
+                transaction.put(bytes("txn/to"), bytes("10"));
+                transaction.commit();
+            }
+
+            assertThat(writer.get(bytes("txn/from"))).isNull();
+            assertThat(writer.get(bytes("txn/to"))).isEqualTo(bytes("10"));
+        }
+    }
+
+    @Test
+    void touchConflictsOnlyWithATransactionThatHasReadTheTtl() throws Exception {
+        byte[] key = bytes("touched");
+        try (KvClient store = cluster.client()) {
+            store.update(new Update().put(key, bytes("1"), HOUR));
+            try (StoreTransaction readsValue = store.beginTransaction(HOUR);
+                    StoreTransaction readsTtl = store.beginTransaction(HOUR);
+                    StoreTransaction commitsFirst = store.beginTransaction(HOUR)) {
+                assertThat(readsValue.get(key)).isNotNull();
+                assertThat(readsTtl.find(key)).isNotNull();
+                assertThat(commitsFirst.find(key)).isNotNull();
+                for (StoreTransaction transaction : List.of(readsValue, readsTtl, commitsFirst)) {
+                    transaction.put(bytes("touched/copy"), bytes("1"));
+                }
+                commitsFirst.commit();
+
+                store.update(new Update().touch(key, HOUR.multipliedBy(2)));
+
+                readsValue.commit();
+                assertThatThrownBy(readsTtl::commit).isInstanceOf(ConflictException.class);
             }
         }
     }

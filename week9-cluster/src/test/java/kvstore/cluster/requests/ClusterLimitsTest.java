@@ -1,13 +1,19 @@
 package kvstore.cluster.requests;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import java.util.Collections;
+import java.util.List;
 import kvstore.cluster.group.Touches;
+import kvstore.net.CrossSlotException;
+import kvstore.net.Slots;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
+import kvstore.net.v1.ReadPoint;
+import kvstore.net.v1.Unchanged;
 import kvstore.net.v1.Write;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -79,6 +85,64 @@ class ClusterLimitsTest {
                 .build();
 
         assertThatThrownBy(() -> ClusterLimits.check(write)).hasMessageEndingWith("touches=101");
+    }
+
+    @Test
+    void transactionOnUnshardedDataMayUseAnyKeys() {
+        assertThatCode(() ->
+                        ClusterLimits.check(commit("a", "z", 0, Slots.COUNT).build()))
+                .doesNotThrowAnyException();
+    }
+
+    @Test
+    void transactionInAShardMayScanOnlyWithinAHashTag() {
+        int slot = Slots.of(bytes("t"));
+
+        assertThatCode(() -> ClusterLimits.check(commit("{t}a", "{t}z", slot, 1).build()))
+                .doesNotThrowAnyException();
+        assertThatThrownBy(() -> ClusterLimits.check(commit("t", "u", slot, 1).build()))
+                .isInstanceOf(CrossSlotException.class);
+    }
+
+    @Test
+    void transactionThatWritesToAnotherShardIsRejected() {
+        Write write = commit("{t}a", "{t}z", Slots.of(bytes("t")), 1)
+                .addChanges(Change.newBuilder().setKey(bytes("other")))
+                .build();
+
+        assertThatThrownBy(() -> ClusterLimits.check(write)).isInstanceOf(CrossSlotException.class);
+    }
+
+    @Test
+    void malformedCommitsAreInvalid() {
+        int slot = Slots.of(bytes("t"));
+        Write.Builder tooManyEntries = commit("a", "z", 0, Slots.COUNT);
+        tooManyEntries.getConditionsBuilder(0).getUnchangedBuilder().setEntries(-1);
+
+        assertThat(List.of(
+                        tooManyEntries,
+                        commit("z", "a", 0, Slots.COUNT),
+                        commit("a", "a", 0, Slots.COUNT),
+                        commit("", "a", 0, Slots.COUNT),
+                        commit("a", "z".repeat(ClusterLimits.MAX_KEY_BYTES + 2), 0, Slots.COUNT),
+                        commit("a", "z", 0, Slots.COUNT).clearReadPoint(),
+                        commit("a", "z", 0, Slots.COUNT).setApart(true),
+                        commit("{t}a", "{t}z", slot + 1, 1),
+                        commit("{t}a", "{t}z", 0, 0),
+                        commit("{t}a", "{t}z", -1, -1),
+                        commit("{t}a", "{t}z", 1, Integer.MAX_VALUE)))
+                .allSatisfy(commit -> assertThatThrownBy(() -> ClusterLimits.check(commit.build()))
+                        .isInstanceOf(IllegalArgumentException.class));
+    }
+
+    /** Returns a commit that has read an empty range and puts the range's first key. */
+    static Write.Builder commit(String from, String to, int firstSlot, int slots) {
+        return Write.newBuilder()
+                .setReadPoint(ReadPoint.newBuilder().setFirstSlot(firstSlot).setSlots(slots))
+                .addConditions(Condition.newBuilder()
+                        .setKey(bytes(from))
+                        .setUnchanged(Unchanged.newBuilder().setTo(bytes(to))))
+                .addChanges(Change.newBuilder().setKey(bytes(from)));
     }
 
     private static ByteString bytes(String text) {

@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import kvstore.cluster.v1.LogEntry;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Write;
@@ -23,6 +27,9 @@ final class GroupModel {
     /** A stored value; the deadline is 0 if it has no TTL. */
     record Entry(ByteString value, long version, long deadline) {}
 
+    /** The entries at one time. */
+    private record State(Map<ByteString, Entry> entries, long clock) {}
+
     private static final class Client {
         private final Map<Long, Outcome> outcomes = new HashMap<>();
         private long seen;
@@ -31,6 +38,7 @@ final class GroupModel {
 
     private final Map<ByteString, Entry> entries = new HashMap<>();
     private final Map<Long, Client> clients = new HashMap<>();
+    private final Map<Write, State> snapshots = new IdentityHashMap<>();
     private long clientsEver;
     private long clock;
     private long lastVersion;
@@ -50,6 +58,11 @@ final class GroupModel {
         return clock;
     }
 
+    /** Records that a transaction has read the current state. Its commit is checked against a copy of that state. */
+    void began(Write commit) {
+        snapshots.put(commit, new State(Map.copyOf(entries), clock));
+    }
+
     /** Applies a log entry to the model and compares the result with the store's. */
     void check(LogEntry entry, GroupStore.Applied applied) {
         clock = Math.max(clock, entry.getClockMillis());
@@ -66,6 +79,10 @@ final class GroupModel {
     }
 
     private void check(Write write, Outcome outcome) {
+        if (write.getClient() == 0) {
+            judge(write, outcome);
+            return;
+        }
         Client client = clients.get(write.getClient());
         if (client == null) {
             assertThat(outcome).isEqualTo(Outcome.FORGOTTEN);
@@ -92,7 +109,7 @@ final class GroupModel {
         assertThat(outcome.refusedCondition()).as("%s", write).isEqualTo(refusedCondition);
         assertThat(outcome.kind()).isEqualTo(refusedCondition == 0 ? Outcome.Kind.DONE : Outcome.Kind.REFUSED);
         if (refusedCondition > 0) {
-            Entry entry = entries.get(key(write, refusedCondition - 1));
+            Entry entry = write.hasReadPoint() ? null : entries.get(key(write, refusedCondition - 1));
             assertThat(outcome.version()).isEqualTo(entry == null ? 0 : entry.version);
             assertThat(outcome.current()).isNotNull();
             return;
@@ -108,7 +125,10 @@ final class GroupModel {
         int place = 0;
         for (Condition condition : write.getConditionsList()) {
             place++;
-            if (!holds(condition, entries.get(condition.getKey()))) {
+            boolean holds = condition.hasUnchanged()
+                    ? isUnchanged(Objects.requireNonNull(snapshots.get(write)), condition)
+                    : holds(condition, entries.get(condition.getKey()));
+            if (!holds) {
                 return place;
             }
         }
@@ -119,6 +139,22 @@ final class GroupModel {
             }
         }
         return 0;
+    }
+
+    private boolean isUnchanged(State snapshot, Condition condition) {
+        return observed(snapshot, condition).equals(observed(new State(entries, snapshot.clock), condition));
+    }
+
+    /** Returns the version of each key in the condition's range, and its TTL if the transaction has read TTLs. */
+    private static Map<ByteString, List<Long>> observed(State state, Condition condition) {
+        Map<ByteString, List<Long>> observed = new HashMap<>();
+        state.entries.forEach((key, entry) -> {
+            if (ReadConditions.range(condition).contains(key.toByteArray())) {
+                boolean hasTtl = condition.getUnchanged().hasTtlChecksum() && entry.deadline != 0;
+                observed.put(key, List.of(entry.version, hasTtl ? Math.max(1, entry.deadline - state.clock) : 0));
+            }
+        });
+        return observed;
     }
 
     private static ByteString key(Write write, int index) {

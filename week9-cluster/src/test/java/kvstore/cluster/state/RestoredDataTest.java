@@ -12,6 +12,7 @@ import java.util.List;
 import kvstore.KeyRange;
 import kvstore.StoreOptions;
 import kvstore.TimeSource;
+import kvstore.net.v1.Write;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,24 @@ class RestoredDataTest {
         for (TestStore store : stores) {
             store.close();
         }
+    }
+
+    @Test
+    void transactionThatReadBeforeARestoreIsAConflict() throws IOException {
+        Write commit = TestTransaction.afterReading(original, TestStore.put("k", "w"), TestTransaction.key("k"));
+
+        assertThat(restore(NOW, original).once(0, commit).kind()).isEqualTo(Outcome.Kind.REFUSED);
+    }
+
+    @Test
+    void restoredClusterKeepsTheFormatForTransactionsWhenASettingChanges() throws IOException {
+        original.once(0, Settings.raiseFormat(Settings.WITH_TRANSACTIONS));
+        TestStore restored = restore(NOW, original);
+
+        restored.once(0, Settings.change("user/a", TestStore.bytes(""), TestStore.bytes("rights")));
+
+        assertThat(restored.store().settings()).containsKey("user/a");
+        assertThat(Settings.formatOf(restored.store().settings())).isEqualTo(Settings.WITH_TRANSACTIONS);
     }
 
     @Test
@@ -103,6 +122,7 @@ class RestoredDataTest {
         Path target = directory.resolve("restored-" + stores.size());
         StoreOptions options = StoreOptions.defaults().withTimeSource(new FixedDate(time.toEpochMilli()));
         try (RestoredData data = RestoredData.in(target, options)) {
+            data.addSettings(source.store());
             data.add(source.store(), KeyRange.all(), source.store().slots());
             data.finish();
         }

@@ -3,6 +3,8 @@ package kvstore.cluster.state;
 import static kvstore.cluster.state.TestStore.bytes;
 import static kvstore.cluster.state.TestStore.numbered;
 import static kvstore.cluster.state.TestStore.put;
+import static kvstore.cluster.state.TestTransaction.afterReading;
+import static kvstore.cluster.state.TestTransaction.prefix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,6 +25,7 @@ import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.net.RefusedException;
 import kvstore.net.Slots;
+import kvstore.net.v1.Write;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -41,6 +44,8 @@ class SlotOwnershipTest {
     private TestStore whole;
     private Snapshot undivided;
     private long client;
+    private Write committedScan;
+    private Write begunScan;
 
     @BeforeEach
     void divide() throws IOException {
@@ -51,6 +56,9 @@ class SlotOwnershipTest {
             expected.put("k" + i, "v" + i);
         }
         whole.at(0, numbered(client, 1, put("once", "1")), put("short", "lived", 1_000));
+        committedScan = numbered(client, 2, afterReading(whole, put("once", "1"), prefix("k")));
+        begunScan = afterReading(whole, put("none", "1"), prefix("none"));
+        assertThat(whole.once(0, committedScan).kind()).isEqualTo(Outcome.Kind.DONE);
         expected.put("once", "1");
         expected.put("short", "lived");
         Placement placement = Placement.newBuilder()
@@ -175,6 +183,26 @@ class SlotOwnershipTest {
         assertThat(part.once(ELEVEN_MINUTES, numbered(later, 5, put("k1", "a"))).kind())
                 .as("after a start")
                 .isEqualTo(Outcome.Kind.CLIENT_FORGOTTEN);
+    }
+
+    @Test
+    void transactionThatCommittedBeforeShardingIsRecognizedByTheShardOfItsFirstKey() throws IOException {
+        assertThat(partOf("k").once(0, committedScan).kind()).isEqualTo(Outcome.Kind.DONE);
+        assertThat(otherPartThan("k").once(0, committedScan).kind()).isEqualTo(Outcome.Kind.MOVED);
+    }
+
+    @Test
+    void shardingAfterTheSnapshotIsAConflict() throws IOException {
+        assertThat(partOf("none").once(0, begunScan).kind()).isEqualTo(Outcome.Kind.REFUSED);
+    }
+
+    @Test
+    void transactionDoesNotCountKeysOfOtherShards() throws IOException {
+        TestStore part = partOf("k");
+
+        Write commit = afterReading(part, put("k", "1"), prefix("k"));
+
+        assertThat(part.once(0, commit).kind()).isEqualTo(Outcome.Kind.DONE);
     }
 
     @Test
