@@ -168,6 +168,12 @@ public final class MetricsPage {
                                 failed -> Labels.of(
                                         "reason", failed.getKey().name().toLowerCase(Locale.ROOT)),
                                 Map.Entry::getValue)));
+        counter(
+                "transactions",
+                "Transactions that read and wrote data, by the outcome of their commit.",
+                requests.transactions().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                outcome -> Labels.of("outcome", outcome.getKey()), Map.Entry::getValue)));
     }
 
     private void addMachine(NodeControl control) throws IOException {

@@ -2,19 +2,23 @@ package kvstore.production.metrics;
 
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import kvstore.Snapshot;
 import kvstore.net.Caller;
 import kvstore.net.Durations;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
@@ -31,6 +35,8 @@ import kvstore.net.v1.WatchRequest;
 public final class RequestMetrics {
     private final Map<String, OfProtocol> protocols = new ConcurrentHashMap<>();
     private final Map<Reason, LongAdder> failures = new EnumMap<>(Reason.class);
+    private final LongAdder committed = new LongAdder();
+    private final LongAdder conflicts = new LongAdder();
 
     /** @param other all other requests, including failed ones */
     record OfProtocol(Durations gets, Durations writes, Durations scans, Durations other) {}
@@ -57,6 +63,23 @@ public final class RequestMetrics {
         return failures;
     }
 
+    /** Returns the numbers of validated transactions, by outcome. */
+    Map<String, LongAdder> transactions() {
+        return Map.of("committed", committed, "conflict", conflicts);
+    }
+
+    /** Returns the IDs of the requests that commit a transaction. Allocates nothing if there are none. */
+    private static Set<Long> commitIds(List<Request> requests) {
+        Set<Long> ids = Set.of();
+        for (Request request : requests) {
+            if (ReadConditions.isCommit(request.getWrite())) {
+                ids = ids.isEmpty() ? new HashSet<>() : ids;
+                ids.add(request.getId());
+            }
+        }
+        return ids;
+    }
+
     private void count(Failure failure) {
         Objects.requireNonNull(failures.getOrDefault(failure.getReason(), failures.get(Reason.FAILED)))
                 .increment();
@@ -80,6 +103,7 @@ public final class RequestMetrics {
         @Override
         public void ask(List<Request> requests, Consumer<Reply> answer) {
             long begun = System.nanoTime();
+            Set<Long> commits = commitIds(requests);
             service.ask(requests, reply -> {
                 switch (reply.getResultCase()) {
                     case FOUND -> stats.gets.addSince(begun);
@@ -88,6 +112,8 @@ public final class RequestMetrics {
                 }
                 if (reply.hasFailure()) {
                     count(reply.getFailure());
+                } else if (!commits.isEmpty() && commits.contains(reply.getId())) {
+                    (reply.getWritten().getRefusedCondition() == 0 ? committed : conflicts).increment();
                 }
                 answer.accept(reply);
             });
@@ -96,9 +122,18 @@ public final class RequestMetrics {
         /** Measures a scan only until its snapshot is open; the remaining time depends on the client. */
         @Override
         public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
+            return measure(() -> service.snapshot(forwarded), stats.scans);
+        }
+
+        @Override
+        public CompletableFuture<Snapshot> transactionSnapshot() {
+            return measure(service::transactionSnapshot, stats.other);
+        }
+
+        private CompletableFuture<Snapshot> measure(Supplier<CompletableFuture<Snapshot>> open, Durations opened) {
             long begun = System.nanoTime();
-            return service.snapshot(forwarded).whenComplete((taken, failure) -> {
-                (failure == null ? stats.scans : stats.other).addSince(begun);
+            return open.get().whenComplete((taken, failure) -> {
+                (failure == null ? opened : stats.other).addSince(begun);
                 if (failure != null) {
                     count(Failures.of(failure));
                 }

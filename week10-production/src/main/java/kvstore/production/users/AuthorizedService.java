@@ -16,10 +16,12 @@ import kvstore.net.Caller;
 import kvstore.net.Claim;
 import kvstore.net.RefusedException;
 import kvstore.net.StoreService;
+import kvstore.net.VersionedSnapshot;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
+import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.WatchRequest;
@@ -94,6 +96,11 @@ final class AuthorizedService implements StoreService {
     }
 
     @Override
+    public CompletableFuture<Snapshot> transactionSnapshot() {
+        return openIfAllowed(service::transactionSnapshot);
+    }
+
+    @Override
     public boolean scansMayGoOn() {
         return service.scansMayGoOn();
     }
@@ -124,11 +131,16 @@ final class AuthorizedService implements StoreService {
     }
 
     /** Checks each read against the current rights of the user who opened the snapshot. */
-    private final class AuthorizedSnapshot implements Snapshot {
+    private final class AuthorizedSnapshot implements VersionedSnapshot {
         private final Snapshot snapshot;
 
         AuthorizedSnapshot(Snapshot snapshot) {
             this.snapshot = snapshot;
+        }
+
+        @Override
+        public List<ReadPoint> readPoints() {
+            return VersionedSnapshot.readPointsOf(snapshot);
         }
 
         @Override
@@ -141,6 +153,12 @@ final class AuthorizedService implements StoreService {
         public @Nullable Entry find(byte[] key) throws IOException {
             guard.rightsOf(caller).checkRead(ByteString.copyFrom(key));
             return snapshot.find(key);
+        }
+
+        @Override
+        public @Nullable CompletableFuture<@Nullable Entry> findRemote(byte[] key) throws IOException {
+            guard.rightsOf(caller).checkRead(ByteString.copyFrom(key));
+            return VersionedSnapshot.findRemote(snapshot, key);
         }
 
         @Override

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import kvstore.KeyRange;
 import kvstore.net.RefusedException;
 import kvstore.net.Slots;
+import kvstore.net.link.ReadConditions;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Failure.Reason;
@@ -42,7 +43,7 @@ public record Rights(String name, List<ByteString> reads, List<ByteString> write
                     throw denied(may("write", writes));
                 }
                 for (Condition condition : request.getWrite().getConditionsList()) {
-                    checkRead(condition.getKey());
+                    checkRead(condition);
                 }
                 for (Change change : request.getWrite().getChangesList()) {
                     checkWrite(change.getKey());
@@ -51,6 +52,25 @@ public record Rights(String name, List<ByteString> reads, List<ByteString> write
             case SYNC -> {} // only waits; changes nothing
             default -> checkAdmin();
         }
+    }
+
+    /** Checks the whole range of a condition, because its outcome reveals how many keys the range has. */
+    private void checkRead(Condition condition) throws RefusedException {
+        if (!condition.getUnchanged().hasTo()) {
+            checkRead(condition.getKey());
+            return;
+        }
+        KeyRange range;
+        try {
+            range = KeyRange.of(
+                    condition.getKey().toByteArray(),
+                    ReadConditions.range(condition).to());
+        } catch (IllegalArgumentException e) {
+            RefusedException invalid = new RefusedException(Reason.INVALID, String.valueOf(e.getMessage()));
+            invalid.initCause(e);
+            throw invalid;
+        }
+        checkRead(range);
     }
 
     /** Checks read access to a key, which implies access to all keys with that prefix. */

@@ -7,8 +7,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import kvstore.KeyRange;
+import kvstore.WriteBatch;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
+import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.JoinRequest;
 import kvstore.net.KvClient;
 import kvstore.net.Login;
@@ -17,6 +20,7 @@ import kvstore.net.link.Encryption;
 import kvstore.production.settings.SettingsClient;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -117,6 +121,30 @@ class ChangesIT {
         Eventually.isTrue(() -> firstLineOf("n1").equals("kvstore node format 2"));
         try (NodeClient node = new NodeClient(cluster.member(cluster.leader()).getAddress(), Login.of(cluster.tls()))) {
             assertThatThrownBy(() -> node.join(ofOlder)).hasMessageContaining("upgrade it first");
+        }
+    }
+
+    @Test
+    void afterTheFirstTransactionOlderReleasesNeitherStartNorJoin() throws Exception {
+        cluster.startAll(cluster.tls());
+        byte[] key = "key".getBytes(UTF_8);
+        JoinRequest ofOlder = JoinRequest.newBuilder()
+                .setMember(TestCluster.newMember("n4"))
+                .setLogVersion(Settings.LOG_VERSION)
+                .build();
+        try (KvClient client = cluster.client(cluster.admin())) {
+            assertThat(client.<byte @Nullable []>transact(transaction -> transaction.get(key)))
+                    .isNull();
+            assertThat(cluster.withSettings(SettingsClient::all))
+                    .as("the settings after a read-only transaction")
+                    .isEmpty();
+
+            client.write(new WriteBatch().deleteRange(KeyRange.all()).put(key, key));
+        }
+
+        Eventually.isTrue(() -> firstLineOf("n1").equals("kvstore node format 3"));
+        try (NodeClient node = new NodeClient(cluster.member(cluster.leader()).getAddress(), Login.of(cluster.tls()))) {
+            assertThatThrownBy(() -> node.join(ofOlder)).hasMessageContaining("this cluster uses transactions");
         }
     }
 

@@ -46,6 +46,7 @@ class MetricsIT {
                         "entries_behind",
                         "request_duration_seconds",
                         "requests_failed_total",
+                        "transactions_total",
                         "commit_duration_seconds",
                         "fsync_duration_seconds",
                         "peer_round_trip_seconds",

@@ -91,6 +91,22 @@ class UsersIT {
     }
 
     @Test
+    void userDeletesItsOwnRangeAtomicallyButNotOneThatItMayOnlyRead() throws Exception {
+        try (KvClient admin = cluster.client(cluster.admin());
+                KvClient user = clientOfNew("ranges")) {
+            admin.put(bytes("price:ranges"), bytes("1"));
+            user.put(bytes("ranges:1"), bytes("1"));
+
+            user.write(new WriteBatch().deleteRange(KeyRange.prefix(bytes("ranges:"))));
+
+            assertThat(user.get(bytes("ranges:1"))).isNull();
+            assertThatThrownBy(() -> user.write(new WriteBatch().deleteRange(KeyRange.prefix(bytes("price:")))))
+                    .hasMessageContaining("may write keys that begin with ranges:");
+            admin.delete(bytes("price:ranges"));
+        }
+    }
+
+    @Test
     void aRangeIsRefusedAndNeverFiltered() throws Exception {
         try (KvClient scan = clientOfNew("scan");
                 Snapshot snapshot = scan.snapshot()) {

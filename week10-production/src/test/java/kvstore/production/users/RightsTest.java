@@ -14,8 +14,10 @@ import kvstore.KeyRange;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
+import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Flush;
 import kvstore.net.v1.Request;
+import kvstore.net.v1.Unchanged;
 import kvstore.net.v1.Write;
 import kvstore.repeat.Setting;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -51,6 +53,32 @@ class RightsTest {
                             && changed.stream()
                                     .allMatch(key -> rights.writes().stream().anyMatch(key::startsWith)));
         }
+    }
+
+    @Test
+    void transactionNeedsReadAccessToTheWholeRangeOfACondition() {
+        Rights rights = new Rights("shop", List.of(), List.of(ByteString.copyFromUtf8("a:")), false);
+
+        assertThat(allows(() -> rights.check(commit("a:", "a;")))).isTrue();
+        assertThat(allows(() -> rights.check(commit("a:", "b")))).isFalse();
+        assertThat(allows(() -> rights.check(commit("a:", "")))).isFalse();
+    }
+
+    @Test
+    void conditionWhoseRangeEndsBeforeItsStartIsInvalid() {
+        RefusedException refused = catchThrowableOfType(
+                RefusedException.class, () -> Rights.all("admin").check(commit("b", "a")));
+
+        assertThat(refused.reason()).isEqualTo(Reason.INVALID);
+    }
+
+    private static Request commit(String from, String to) {
+        Condition.Builder read = Condition.newBuilder()
+                .setKey(ByteString.copyFromUtf8(from))
+                .setUnchanged(Unchanged.newBuilder().setTo(ByteString.copyFromUtf8(to)));
+        return Request.newBuilder()
+                .setWrite(Write.newBuilder().addConditions(read))
+                .build();
     }
 
     @Test
