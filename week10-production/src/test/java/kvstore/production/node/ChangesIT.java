@@ -20,7 +20,6 @@ import kvstore.net.link.Encryption;
 import kvstore.production.settings.SettingsClient;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -133,8 +132,8 @@ class ChangesIT {
                 .setLogVersion(Settings.LOG_VERSION)
                 .build();
         try (KvClient client = cluster.client(cluster.admin())) {
-            assertThat(client.<byte @Nullable []>transact(transaction -> transaction.get(key)))
-                    .isNull();
+            boolean exists = client.transact(transaction -> transaction.get(key) != null);
+            assertThat(exists).isFalse();
             assertThat(cluster.withSettings(SettingsClient::all))
                     .as("the settings after a read-only transaction")
                     .isEmpty();

@@ -202,7 +202,7 @@ class ShardedClusterIT {
             assertThat(transaction.get(bytes("{cart}:tea"))).isEqualTo(bytes("1"));
             transaction.deleteRange(KeyRange.prefix(bytes("{cart}:")));
             transaction.put(bytes("{cart}:paid"), bytes("1"));
-            return null;
+            return true;
         });
 
         assertThat(client.get(bytes("{cart}:tea"))).isNull();
@@ -212,8 +212,8 @@ class ShardedClusterIT {
     @Test
     void readOnlyTransactionThatSpansShardsIsRejected() {
         assertThatThrownBy(() -> client.transact(Duration.ofMinutes(5), transaction -> {
-                    var unused = transaction.get(bytes("{a}"));
-                    return transaction.get(bytes("{b}"));
+                    boolean firstExists = transaction.get(bytes("{a}")) != null;
+                    return transaction.get(bytes("{b}")) != null && firstExists;
                 }))
                 .isInstanceOf(CrossSlotException.class)
                 .hasMessageContaining("hash tag");

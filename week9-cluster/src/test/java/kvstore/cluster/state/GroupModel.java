@@ -38,7 +38,7 @@ final class GroupModel {
 
     private final Map<ByteString, Entry> entries = new HashMap<>();
     private final Map<Long, Client> clients = new HashMap<>();
-    private final Map<Write, State> snapshots = new IdentityHashMap<>();
+    private final IdentityHashMap<Write, State> snapshots = new IdentityHashMap<>();
     private long clientsEver;
     private long clock;
     private long lastVersion;
