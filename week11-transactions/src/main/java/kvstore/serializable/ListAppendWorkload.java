@@ -1,0 +1,201 @@
+package kvstore.serializable;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import kvstore.ConflictException;
+import kvstore.KeyValueStore;
+import kvstore.StoreTransaction;
+import kvstore.io.Closing;
+import kvstore.serializable.Transaction.Outcome;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs random list-append transactions on a store and records their history. The transactions mix appends, gets, and
+ * scans in both directions, some stopped early. Gets outside transactions are recorded as transactions of one read.
+ *
+ * <p>Each transaction stays within one {@link KeyGroup}. The workload regularly moves to a new group, which keeps the
+ * lists short and supplies the absent keys that reveal phantoms. It can continue on a store that has been reopened.
+ *
+ * <p><b>Threads.</b> Thread-safe. Each {@link Attempt} is confined to one thread.
+ */
+public final class ListAppendWorkload {
+    private static final int ATTEMPTS_PER_GROUP = 24;
+    private static final int MAX_STEPS = 4;
+
+    private final String prefix;
+    private final AtomicInteger lastId = new AtomicInteger();
+    private final AtomicInteger randomAttempts = new AtomicInteger();
+    private final AtomicLong lastValue = new AtomicLong();
+    private final AtomicLong clock = new AtomicLong();
+    private final AtomicLong conflicts = new AtomicLong();
+    private final Queue<Transaction> history = new ConcurrentLinkedQueue<>();
+
+    /** @param prefix begins every key; the store must have no such keys yet */
+    public ListAppendWorkload(String prefix) {
+        this.prefix = prefix;
+    }
+
+    /**
+     * Runs one random transaction or plain get, without retrying a conflict.
+     *
+     * @throws IOException if the store failed; the attempt is recorded, and the workload can continue
+     */
+    public void runOne(KeyValueStore store, Random random) throws IOException {
+        attempt(store, random).finish();
+    }
+
+    /** Interleaves the steps of several open transactions in the calling thread. The seed determines the history. */
+    public void runInterleaved(KeyValueStore store, long seed, int clients, int transactions) throws IOException {
+        Random random = new Random(seed);
+        List<Attempt> open = new ArrayList<>();
+        for (int started = 0; started < transactions || !open.isEmpty(); ) {
+            for (; started < transactions && open.size() < clients; started++) {
+                open.add(attempt(store, random));
+            }
+            int next = random.nextInt(open.size());
+            if (!open.get(next).step()) {
+                open.remove(next);
+            }
+        }
+    }
+
+    /** Returns a random transaction or plain get that has not begun, for a caller that schedules the steps itself. */
+    public Attempt attempt(KeyValueStore store, Random random) {
+        KeyGroup keys = new KeyGroup(prefix, randomAttempts.getAndIncrement() / ATTEMPTS_PER_GROUP);
+        if (random.nextInt(10) == 0) {
+            int key = random.nextInt(KeyGroup.SIZE);
+            return new Attempt(store, List.of(attempt -> List.of(keys.get(store, key))));
+        }
+        List<Step> steps = new ArrayList<>();
+        for (int count = 2 + random.nextInt(MAX_STEPS - 1); count > 0; count--) {
+            steps.add(randomStep(keys, random));
+        }
+        return new Attempt(store, steps);
+    }
+
+    private Step randomStep(KeyGroup keys, Random random) {
+        int key = random.nextInt(KeyGroup.SIZE);
+        int choice = random.nextInt(10);
+        if (choice < 4) {
+            return attempt -> keys.append(attempt.transaction(), key, lastValue.incrementAndGet());
+        }
+        if (choice < 7) {
+            return attempt -> List.of(keys.get(attempt.transaction(), key));
+        }
+        int end = key + 1 + random.nextInt(KeyGroup.SIZE - key);
+        boolean reverse = random.nextBoolean();
+        int limit = random.nextBoolean() ? KeyGroup.SIZE : 1 + random.nextInt(2);
+        return attempt -> keys.scan(attempt.transaction(), key, end, reverse, limit);
+    }
+
+    /** Reads every key that has been used, so that the checker sees lost appends and resolves unknown outcomes. */
+    public void readAll(KeyValueStore store) throws IOException {
+        for (int group = 0; group * ATTEMPTS_PER_GROUP < randomAttempts.get(); group++) {
+            KeyGroup keys = new KeyGroup(prefix, group);
+            Step scan = attempt -> keys.scan(attempt.transaction(), 0, KeyGroup.SIZE, false, KeyGroup.SIZE);
+            new Attempt(store, List.of(scan)).finishOrThrow();
+        }
+    }
+
+    /** Returns the attempts that have ended. Check the history only when no attempt is in flight. */
+    public List<Transaction> history() {
+        return List.copyOf(history);
+    }
+
+    /** Returns how many of the aborted attempts ended with a {@link ConflictException}. */
+    public long conflicts() {
+        return conflicts.get();
+    }
+
+    @FunctionalInterface
+    private interface Step {
+        List<Operation> run(Attempt attempt) throws IOException;
+    }
+
+    /** One attempt of a transaction. It is added to the history when it commits, conflicts or fails. */
+    public final class Attempt {
+        private final KeyValueStore store;
+        private final List<Step> steps;
+        private final List<Operation> operations = new ArrayList<>();
+        private final int id = lastId.incrementAndGet();
+        private @Nullable StoreTransaction transaction;
+        private @Nullable ConflictException conflict;
+        private int nextStep;
+        private long start;
+
+        private Attempt(KeyValueStore store, List<Step> steps) {
+            this.store = store;
+            this.steps = steps;
+        }
+
+        /** Returns whether the next step is the commit. */
+        public boolean isReadyToCommit() {
+            return nextStep == steps.size();
+        }
+
+        /** Runs the next operation, or the commit after the last one. Returns false if the attempt has ended. */
+        public boolean step() throws IOException {
+            if (nextStep == 0) {
+                start = clock.incrementAndGet();
+            }
+            Outcome outcome = isReadyToCommit() ? Outcome.UNKNOWN : Outcome.ABORTED; // if the step throws
+            try {
+                if (!isReadyToCommit()) {
+                    operations.addAll(steps.get(nextStep++).run(this));
+                    return true;
+                }
+                if (transaction != null) {
+                    transaction.commit();
+                }
+                outcome = Outcome.COMMITTED;
+            } catch (ConflictException e) {
+                conflicts.incrementAndGet();
+                conflict = e;
+                outcome = Outcome.ABORTED;
+            } catch (IOException | RuntimeException e) {
+                record(outcome);
+                if (transaction != null) {
+                    Closing.after(e, transaction);
+                }
+                throw e;
+            }
+            record(outcome);
+            if (transaction != null) {
+                transaction.close();
+            }
+            return false;
+        }
+
+        /** Runs the remaining steps. */
+        public void finish() throws IOException {
+            boolean open = true;
+            while (open) {
+                open = step();
+            }
+        }
+
+        private void finishOrThrow() throws IOException {
+            finish();
+            if (conflict != null) {
+                throw conflict;
+            }
+        }
+
+        private StoreTransaction transaction() throws IOException {
+            if (transaction == null) {
+                transaction = store.beginTransaction();
+            }
+            return transaction;
+        }
+
+        private void record(Outcome outcome) {
+            history.add(new Transaction(id, outcome, start, clock.incrementAndGet(), operations));
+        }
+    }
+}
