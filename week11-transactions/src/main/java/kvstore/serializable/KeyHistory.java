@@ -44,7 +44,9 @@ final class KeyHistory {
         if (writers.put(value, writer) != null) {
             throw new IllegalArgumentException("a value is appended twice: key=" + key + ", value=" + value);
         }
-        appendsByTransaction.computeIfAbsent(writer.id(), id -> new ArrayList<>()).add(value);
+        appendsByTransaction
+                .computeIfAbsent(writer.id(), id -> new ArrayList<>())
+                .add(value);
     }
 
     /**
@@ -78,7 +80,8 @@ final class KeyHistory {
         for (long value : read.values()) {
             Transaction writer = writers.get(value);
             if (writer == null) {
-                return Anomaly.of(Type.UNWRITTEN_VALUE, describe(read) + ", but " + value + " was never appended", read.reader());
+                return Anomaly.of(
+                        Type.UNWRITTEN_VALUE, describe(read) + ", but " + value + " was never appended", read.reader());
             }
             List<Long> appends = appendsOf(writer);
             int index = appends.indexOf(value);
@@ -119,7 +122,11 @@ final class KeyHistory {
         for (int length = 1; length <= order.size(); length++) {
             long value = order.get(length - 1);
             for (long next : successors(length, unobserved)) {
-                graph.add(writer(value), writer(next), Kind.WRITE_WRITE, () -> appended(next) + " to " + key + " after " + appended(value));
+                graph.add(
+                        writer(value),
+                        writer(next),
+                        Kind.WRITE_WRITE,
+                        () -> appended(next) + " to " + key + " after " + appended(value));
             }
         }
     }
@@ -129,7 +136,11 @@ final class KeyHistory {
         for (Observation read : reads) {
             if (!read.values().isEmpty()) {
                 long last = read.values().get(read.values().size() - 1);
-                graph.add(writer(last), read.reader(), Kind.WRITE_READ, () -> describe(read) + " after " + appended(last));
+                graph.add(
+                        writer(last),
+                        read.reader(),
+                        Kind.WRITE_READ,
+                        () -> describe(read) + " after " + appended(last));
             }
         }
     }
@@ -139,7 +150,11 @@ final class KeyHistory {
         List<Long> unobserved = unobserved(graph);
         for (Observation read : reads) {
             for (long next : successors(read.values().size(), unobserved)) {
-                graph.add(read.reader(), writer(next), Kind.READ_WRITE, () -> describe(read) + " before " + appended(next));
+                graph.add(
+                        read.reader(),
+                        writer(next),
+                        Kind.READ_WRITE,
+                        () -> describe(read) + " before " + appended(next));
             }
         }
     }
@@ -154,7 +169,8 @@ final class KeyHistory {
         Set<Long> observed = new HashSet<>(order());
         Set<Integer> distinctWriters = new HashSet<>();
         return writers.keySet().stream()
-                .filter(value -> !observed.contains(value) && graph.nodes().contains(writer(value).id()))
+                .filter(value -> !observed.contains(value)
+                        && graph.nodes().contains(writer(value).id()))
                 .filter(value -> distinctWriters.add(writer(value).id()))
                 .sorted(Comparator.comparingLong(value -> writer(value).start()))
                 .limit(DependencyGraph.MAX_UNORDERED_WRITERS)

@@ -47,7 +47,8 @@ class BruteForceTest {
         long nextValue = 1;
         for (int id = 2 + random.nextInt(5); id > 0; id--) {
             Map<String, List<Long>> latest = new HashMap<>(states.get(states.size() - 1));
-            Map<String, List<Long>> snapshot = new HashMap<>(random.nextInt(3) == 0 ? states.get(random.nextInt(states.size())) : latest);
+            Map<String, List<Long>> snapshot =
+                    new HashMap<>(random.nextInt(3) == 0 ? states.get(random.nextInt(states.size())) : latest);
             List<Operation> operations = new ArrayList<>();
             for (int count = 1 + random.nextInt(4); count > 0; count--) {
                 String key = random.nextBoolean() ? "x" : "y";
@@ -88,9 +89,14 @@ class BruteForceTest {
         for (Transaction next : remaining) {
             Map<String, List<Long>> after = new HashMap<>(state);
             if (next.outcome() != Outcome.ABORTED
-                    && remaining.stream().noneMatch(each -> each.outcome() == Outcome.COMMITTED && each.end() < next.start())
+                    && remaining.stream()
+                            .noneMatch(each -> each.outcome() == Outcome.COMMITTED && each.end() < next.start())
                     && next.operations().stream().allMatch(operation -> apply(operation, after))
-                    && hasSerialOrder(remaining.stream().filter(each -> each.id() != next.id()).toList(), after)) {
+                    && hasSerialOrder(
+                            remaining.stream()
+                                    .filter(each -> each.id() != next.id())
+                                    .toList(),
+                            after)) {
                 return true;
             }
         }

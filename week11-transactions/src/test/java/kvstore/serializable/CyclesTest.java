@@ -25,12 +25,14 @@ class CyclesTest {
 
     @Test
     void cycleThatDoesNotContainTheStartIsIgnored() {
-        assertThat(Cycles.through(graph(0, 1, 1, 2, 2, 1), 0, Integer.MAX_VALUE)).isEmpty();
+        assertThat(Cycles.through(graph(0, 1, 1, 2, 2, 1), 0, Integer.MAX_VALUE))
+                .isEmpty();
     }
 
     @Test
     void shortcutIsPreferredToTheFirstPath() {
-        assertThat(edges(Cycles.through(graph(0, 1, 1, 2, 2, 3, 0, 3, 3, 0), 0, 10))).containsExactly("0>3", "3>0");
+        assertThat(edges(Cycles.through(graph(0, 1, 1, 2, 2, 3, 0, 3, 3, 0), 0, 10)))
+                .containsExactly("0>3", "3>0");
     }
 
     @Test
@@ -43,13 +45,15 @@ class CyclesTest {
 
     @Test
     void shortestOfSeveralCyclesIsReturned() {
-        assertThat(edges(Cycles.shortest(graph(0, 1, 1, 2, 2, 0, 2, 3, 3, 4, 4, 3)))).containsExactly("3>4", "4>3");
+        assertThat(edges(Cycles.shortest(graph(0, 1, 1, 2, 2, 0, 2, 3, 3, 4, 4, 3))))
+                .containsExactly("3>4", "4>3");
     }
 
     @Test
     void longCycleDoesNotOverflowTheStack() {
         int length = 20_000;
-        int[] ring = IntStream.range(0, 2 * length).map(i -> (i + 1) / 2 % length).toArray();
+        int[] ring =
+                IntStream.range(0, 2 * length).map(i -> (i + 1) / 2 % length).toArray();
 
         assertThat(Cycles.shortest(graph(ring))).hasSize(length);
     }

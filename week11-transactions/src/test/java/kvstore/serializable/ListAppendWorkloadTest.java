@@ -18,8 +18,8 @@ import kvstore.serializable.Transaction.Outcome;
 import org.junit.jupiter.api.Test;
 
 class ListAppendWorkloadTest {
-    private static final int CLIENTS = 4;
-    private static final int TRANSACTIONS = 1000;
+    private static final int CLIENTS = 6;
+    private static final int TRANSACTIONS = 3000;
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final ListAppendWorkload workload = new ListAppendWorkload("list");
@@ -67,6 +67,7 @@ class ListAppendWorkloadTest {
     }
 
     private KeyValueStore open() throws IOException {
-        return StorageEngine.named("map").open(Path.of("/data"), StoreOptions.defaults().withDisk(disk));
+        return StorageEngine.named("map")
+                .open(Path.of("/data"), StoreOptions.defaults().withDisk(disk));
     }
 }

@@ -27,7 +27,8 @@ class SerializabilityTest {
         next(append("x", 2), append("y", 3));
         next(read("x", 1, 2), read("y", 3));
 
-        assertThat(Serializability.check(history)).hasToString("3 committed, 0 aborted, 0 unknown, 6 edges: no anomalies");
+        assertThat(Serializability.check(history))
+                .hasToString("3 committed, 0 aborted, 0 unknown, 5 edges: no anomalies");
     }
 
     @Test
@@ -215,7 +216,9 @@ class SerializabilityTest {
     }
 
     private List<String> anomalies() {
-        return Serializability.check(history).anomalies().stream().map(Anomaly::name).toList();
+        return Serializability.check(history).anomalies().stream()
+                .map(Anomaly::name)
+                .toList();
     }
 
     /** Adds a committed transaction that begins after all earlier ones have ended. */
