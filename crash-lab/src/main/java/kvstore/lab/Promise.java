@@ -1,7 +1,7 @@
 package kvstore.lab;
 
 /**
- * The guarantees of a store (P1 to P16) and of a cluster (from P17), one sentence each. The pages in {@code
+ * The guarantees of a store (P1 to P16, P23) and of a cluster (P17 to P22), one sentence each. The pages in {@code
  * docs/contracts} specify each in detail, in clauses numbered like P1.2. A test checks that the pages match this enum.
  */
 public enum Promise {
@@ -42,7 +42,10 @@ public enum Promise {
             "A user reads and writes only keys with a permitted prefix; any other request is rejected, never filtered."),
     P22(
             "Backup pruning",
-            "Pruning deletes only the old backups of one cluster, and nothing that a remaining backup needs.");
+            "Pruning deletes only the old backups of one cluster, and nothing that a remaining backup needs."),
+    P23(
+            "Strict serializability",
+            "Transactions behave as if they ran one at a time, in an order that respects real time.");
 
     private final String title;
     private final String sentence;
@@ -66,7 +69,7 @@ public enum Promise {
     public String page() {
         return switch (this) {
             case P1, P2, P3, P4, P8, P15 -> "docs/contracts/durability.md";
-            case P11, P13, P14 -> "docs/contracts/consistency.md";
+            case P11, P13, P14, P23 -> "docs/contracts/consistency.md";
             case P5, P6, P7, P9, P10, P12, P16 -> "docs/contracts/errors.md";
             case P17, P18, P19, P20, P21, P22 -> "docs/contracts/cluster.md";
         };
