@@ -18,12 +18,12 @@ public final class BugTest {
 
     /** Returns the failing verdict, or empty if the test passes and therefore missed the bug. */
     public static Optional<Verdict> run(TestedBug bug, SourceTree tree) throws IOException, InterruptedException {
-        Path module = tree.root().resolve(bug.module());
+        Path module = tree.root().resolve(bug.testModule());
         Path tests = module.resolve("src/test/java");
         String testClass = bug.test().substring(0, bug.test().indexOf('#'));
         List<Path> classPath = new ArrayList<>(List.of(module.resolve("target/classes")));
         classPath.add(module.resolve("target/test-classes")); // reuse Maven's output; compile only this test
-        classPath.addAll(ClassPath.of(bug.module(), tree.root()));
+        classPath.addAll(ClassPath.of(bug.testModule(), tree.root()));
         try (ScratchDirectory scratch = ScratchDirectory.create()) {
             Path compiled = scratch.directory().resolve("tests");
             List<String> errors = Compilation.compileWithNeeded(

@@ -1,6 +1,7 @@
 package kvstore.course.learn;
 
 import java.util.List;
+import kvstore.lab.Promise;
 import kvstore.lab.bugs.Bug;
 import kvstore.lab.bugs.Mutation;
 import kvstore.lab.bugs.RaftBug;
@@ -15,8 +16,9 @@ import kvstore.raft.Rule;
  */
 record HiddenBug(Mutation mistake, String breaks, String effect, String shown) {
     private static final String COMMON = "common/";
+    private static final String TRANSACTIONS = "week11-transactions";
 
-    /** Returns the bugs in a week's module. Bugs in {@code common} count as week 1. */
+    /** Returns the bugs in a week's module. Bugs in {@code common} count as week 1, and bugs in transactions as week 11. */
     static List<HiddenBug> of(Week week) {
         if (week.hasNodes()) {
             return RaftBug.all().stream()
@@ -25,7 +27,9 @@ record HiddenBug(Mutation mistake, String breaks, String effect, String shown) {
                     .toList();
         }
         return Bug.all().stream()
-                .filter(bug -> bug.changes().stream().anyMatch(change -> isIn(week, change.file())))
+                .filter(bug -> bug.promise() == Promise.P23
+                        ? week.module().equals(TRANSACTIONS)
+                        : bug.changes().stream().anyMatch(change -> isIn(week, change.file())))
                 .map(HiddenBug::of)
                 .toList();
     }

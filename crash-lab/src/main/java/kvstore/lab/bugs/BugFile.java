@@ -26,12 +26,14 @@ import kvstore.lab.experiments.SmallExperiment;
  *
  * For a bug outside the engines, {@code test: kvstore.net.resp.CommandReaderTest#aCommandIsItsWords} replaces the
  * {@code engines} and {@code experiment} headers, and {@code seen as} gives text expected in that test's failure.
+ * {@code test in} names the test's module if it is not the module of the bug.
  */
 final class BugFile {
     private static final String FROM = "--- ";
     private static final String TO = "+++";
 
     private static final String TEST = "test";
+    private static final String TEST_IN = "test in";
     private static final String SEEN_AS = "seen as";
 
     private BugFile() {}
@@ -45,7 +47,14 @@ final class BugFile {
         List<SourceChange> changes = changes(name, lines.subList(header.size(), lines.size()));
         return header.containsKey(TEST)
                 ? new TestedBug(
-                        name, what, cost, promise, field(name, header, TEST), field(name, header, SEEN_AS), changes)
+                        name,
+                        what,
+                        cost,
+                        promise,
+                        field(name, header, TEST),
+                        header.getOrDefault(TEST_IN, TestedBug.moduleOf(changes)),
+                        field(name, header, SEEN_AS),
+                        changes)
                 : new PlantedBug(
                         name,
                         what,

@@ -58,7 +58,7 @@ public final class BugText {
                             broken -> {
                                 lines.add("  found after " + verdict.tried() + " "
                                         + bug.experiment().unit());
-                                lines.add("  " + broken.what());
+                                broken.what().lines().forEach(line -> lines.add("  " + line));
                                 lines.add("  broken: " + broken.promise());
                             },
                             () -> lines.add("  not found with seed " + seed + ", in " + verdict.tried() + " "

@@ -4,14 +4,22 @@ import java.util.List;
 import kvstore.lab.Promise;
 
 /**
- * A deliberate bug in a module other than an engine, detected by one of the module's tests.
+ * A deliberate bug in a module other than an engine, detected by a test.
  *
  * @param test the test, as {@code class#method}
+ * @param testModule the directory of the test's module
  * @param seenAs text expected in the test's failure; a failure alone proves nothing, since any test fails on a
  *     completely broken module
  */
 public record TestedBug(
-        String name, String what, String cost, Promise promise, String test, String seenAs, List<SourceChange> changes)
+        String name,
+        String what,
+        String cost,
+        Promise promise,
+        String test,
+        String testModule,
+        String seenAs,
+        List<SourceChange> changes)
         implements Bug {
     public TestedBug {
         changes = List.copyOf(changes);
@@ -36,6 +44,10 @@ public record TestedBug(
 
     /** The module's directory. */
     public String module() {
+        return moduleOf(changes);
+    }
+
+    static String moduleOf(List<SourceChange> changes) {
         String file = changes.get(0).file();
         return file.substring(0, file.indexOf('/'));
     }

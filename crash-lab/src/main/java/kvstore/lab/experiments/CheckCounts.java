@@ -8,6 +8,10 @@ final class CheckCounts {
         tried++;
     }
 
+    void tried(long cases) {
+        tried += cases;
+    }
+
     long count() {
         return tried;
     }

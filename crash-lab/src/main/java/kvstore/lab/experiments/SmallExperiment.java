@@ -34,7 +34,12 @@ public enum SmallExperiment {
     CLOSING("closing", "states", "the store is closed, and then loses power", CloseDurability::run),
     INTERRUPTS("interrupts", "calls", "a caller's thread is interrupted", Interrupts::run),
     INTERVAL("interval", "waits", "in mode INTERVAL the log is fsynced in the background", IntervalFsyncs::run),
-    READERS("readers", "snapshots", "readers read while batches are written", ReadersBesideWriter::run);
+    READERS("readers", "snapshots", "readers read while batches are written", ReadersBesideWriter::run),
+    TRANSACTIONS(
+            "transactions",
+            "transactions",
+            "concurrent transactions must be strictly serializable, also across power losses",
+            TransactionRun::run);
 
     private final String title;
     private final String unit;

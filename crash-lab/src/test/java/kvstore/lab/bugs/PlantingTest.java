@@ -32,7 +32,7 @@ class PlantingTest {
 
         for (TestedBug bug : TestedBug.ofModules()) {
             String[] test = bug.test().split("#", -1);
-            String file = bug.module() + "/src/test/java/" + test[0].replace('.', '/') + ".java";
+            String file = bug.testModule() + "/src/test/java/" + test[0].replace('.', '/') + ".java";
             assertThat(sources.read(file).orElse(""))
                     .as(
                             "%s is to find the bug %s; if it has another name now, change %s.bug",
