@@ -1,6 +1,7 @@
 package kvstore.course.gym.command;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -8,7 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.Suggestion;
+import kvstore.course.gym.ConsistencyModel;
 import kvstore.course.gym.SeededRandom;
+import kvstore.course.gym.TransactionSettings;
 import kvstore.course.gym.run.Fault;
 import kvstore.course.gym.run.Links;
 import kvstore.course.gym.run.Setup;
@@ -97,6 +100,32 @@ final class GymOptions {
     String topology = "grid";
 
     @Option(
+            names = "--consistency-models",
+            paramLabel = "MODELS",
+            split = ",",
+            description = "What the txn workloads check: read-uncommitted, read-committed, serializable or"
+                    + " strict-serializable (the default).")
+    List<String> models = List.of();
+
+    @Option(
+            names = "--key-count",
+            paramLabel = "N",
+            description = "Number of keys that the txn workloads use at a time. Default ${DEFAULT-VALUE}.")
+    String keyCount = Integer.toString(TransactionSettings.DEFAULT.keyCount());
+
+    @Option(
+            names = "--max-txn-length",
+            paramLabel = "N",
+            description = "Maximum number of operations in a transaction. Default ${DEFAULT-VALUE}.")
+    String maxLength = Integer.toString(TransactionSettings.DEFAULT.maxLength());
+
+    @Option(
+            names = "--max-writes-per-key",
+            paramLabel = "N",
+            description = "The txn workloads replace a key after this many writes. Default ${DEFAULT-VALUE}.")
+    String maxWrites = Integer.toString(TransactionSettings.DEFAULT.maxWritesPerKey());
+
+    @Option(
             names = "--availability",
             paramLabel = "PART",
             description = "Share of requests that must be answered: total, or a fraction such as 0.99.")
@@ -141,8 +170,20 @@ final class GymOptions {
                         nodes,
                         new SeededRandom(seed)),
                 named("--topology", topology, Topology.values()),
+                transactions(),
                 availability.equals("total") ? 1 : number("--availability", availability, 0, 1),
                 seed);
+    }
+
+    private TransactionSettings transactions() {
+        return new TransactionSettings(
+                models.stream()
+                        .map(model -> named("--consistency-models", model, ConsistencyModel.values()))
+                        .max(Comparator.naturalOrder())
+                        .orElse(TransactionSettings.DEFAULT.model()),
+                (int) number("--key-count", keyCount, 1, 10_000),
+                (int) number("--max-txn-length", maxLength, 1, 100),
+                (int) number("--max-writes-per-key", maxWrites, 1, 256));
     }
 
     /** Returns the node names. As in Maelstrom, the default nodes start at n1, but counted nodes start at n0. */
@@ -204,7 +245,7 @@ final class GymOptions {
 
     private static <E extends Enum<E>> E named(String option, String name, E[] values) {
         List<String> names = Stream.of(values)
-                .map(value -> value.name().toLowerCase(Locale.ROOT))
+                .map(value -> value.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                 .toList();
         if (!names.contains(name)) {
             throw new IllegalArgumentException(option + " takes " + String.join(", ", names) + ", not '" + name + "'"

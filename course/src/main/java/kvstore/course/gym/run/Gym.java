@@ -60,7 +60,7 @@ public final class Gym implements Closeable {
         this.directory = directory;
         SeededRandom dice = new SeededRandom(setup.seed());
         this.setup = setup;
-        this.workload = Workloads.named(setup.workload(), dice);
+        this.workload = Workloads.named(setup.workload(), dice, setup.transactions());
         this.log = new MessageLog(directory.messages());
         this.cluster = new Cluster(setup.command(), directory, Listener::new);
         this.network = new Network(setup, cluster, loop, dice, log, referee);

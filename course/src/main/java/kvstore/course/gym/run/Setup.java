@@ -2,6 +2,7 @@ package kvstore.course.gym.run;
 
 import java.time.Duration;
 import java.util.List;
+import kvstore.course.gym.TransactionSettings;
 
 /**
  * The configuration of a run.
@@ -16,6 +17,7 @@ import java.util.List;
  * @param links the network conditions between nodes
  * @param faults non-overlapping faults in chronological order
  * @param topology the neighbour graph, for workloads that send one
+ * @param transactions the settings of workloads that send transactions
  * @param availability the fraction of requests that must be answered, from 0 to 1
  * @param seed the seed of all random choices
  */
@@ -30,6 +32,7 @@ public record Setup(
         Links links,
         List<Fault> faults,
         Topology topology,
+        TransactionSettings transactions,
         double availability,
         long seed) {
     public Setup {

@@ -46,6 +46,7 @@ abstract class ExampleNode {
             case "counter" -> new CounterNode(wrong);
             case "kafka" -> new KafkaNode(wrong);
             case "register" -> new RegisterNode(wrong);
+            case "transaction" -> new TransactionNode(wrong);
             default -> throw new IllegalArgumentException("unknown node: " + arguments[0]);
         };
         node.run();

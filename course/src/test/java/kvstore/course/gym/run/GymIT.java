@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import kvstore.cli.process.ProcessState;
 import kvstore.course.gym.Failure;
 import kvstore.course.gym.SentMessage;
+import kvstore.course.gym.TransactionSettings;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests with real processes that correct programs pass and typical bugs are detected. */
 @Timeout(300)
@@ -47,7 +49,9 @@ class GymIT {
         "g-set, set",
         "g-counter, counter",
         "pn-counter, counter",
-        "lin-kv, register"
+        "lin-kv, register",
+        "txn-list-append, transaction",
+        "txn-rw-register, transaction"
     })
     void aRightProgramPassesAlsoOnABadNetwork(String workload, String node) throws Exception {
         Gym.Result result = run(workload, List.of(CUT), ROUGH, node);
@@ -97,6 +101,15 @@ class GymIT {
 
         assertThat(failure.what()).contains("are not linearizable");
         assertThat(failure.proof()).hasSizeBetween(2, 20);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"txn-list-append", "txn-rw-register"})
+    void transactionsOnSeparateDatabasesFail(String workload) throws Exception {
+        Failure failure = failure(workload, List.of(), "transaction", "wrong");
+
+        assertThat(failure.what()).startsWith("the transactions are not strict-serializable");
+        assertThat(failure.proof()).map(sent -> sent.message().type()).contains("txn", "txn_ok");
     }
 
     /** The final polls need many rounds, which must continue although no time is allowed for convergence. */
@@ -257,6 +270,7 @@ class GymIT {
                 links,
                 faults,
                 Topology.GRID,
+                TransactionSettings.DEFAULT,
                 0,
                 1);
     }
