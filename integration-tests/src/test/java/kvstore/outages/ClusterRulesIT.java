@@ -73,11 +73,14 @@ class ClusterRulesIT {
         int calls = 0;
         for (int i = 1; i <= histories; i++) {
             History history;
-            try (Workload clients = new Workload("h" + i, random.nextLong(), cluster::client, cluster::client)) {
+            try (Workload clients = new Workload("h" + i, random.nextLong(), cluster::client, cluster::client);
+                    TransactionClients transactions =
+                            new TransactionClients("list" + i, Setting.seed() + i, cluster::client)) {
                 for (int outage = 0; outage < OUTAGES_IN_A_HISTORY; outage++) {
-                    outages.next(clients);
+                    outages.next(clients.and(transactions));
                 }
                 history = clients.end();
+                System.out.println(transactions.check());
             }
             calls += history.calls().size();
 

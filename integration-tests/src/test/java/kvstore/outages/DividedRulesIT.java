@@ -45,12 +45,15 @@ class DividedRulesIT {
     }
 
     private static History historyUntilEven(NodesOfTest cluster, Outages outages, String name, long seed)
-            throws IOException, InterruptedException {
+            throws Exception {
         try (Workload clients = new Workload(name, seed, cluster::client, cluster::client);
+                TransactionClients transactions = new TransactionClients("list", seed, cluster::client);
                 LockUsers programs = new LockUsers(cluster, "lock")) {
             while (!isEven(cluster)) {
-                outages.next(clients);
+                outages.next(clients.and(transactions));
             }
+            transactions.awaitAnswers(); // on the balanced shards too
+            System.out.println(transactions.check());
             assertThat(programs.end()).as("owners of the lock").isPositive();
             return clients.end();
         }

@@ -26,6 +26,14 @@ final class Outages {
     interface Clients {
         /** Returns when some more of their requests were answered. */
         void awaitAnswers() throws IOException, InterruptedException;
+
+        /** Returns clients that have made progress when both sets have. */
+        default Clients and(Clients others) {
+            return () -> {
+                awaitAnswers();
+                others.awaitAnswers();
+            };
+        }
     }
 
     /** Injects a fault into a node, usually the leader, until the clients make progress without it. */

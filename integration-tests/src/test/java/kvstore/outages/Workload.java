@@ -28,8 +28,8 @@ final class Workload implements Outages.Clients, Closeable {
     private static final int CLIENTS = 6;
     private static final int WATCHERS = 2;
     private static final int SOME_CALLS = 300;
-    private static final Duration IMPATIENT = Duration.ofMillis(700);
-    private static final Duration PATIENT = Duration.ofSeconds(60);
+    static final Duration IMPATIENT = Duration.ofMillis(700);
+    static final Duration PATIENT = Duration.ofSeconds(60);
     private static final long TIMEOUT_SECONDS = 120;
 
     /** The pause between a client's calls, which leaves CPU to the nodes. */
@@ -125,7 +125,13 @@ final class Workload implements Outages.Clients, Closeable {
 
     @Override
     public void awaitAnswers() throws IOException, InterruptedException {
-        int some = answers.get() + SOME_CALLS;
+        awaitAnswers(answers, SOME_CALLS, working);
+    }
+
+    /** Returns when the count of answers has grown by {@code more}. Throws if a client fails first. */
+    static void awaitAnswers(AtomicInteger answers, int more, List<? extends Future<?>> working)
+            throws IOException, InterruptedException {
+        int some = answers.get() + more;
         long started = System.nanoTime();
         while (answers.get() < some) {
             for (Future<?> client : working) {
@@ -157,7 +163,7 @@ final class Workload implements Outages.Clients, Closeable {
         return new History(calls, heard);
     }
 
-    private static <T> T result(Future<T> work) throws IOException, InterruptedException {
+    static <T> T result(Future<T> work) throws IOException, InterruptedException {
         try {
             return work.get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {

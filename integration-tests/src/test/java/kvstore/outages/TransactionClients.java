@@ -1,0 +1,107 @@
+package kvstore.outages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import kvstore.ConflictException;
+import kvstore.net.KvClient;
+import kvstore.serializable.ListAppendWorkload;
+import kvstore.serializable.Operation;
+import kvstore.serializable.Report;
+import kvstore.serializable.Serializability;
+import kvstore.serializable.Transaction.Outcome;
+import kvstore.waiting.Eventually;
+
+/**
+ * Clients that run list-append transactions until they are stopped. Every second client has a short timeout, so some
+ * commits have an unknown outcome.
+ */
+final class TransactionClients implements Outages.Clients, Closeable {
+    private static final int CLIENTS = 4;
+    private static final int SOME_TRANSACTIONS = 30;
+
+    /** The pause between a client's transactions, which leaves CPU to the servers. */
+    private static final Duration PAUSE = Duration.ofMillis(10);
+
+    private final Workload.Connector connector;
+    private final ListAppendWorkload workload;
+    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final List<Future<?>> clients = new ArrayList<>();
+    private final AtomicInteger answers = new AtomicInteger();
+    private final AtomicInteger failures = new AtomicInteger();
+    private volatile boolean stopped;
+
+    /** @param prefix an unused key prefix without a hash tag; the workload adds its own */
+    TransactionClients(String prefix, long seed, Workload.Connector connector) {
+        this.connector = connector;
+        this.workload = new ListAppendWorkload(prefix);
+        for (int i = 0; i < CLIENTS; i++) {
+            Duration timeout = i % 2 == 0 ? Workload.IMPATIENT : Workload.PATIENT;
+            Random random = new Random(seed + i);
+            clients.add(threads.submit(() -> run(timeout, random)));
+        }
+    }
+
+    private void run(Duration timeout, Random random) {
+        while (!stopped) {
+            try (KvClient client = connector.connect(timeout)) {
+                while (!stopped) {
+                    workload.runOne(client, random);
+                    answers.incrementAndGet();
+                    LockSupport.parkNanos(PAUSE.toNanos());
+                }
+            } catch (IOException expectedDuringAnOutage) {
+                failures.incrementAndGet();
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        }
+    }
+
+    @Override
+    public void awaitAnswers() throws IOException, InterruptedException {
+        Workload.awaitAnswers(answers, SOME_TRANSACTIONS, clients);
+    }
+
+    /** Stops the clients, reads all keys, asserts that the history is strictly serializable, and returns its totals. */
+    String check() throws Exception {
+        stopped = true;
+        for (Future<?> client : clients) {
+            Workload.result(client);
+        }
+        Eventually.isTrue(this::tryReadAll);
+        Report report = Serializability.check(workload.history());
+        assertThat(report.isValid()).withFailMessage("%s", report).isTrue();
+        assertThat(workload.history())
+                .as("a transaction that appends has committed: %s", report)
+                .anyMatch(each -> each.outcome() == Outcome.COMMITTED
+                        && each.operations().stream().anyMatch(Operation.Append.class::isInstance));
+        return "transactions: %s, %d conflicts, %s failed calls"
+                .formatted(report.totals(), workload.conflicts(), failures);
+    }
+
+    /** Returns false if a snapshot was lost, which a leadership transfer can cause even without an outage. */
+    private boolean tryReadAll() throws IOException {
+        try (KvClient client = connector.connect(Workload.PATIENT)) {
+            workload.readAll(client);
+            return true;
+        } catch (ConflictException lostSnapshot) {
+            return false;
+        }
+    }
+
+    @Override
+    public void close() {
+        stopped = true;
+        threads.shutdownNow();
+    }
+}
