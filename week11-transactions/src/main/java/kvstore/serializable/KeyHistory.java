@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import kvstore.serializable.Anomaly.Type;
 import kvstore.serializable.Dependency.Kind;
 import kvstore.serializable.Transaction.Outcome;
 import org.jspecify.annotations.Nullable;
@@ -65,7 +64,7 @@ final class KeyHistory {
         int common = Math.min(values.size(), order().size());
         if (longest != null && !values.subList(0, common).equals(order().subList(0, common))) {
             String evidence = describe(longest) + " and " + describe(read) + "; neither is a prefix of the other";
-            anomalies.accept(Anomaly.of(Type.INCOMPATIBLE_ORDER, evidence, longest.reader(), reader));
+            anomalies.accept(Anomaly.of(Anomaly.Type.INCOMPATIBLE_ORDER, evidence, longest.reader(), reader));
             return List.of();
         }
         reads.add(read);
@@ -81,26 +80,28 @@ final class KeyHistory {
             Transaction writer = writers.get(value);
             if (writer == null) {
                 return Anomaly.of(
-                        Type.UNWRITTEN_VALUE, describe(read) + ", but " + value + " was never appended", read.reader());
+                        Anomaly.Type.UNWRITTEN_VALUE,
+                        describe(read) + ", but " + value + " was never appended",
+                        read.reader());
             }
             List<Long> appends = appendsOf(writer);
             int index = appends.indexOf(value);
             if (!seen.add(value)) {
-                return invalid(Type.DUPLICATE, read, value, "only once");
+                return invalid(Anomaly.Type.DUPLICATE, read, value, "only once");
             } else if (writer.id() == read.reader().id()) {
-                return invalid(Type.INTERNAL, read, value, "at another point");
+                return invalid(Anomaly.Type.INTERNAL, read, value, "at another point");
             } else if (writer.outcome() == Outcome.ABORTED) {
-                return invalid(Type.G1A, read, value, "and aborted");
+                return invalid(Anomaly.Type.G1A, read, value, "and aborted");
             } else if (index > 0 && !seen.contains(appends.get(index - 1))) {
-                return invalid(Type.INCOMPATIBLE_ORDER, read, value, "after " + appends.get(index - 1));
+                return invalid(Anomaly.Type.INCOMPATIBLE_ORDER, read, value, "after " + appends.get(index - 1));
             } else if (seen.size() == read.values().size() && index < appends.size() - 1) {
-                return invalid(Type.G1B, read, value, "and then " + appends.get(index + 1));
+                return invalid(Anomaly.Type.G1B, read, value, "and then " + appends.get(index + 1));
             }
         }
         return null;
     }
 
-    private Anomaly invalid(Type type, Observation read, long value, String detail) {
+    private Anomaly invalid(Anomaly.Type type, Observation read, long value, String detail) {
         String evidence = describe(read) + ", but " + appended(value) + " " + detail;
         return Anomaly.of(type, evidence, read.reader(), writer(value));
     }
@@ -111,7 +112,7 @@ final class KeyHistory {
         if (other != null && other.id() != reader.id()) {
             String evidence = other.name() + " and " + reader.name() + " both read " + key + " = " + read.values()
                     + " and appended to it";
-            anomalies.accept(Anomaly.of(Type.LOST_UPDATE, evidence, other, reader));
+            anomalies.accept(Anomaly.of(Anomaly.Type.LOST_UPDATE, evidence, other, reader));
         }
     }
 

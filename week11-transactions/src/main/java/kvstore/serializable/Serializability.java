@@ -7,7 +7,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
-import kvstore.serializable.Anomaly.Type;
 import kvstore.serializable.Operation.Append;
 import kvstore.serializable.Operation.Read;
 import kvstore.serializable.Transaction.Outcome;
@@ -85,12 +84,12 @@ public final class Serializability {
             List<Long> earlier = versions.putIfAbsent(operation.key(), version);
             if (!values.subList(split, values.size()).equals(own)) {
                 String evidence = transaction.name() + " " + operation + ", which does not end with its appends " + own;
-                anomalies.add(Anomaly.of(Type.INTERNAL, evidence, transaction));
+                anomalies.add(Anomaly.of(Anomaly.Type.INTERNAL, evidence, transaction));
             } else if (!version.equals(earlier)) {
                 key(operation.key()).addRead(transaction, version).forEach(this::markCommitted);
                 if (earlier != null) {
                     String evidence = transaction.name() + " " + operation + " after it had read " + earlier;
-                    anomalies.add(Anomaly.of(Type.NON_REPEATABLE_READ, evidence, transaction));
+                    anomalies.add(Anomaly.of(Anomaly.Type.NON_REPEATABLE_READ, evidence, transaction));
                 }
             }
         }

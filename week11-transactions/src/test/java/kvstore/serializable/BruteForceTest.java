@@ -61,7 +61,9 @@ class BruteForceTest {
                     operations.add(new Read(key, sometimesCorrupt(snapshot.getOrDefault(key, List.of()), random)));
                 }
             }
-            Outcome outcome = Outcome.values()[random.nextInt(3) == 0 ? random.nextInt(3) : 0];
+            Outcome outcome = random.nextInt(5) > 0
+                    ? Outcome.COMMITTED
+                    : random.nextBoolean() ? Outcome.ABORTED : Outcome.UNKNOWN;
             if (random.nextInt(10) < (outcome == Outcome.COMMITTED ? 9 : outcome == Outcome.UNKNOWN ? 5 : 1)) {
                 states.add(latest);
             }

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Queue;
 import kvstore.serializable.Anomaly;
-import kvstore.serializable.Anomaly.Type;
 import kvstore.serializable.Dependency.Kind;
 import kvstore.serializable.DependencyGraph;
 import kvstore.serializable.Operation;
@@ -114,13 +113,13 @@ final class RegisterChecker {
             if (own == null) {
                 Read first = firstReads.putIfAbsent(operation.key(), observation.read());
                 if (first != null && !first.equals(operation)) {
-                    report(Type.NON_REPEATABLE_READ, observation + " after it had " + first, transaction);
+                    report(Anomaly.Type.NON_REPEATABLE_READ, observation + " after it had " + first, transaction);
                 }
                 if (!operation.equals(first) && checkVersion(observation)) {
                     add(observation);
                 }
             } else if (!own.equals(operation)) {
-                report(Type.INTERNAL, observation + " instead of its own write", transaction);
+                report(Anomaly.Type.INTERNAL, observation + " instead of its own write", transaction);
                 checkVersion(observation);
             }
         }
@@ -135,13 +134,13 @@ final class RegisterChecker {
         Transaction reader = observation.reader();
         Transaction writer = writers.get(read);
         if (writer == null) {
-            report(Type.UNWRITTEN_VALUE, observation + ", which was never written", reader);
+            report(Anomaly.Type.UNWRITTEN_VALUE, observation + ", which was never written", reader);
         } else if (writer.id() == reader.id()) {
-            report(Type.INTERNAL, observation + ", which it wrote at another point", reader);
+            report(Anomaly.Type.INTERNAL, observation + ", which it wrote at another point", reader);
         } else if (writer.outcome() == Outcome.ABORTED) {
-            report(Type.G1A, observation + ", but its writer " + writer.name() + " aborted", reader, writer);
+            report(Anomaly.Type.G1A, observation + ", but its writer " + writer.name() + " aborted", reader, writer);
         } else if (!lastWrite(writer, read.key()).equals(read.value())) {
-            report(Type.G1B, observation + ", which " + writer.name() + " overwrote itself", reader, writer);
+            report(Anomaly.Type.G1B, observation + ", which " + writer.name() + " overwrote itself", reader, writer);
         } else {
             markCommitted(writer);
             return true;
@@ -156,7 +155,7 @@ final class RegisterChecker {
             List<Transaction> all = updaters.computeIfAbsent(observation.read(), version -> new ArrayList<>());
             if (!all.isEmpty() && all.get(0).id() != reader.id()) {
                 String evidence = all.get(0).name() + " and " + reader.name() + " both " + observation.read();
-                report(Type.LOST_UPDATE, evidence + " and overwrote it", all.get(0), reader);
+                report(Anomaly.Type.LOST_UPDATE, evidence + " and overwrote it", all.get(0), reader);
             }
             all.add(reader);
         }
@@ -202,7 +201,7 @@ final class RegisterChecker {
                         observation + ", which " + writer.name() + " wrote.",
                         later.name() + " overwrote it after " + writer.name() + " had committed.",
                         later.name() + " committed before " + reader.name() + " began.");
-                anomalies.add(new Anomaly(Type.G_SINGLE, true, evidence, List.of(writer, later, reader)));
+                anomalies.add(new Anomaly(Anomaly.Type.G_SINGLE, true, evidence, List.of(writer, later, reader)));
                 return;
             }
         }
@@ -228,7 +227,7 @@ final class RegisterChecker {
         return new Read(write.key(), OptionalLong.of(write.value()));
     }
 
-    private void report(Type type, String evidence, Transaction... transactions) {
+    private void report(Anomaly.Type type, String evidence, Transaction... transactions) {
         anomalies.add(Anomaly.of(type, evidence, transactions));
     }
 }
