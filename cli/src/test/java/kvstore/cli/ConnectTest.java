@@ -63,6 +63,16 @@ class ConnectTest {
     }
 
     @Test
+    void shellRunsTransactionsAndDeletesPrefixesOnAServer() {
+        assertThat(run.input("BEGIN\nGET b\nPUT a:1 1\nPUT b 2\nCOMMIT\nDELETE --prefix a:\n").kv())
+                .as(run.errors())
+                .isZero();
+
+        run.kv("scan");
+        assertThat(run.output()).isEqualTo("b\t2\n");
+    }
+
+    @Test
     void commandsUseAServerInsteadOfADirectory() {
         assertThat(run.kv("put", "user:1", "Alice")).as(run.errors()).isZero();
         assertThat(run.kv("get", "user:1")).isZero();

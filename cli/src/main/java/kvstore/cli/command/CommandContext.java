@@ -215,6 +215,11 @@ public final class CommandContext {
         return owner.get();
     }
 
+    /** Returns whether the store deletes ranges with range tombstones, as an embedded {@code leveled} store does. */
+    public boolean hasRangeTombstones() throws IOException {
+        return flags.server().isEmpty() && engine().name().equals("leveled");
+    }
+
     /** Opens an existing store for {@code explain}. A newly created, empty store would have nothing to show. */
     public KeyValueStore openToExplain() throws IOException {
         requireStore("explain");

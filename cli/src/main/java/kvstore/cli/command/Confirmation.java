@@ -9,6 +9,9 @@ import picocli.CommandLine.Option;
 
 /** Confirmation prompt for irreversible operations. Prompts only on a terminal, so scripts never block. */
 public final class Confirmation {
+    /** The prompt that follows the warning. */
+    public static final String QUESTION = "Continue? [y/N] ";
+
     @Option(
             names = {"-y", "--yes"},
             description = "Do not ask for confirmation before an irreversible action.")
@@ -21,16 +24,13 @@ public final class Confirmation {
      */
     public boolean isGiven(CommandContext context, String consequence) throws IOException {
         Terminals terminals = context.environment().terminals();
-        context.noteDone(consequence + ". This cannot be undone.");
+        context.noteDone(warning(consequence));
         if (yes || !terminals.in() || !terminals.err()) {
             return true;
         }
-        context.environment().err().print("Continue? [y/N] ");
+        context.environment().err().print(QUESTION);
         context.environment().err().flush();
-        boolean agreed = readLine(context.environment().in())
-                .strip()
-                .toLowerCase(Locale.ROOT)
-                .matches("y|yes");
+        boolean agreed = isYes(readLine(context.environment().in()));
         if (!agreed) {
             context.note("kv: nothing was changed");
         }
@@ -41,6 +41,16 @@ public final class Confirmation {
     public boolean isGivenFor(CommandContext context, SettingsClient settings) throws IOException {
         return settings.hasRaisedFormat()
                 || isGiven(context, "Once it has a user or a limit, this cluster can no longer run on older releases");
+    }
+
+    /** Returns the warning that precedes the question. */
+    public static String warning(String consequence) {
+        return consequence + ". This cannot be undone.";
+    }
+
+    /** Returns whether a response to the question means yes. */
+    public static boolean isYes(String response) {
+        return response.strip().toLowerCase(Locale.ROOT).matches("y|yes");
     }
 
     private static String readLine(InputStream in) throws IOException {

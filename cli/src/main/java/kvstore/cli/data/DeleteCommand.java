@@ -6,20 +6,51 @@ import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Version;
+import kvstore.cli.store.PrefixDeletion;
 import kvstore.cli.terminal.ExitStatus;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
-/** {@code kv delete KEY}. */
+/** {@code kv delete KEY} and {@code kv delete --prefix P}. */
 @Command(
         name = "delete",
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
-        description = "Deletes a key. A missing key is not an error.",
-        footer = {"", "Put -- before a key that is also an option name: kv delete -- --plain"})
+        description = "Deletes a key, or all keys with a prefix. A missing key is not an error.",
+        footer = {
+            "",
+            "In a directory of the engine leveled, --prefix is atomic and takes constant time, but older releases can"
+                    + " then no longer open the store. Other stores delete the keys in batches: after a failure, some"
+                    + " may remain, so run the command again.",
+            "",
+            "Put -- before a key that is also an option name: kv delete -- --plain"
+        })
 public final class DeleteCommand implements Callable<Integer> {
+    private static final String PREFIX = "--prefix";
+
     private final CommandContext context;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    CommandSpec command;
+
+    @Option(
+            names = PREFIX,
+            paramLabel = "P",
+            parameterConsumer = KeyArgument.class,
+            description = "Delete all keys with this prefix. This cannot be undone.")
+    @Nullable
+    String prefix;
+
+    @Mixin
+    Confirmation confirmation = new Confirmation();
 
     @Parameters(arity = "0..*", paramLabel = "KEY", description = "The key.")
     List<String> words = List.of();
@@ -30,10 +61,39 @@ public final class DeleteCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (prefix != null) {
+            return deletePrefix(CommandContext.bytes("prefix", prefix));
+        }
+        if (words.equals(List.of(PREFIX))
+                && !command.root().commandLine().getParseResult().originalArgs().contains("--")) {
+            throw new IllegalArgumentException("--prefix needs a value; to delete the key of that name, put -- before it");
+        }
         byte[] key = SingleKeyParser.of("delete", words);
         Limits.checkKey(key);
         try (KeyValueStore store = context.open()) {
             store.delete(key);
+        }
+        context.noteDone(context.flags().style().deleted());
+        return ExitStatus.DONE;
+    }
+
+    private int deletePrefix(byte[] prefix) throws IOException {
+        if (!words.isEmpty()) {
+            throw new IllegalArgumentException("delete takes either a key or --prefix; quote a prefix with spaces");
+        }
+        PrefixDeletion deletion = new PrefixDeletion(prefix, context.hasRangeTombstones());
+        if (context.flags().server().isEmpty()) {
+            context.requireStore("delete");
+        }
+        try (KeyValueStore store = context.open()) {
+            if (!deletion.matchesAnyKey(store)) {
+                context.note("kv: " + deletion.noMatch());
+                return ExitStatus.DONE;
+            }
+            if (!confirmation.isGiven(context, deletion.consequence())) {
+                return ExitStatus.USAGE;
+            }
+            deletion.run(store);
         }
         context.noteDone(context.flags().style().deleted());
         return ExitStatus.DONE;

@@ -52,7 +52,7 @@ final class CheckpointVerb implements Verb {
         if (directory.isEmpty()) {
             throw new IllegalArgumentException("CHECKPOINT needs a new or empty directory: " + usage());
         }
-        session.store().checkpoint(Path.of(directory), link ? CheckpointMode.HARD_LINK : CheckpointMode.COPY);
+        session.store(this).checkpoint(Path.of(directory), link ? CheckpointMode.HARD_LINK : CheckpointMode.COPY);
         session.answers().say(session.answers().style().ok());
         return Then.CONTINUE;
     }

@@ -24,7 +24,7 @@ final class CompactVerb implements Verb {
     public Then run(Arguments arguments, Session session) throws IOException {
         arguments.none(this);
         try {
-            session.store().compact(KeyRange.all());
+            session.store(this).compact(KeyRange.all());
         } catch (UnsupportedOperationException e) {
             throw new IllegalArgumentException("this engine does not compact; leveled does", e);
         }

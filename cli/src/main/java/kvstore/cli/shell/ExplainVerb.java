@@ -54,13 +54,13 @@ final class ExplainVerb implements Verb {
         String verb = arguments.words().isEmpty() ? "" : arguments.words().get(0);
         Arguments rest = arguments.behindFirstWord();
         return switch (verb.toUpperCase(Locale.ROOT)) {
-            case "GET" -> ExplainedOperation.get(session.store(), rest.onlyKey(this));
-            case "DELETE", "DEL" -> ExplainedOperation.delete(session.store(), rest.onlyKey(this));
+            case "GET" -> ExplainedOperation.get(session.store(this), rest.onlyKey(this));
+            case "DELETE", "DEL" -> ExplainedOperation.delete(session.store(this), rest.onlyKey(this));
             case "PUT", "SET" -> put(rest, session);
             case "SCAN" -> {
                 ScanRequest scan = ScanRequest.of(rest);
                 long limit = scan.limit().orElse(LIMIT);
-                yield ExplainedOperation.scan(session.store(), scan.range(), scan.reverse(), limit);
+                yield ExplainedOperation.scan(session.store(this), scan.range(), scan.reverse(), limit);
             }
             default ->
                 throw new IllegalArgumentException(
@@ -73,6 +73,6 @@ final class ExplainVerb implements Verb {
             throw new IllegalArgumentException("EXPLAIN PUT needs a key and a value: " + usage());
         }
         Limits.checkKey(rest.key());
-        return ExplainedOperation.put(session.store(), rest.key(), rest.value());
+        return ExplainedOperation.put(session.store(this), rest.key(), rest.value());
     }
 }

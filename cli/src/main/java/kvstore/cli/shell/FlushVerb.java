@@ -22,7 +22,7 @@ final class FlushVerb implements Verb {
     @Override
     public Then run(Arguments arguments, Session session) throws IOException {
         arguments.none(this);
-        session.store().flush();
+        session.store(this).flush();
         session.answers().say(session.answers().style().ok());
         return Then.CONTINUE;
     }

@@ -32,7 +32,7 @@ final class GetVerb implements Verb {
     public Then run(Arguments arguments, Session session) throws IOException {
         byte[] key = arguments.onlyKey(this);
         @Nullable Trace trace = session.trace();
-        byte[] value = session.store().get(key, trace);
+        byte[] value = session.reader().get(key, trace);
         if (value == null) {
             session.answers().say(session.answers().style().error("key not found"));
         } else {

@@ -43,7 +43,7 @@ final class HelpVerb implements Verb {
 
     /** Prints one line per verb. */
     private static void list(Session session) throws IOException {
-        for (Verb verb : Verbs.all()) {
+        for (Verb verb : Verbs.all().stream().filter(Verb::isListed).toList()) {
             String usage = verb.usage().length() > USAGE_WIDTH ? verb.name() + " …" : verb.usage();
             say(String.format(Locale.ROOT, "%-" + USAGE_WIDTH + "s  %s", usage, verb.purpose()), session);
         }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import kvstore.ConflictException;
+import kvstore.TransactionTimeoutException;
 
 /** Executes one line from any source: dispatches to its verb, times it, and records it for {@code :save} on success. */
 final class Interpreter {
@@ -13,8 +15,25 @@ final class Interpreter {
 
     /**
      * Runs a line. A blank line does nothing or shows the next page; a line that begins with {@code #} is a comment.
+     *
+     * <p>A failure aborts the open transaction, unless the user sees the error before submitting the next line and the
+     * transaction is still usable.
      */
     static Verb.Then run(byte[] line, Session session) throws IOException {
+        try {
+            return dispatch(line, session);
+        } catch (TransactionTimeoutException e) {
+            session.transaction().abort(e);
+            throw ShellTransaction.timedOut(e);
+        } catch (IOException | RuntimeException e) {
+            if (e instanceof ConflictException || !session.isTyped() || session.source().hasPastedLines()) {
+                session.transaction().abort(e);
+            }
+            throw e;
+        }
+    }
+
+    private static Verb.Then dispatch(byte[] line, Session session) throws IOException {
         int start = Whitespace.skip(line, 0);
         int end = Whitespace.endOfWord(line, start);
         boolean pageWasCut = session.takePageWasCut();

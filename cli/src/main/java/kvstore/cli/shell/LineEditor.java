@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import kvstore.KeyValueStore;
+import kvstore.cli.command.Confirmation;
 import kvstore.cli.store.StopRequest;
 import kvstore.cli.terminal.Environment;
 import kvstore.io.RealDisk;
@@ -24,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Interactive line input with editing, history and completion, based on JLine. */
 public final class LineEditor implements LineSource {
-    private static final String PROMPT = "> ";
     private static final int HISTORY_LINES = 2000;
 
     private static final Size ASSUMED_SIZE = Size.of(80, 24);
@@ -40,6 +40,7 @@ public final class LineEditor implements LineSource {
     private final StopRequest stop;
     private final Runnable release;
     private final Queue<String> pasted = new ArrayDeque<>();
+    private String prompt = PROMPT;
 
     /**
      * Installs the handler for Ctrl-C once, for all commands. While a line is read, JLine has its own handler, and
@@ -128,7 +129,7 @@ public final class LineEditor implements LineSource {
         while (pasted.isEmpty()) {
             stop.forget();
             try {
-                pasted.addAll(List.of(reader.readLine(PROMPT).split("\n", -1)));
+                pasted.addAll(List.of(reader.readLine(prompt).split("\n", -1)));
             } catch (UserInterruptException e) {
                 pasted.clear();
                 if (interruptEnds) {
@@ -140,6 +141,34 @@ public final class LineEditor implements LineSource {
         }
         stop.forget(); // Ctrl-C at the prompt must not cancel the next command
         return pasted.remove().getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public void setPrompt(String prompt) {
+        this.prompt = prompt;
+    }
+
+    @Override
+    public boolean hasPastedLines() {
+        return !pasted.isEmpty();
+    }
+
+    /** Reads the response from the keyboard, not from pasted lines. Any response but yes also discards those lines. */
+    @Override
+    public boolean confirm() {
+        boolean confirmed;
+        reader.setVariable(LineReader.DISABLE_HISTORY, true);
+        try {
+            confirmed = Confirmation.isYes(reader.readLine(Confirmation.QUESTION));
+        } catch (UserInterruptException | EndOfFileException e) {
+            confirmed = false;
+        } finally {
+            reader.setVariable(LineReader.DISABLE_HISTORY, false);
+        }
+        if (!confirmed) {
+            pasted.clear();
+        }
+        return confirmed;
     }
 
     @Override

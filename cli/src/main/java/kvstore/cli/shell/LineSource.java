@@ -2,10 +2,15 @@ package kvstore.cli.shell;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import kvstore.cli.command.Confirmation;
 import org.jspecify.annotations.Nullable;
 
 /** A source of input lines for the shell. */
 public interface LineSource extends Closeable {
+    /** The prompt outside a transaction. */
+    String PROMPT = "> ";
+
     /** The next line without its line feed, or {@code null} at the end. */
     byte @Nullable [] next() throws IOException;
 
@@ -15,6 +20,20 @@ public interface LineSource extends Closeable {
     /** Returns the page size for scans in an interactive session. */
     default ScanPage page() {
         return ScanPage.LONG;
+    }
+
+    /** Sets the prompt of the following lines. Sources without a prompt ignore it. */
+    default void setPrompt(String prompt) {}
+
+    /** Returns whether further lines were pasted with the current one, and will run whatever its result. */
+    default boolean hasPastedLines() {
+        return false;
+    }
+
+    /** Prompts for confirmation in an interactive session. By default, reads the response from the next line. */
+    default boolean confirm() throws IOException {
+        byte[] response = next();
+        return response != null && Confirmation.isYes(new String(response, StandardCharsets.UTF_8));
     }
 
     @Override

@@ -2,6 +2,8 @@ package kvstore.cli.shell;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
+import kvstore.StoreTransaction;
 import kvstore.cli.explain.ExplainedOperation;
 
 /** {@code PUT <key> <value>}. */
@@ -45,12 +47,18 @@ final class PutVerb implements Verb {
         if (!arguments.hasValue()) {
             throw new IllegalArgumentException("PUT needs a key and a value: " + usage());
         }
+        Optional<StoreTransaction> transaction = session.transaction().current();
+        if (transaction.isPresent()) {
+            transaction.get().put(arguments.key(), arguments.value());
+            session.answers().buffered();
+            return Then.CONTINUE;
+        }
         if (!session.isOn(Switch.EXPLAIN)) {
-            session.store().put(arguments.key(), arguments.value());
+            session.store(this).put(arguments.key(), arguments.value());
             session.answers().say(session.answers().style().ok());
             return Then.CONTINUE;
         }
-        ExplainedOperation told = ExplainedOperation.put(session.store(), arguments.key(), arguments.value());
+        ExplainedOperation told = ExplainedOperation.put(session.store(this), arguments.key(), arguments.value());
         session.answers().say(session.answers().style().ok());
         session.explain(told);
         return Then.CONTINUE;

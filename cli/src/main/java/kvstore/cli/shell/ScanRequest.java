@@ -8,7 +8,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import kvstore.Cursor;
 import kvstore.KeyRange;
-import kvstore.KeyValueStore;
+import kvstore.Reader;
 import kvstore.explain.Trace;
 import org.jspecify.annotations.Nullable;
 
@@ -48,8 +48,8 @@ record ScanRequest(KeyRange range, OptionalLong limit, boolean reverse) {
         return new ScanRequest(prefix == null ? between(from, to) : KeyRange.prefix(prefix), limit, reverse);
     }
 
-    Cursor open(KeyValueStore store, @Nullable Trace trace) throws IOException {
-        return reverse ? store.scanReverse(range, trace) : store.scan(range, trace);
+    Cursor open(Reader reader, @Nullable Trace trace) throws IOException {
+        return reverse ? reader.scanReverse(range, trace) : reader.scan(range, trace);
     }
 
     /** Returns the request for the remainder of the range after the given key. */

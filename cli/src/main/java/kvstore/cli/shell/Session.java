@@ -7,14 +7,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import kvstore.KeyValueStore;
+import kvstore.Reader;
+import kvstore.StoreStats;
 import kvstore.cli.explain.ExplainedOperation;
 import kvstore.cli.explain.StepTable;
 import kvstore.explain.Trace;
 import org.jspecify.annotations.Nullable;
 
-/** The state of a shell session: the store, the output, the switches, the recorded lines and the scan position. */
+/** The state of a shell session: the store, transaction, output, switches, recorded lines and scan position. */
 public final class Session {
     private final KeyValueStore store;
+    private final boolean rangeTombstones;
+    private final ShellTransaction transaction;
+    private final LineSource source;
     private final ShellOutput answers;
     private final Supplier<ScanPage> page;
     private final SessionLines lines = new SessionLines();
@@ -30,7 +35,15 @@ public final class Session {
      * @param source the input, which also provides the screen size if there is a screen
      */
     public Session(KeyValueStore store, ShellOutput answers, LineSource source) {
+        this(store, false, answers, source);
+    }
+
+    /** @param rangeTombstones whether the store deletes ranges with range tombstones */
+    Session(KeyValueStore store, boolean rangeTombstones, ShellOutput answers, LineSource source) {
         this.store = store;
+        this.rangeTombstones = rangeTombstones;
+        this.transaction = new ShellTransaction(store);
+        this.source = source;
         this.answers = answers;
         this.page = () -> switch (answers.listener()) {
             case PERSON -> source.page();
@@ -39,8 +52,34 @@ public final class Session {
         };
     }
 
-    KeyValueStore store() {
+    /** Returns the store. Throws inside a transaction, so that no verb can bypass it. */
+    KeyValueStore store(Verb verb) {
+        if (transaction.isBegun()) {
+            throw new IllegalArgumentException(
+                    verb.name() + " cannot run inside a transaction; end it with COMMIT or ROLLBACK first");
+        }
         return store;
+    }
+
+    /** Returns the open transaction, or the store if there is none. */
+    Reader reader() {
+        return transaction.current().map(Reader.class::cast).orElse(store);
+    }
+
+    StoreStats stats() {
+        return store.stats();
+    }
+
+    ShellTransaction transaction() {
+        return transaction;
+    }
+
+    boolean hasRangeTombstones() {
+        return rangeTombstones;
+    }
+
+    LineSource source() {
+        return source;
     }
 
     ShellOutput answers() {
@@ -63,10 +102,10 @@ public final class Session {
         }
     }
 
-    /** Returns a new trace if {@code :explain} is on, otherwise {@code null}. */
+    /** Returns a new trace if {@code :explain} is on and no transaction is open, otherwise {@code null}. */
     @Nullable
     Trace trace() {
-        return isOn(Switch.EXPLAIN) ? new Trace() : null;
+        return isOn(Switch.EXPLAIN) && !transaction.isBegun() ? new Trace() : null;
     }
 
     void explain(ExplainedOperation operation) throws IOException {

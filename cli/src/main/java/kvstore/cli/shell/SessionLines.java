@@ -1,6 +1,7 @@
 package kvstore.cli.shell;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import kvstore.cli.terminal.Output;
@@ -19,6 +20,10 @@ final class SessionLines {
 
     SessionLines(long maxBytes) {
         this.maxBytes = maxBytes;
+    }
+
+    void add(String line) {
+        add(line.getBytes(StandardCharsets.UTF_8));
     }
 
     void add(byte[] line) {

@@ -16,33 +16,46 @@ public final class Shell {
     }
 
     /**
-     * Runs all lines, or those up to {@code QUIT}.
+     * Runs all lines, or those up to {@code QUIT}. A transaction that is still open is rolled back, and is a failure.
      *
      * @return the highest exit status of any line; a missing key is not a failure
      */
     public int run(LineSource lines) throws IOException {
-        for (byte[] line = lines.next(); line != null; line = lines.next()) {
-            lineNumber++;
-            if (runLine(line) == Verb.Then.QUIT) {
-                break;
+        try (ShellTransaction transaction = session.transaction()) {
+            for (byte[] line = lines.next(); line != null; line = lines.next()) {
+                if (runLine(line) == Verb.Then.QUIT) {
+                    break;
+                }
+                if (lines.mayWait()) {
+                    session.answers().flush();
+                }
+                lines.setPrompt(transaction.prompt());
             }
-            if (lines.mayWait()) {
-                session.answers().flush();
+            try {
+                transaction.requireEnded();
+            } catch (IllegalArgumentException e) {
+                report(e);
             }
         }
         session.answers().flush();
         return worstStatus;
     }
 
-    private Verb.Then runLine(byte[] line) throws IOException {
+    /** Runs one line, and reports its failure. */
+    Verb.Then runLine(byte[] line) throws IOException {
+        lineNumber++;
         try {
             return Interpreter.run(line, session);
         } catch (OutputClosedException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
-            worstStatus = Math.max(worstStatus, Failures.status(e));
-            session.answers().fail(Failures.message(e), lineNumber);
+            report(e);
             return Verb.Then.CONTINUE;
         }
+    }
+
+    private void report(Exception failure) throws IOException {
+        worstStatus = Math.max(worstStatus, Failures.status(failure));
+        session.answers().fail(Failures.message(failure), lineNumber);
     }
 }

@@ -49,17 +49,22 @@ public final class ShellCommand implements Callable<Integer> {
         Environment environment = context.environment();
         boolean interactive = listener() == ShellOutput.Listener.PERSON;
         StopRequest stop = new StopRequest();
-        try (KeyValueStore store = interactive ? new StoppableStore(context.open(), stop) : context.open()) {
+        try (KeyValueStore store = interactive ? stoppable(stop) : context.open()) {
             if (interactive) {
                 banner(context.out(), flags.style());
             }
             try (LineSource lines =
                     interactive ? LineEditor.open(environment, store, stop) : new PipedLines(environment.in())) {
                 ShellOutput answers = new ShellOutput(context.out(), environment.err(), flags.style(), listener());
-                int status = new Shell(new Session(store, answers, lines)).run(lines);
+                int status = new Shell(new Session(store, context.hasRangeTombstones(), answers, lines)).run(lines);
                 return interactive ? 0 : status;
             }
         }
+    }
+
+    private KeyValueStore stoppable(StopRequest stop) throws IOException {
+        boolean rangeTombstones = context.hasRangeTombstones();
+        return new StoppableStore(context.open(), stop, rangeTombstones);
     }
 
     private ShellOutput.Listener listener() {

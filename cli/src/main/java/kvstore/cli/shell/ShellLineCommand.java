@@ -33,6 +33,10 @@ public final class ShellLineCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (verb.equals(BeginVerb.NAME) && !words.contains(HELP)) {
+            throw new IllegalArgumentException(
+                    "a transaction cannot span several runs of kv; type it in the shell, or pipe its lines to kv");
+        }
         boolean writes = verb.equals(":read");
         try (KeyValueStore store = writes ? context.open() : context.openToRead();
                 PipedLines none = new PipedLines(new ByteArrayInputStream(new byte[0]))) {
@@ -44,7 +48,7 @@ public final class ShellLineCommand implements Callable<Integer> {
                             ? ShellOutput.Listener.TERMINAL
                             : ShellOutput.Listener.PROGRAM);
             String line = words.contains(HELP) ? "HELP " + verb : verb + " " + String.join(" ", words);
-            ShellWords.run(line, new Session(store, answers, none));
+            ShellWords.run(line, new Session(store, context.hasRangeTombstones(), answers, none));
         }
         return ExitStatus.DONE;
     }

@@ -50,6 +50,11 @@ public final class ShellOutput {
         out.println(line);
     }
 
+    /** Acknowledges a write inside a transaction, which is neither durable nor visible to other clients yet. */
+    void buffered() throws IOException {
+        say(style.hint("Buffered until COMMIT"));
+    }
+
     /** Prints diagnostic lines. They go to standard error if the output is a pipe or a file. */
     void remark(List<String> lines) throws IOException {
         if (listener == Listener.PROGRAM) {

@@ -22,9 +22,12 @@ public final class ShellWords {
                 .toList();
     }
 
-    /** Runs one line. Reporting errors is left to the caller. */
+    /** Runs one line, which must not leave a transaction open. Reporting errors is left to the caller. */
     public static void run(String line, Session session) throws IOException {
-        Interpreter.run(line.getBytes(StandardCharsets.UTF_8), session);
-        session.answers().flush();
+        try (ShellTransaction transaction = session.transaction()) {
+            Interpreter.run(line.getBytes(StandardCharsets.UTF_8), session);
+            session.answers().flush();
+            transaction.requireEnded();
+        }
     }
 }

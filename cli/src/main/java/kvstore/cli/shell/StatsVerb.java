@@ -42,13 +42,13 @@ final class StatsVerb implements Verb {
     public Then run(Arguments arguments, Session session) throws IOException {
         String what = arguments.text();
         if (what.equalsIgnoreCase("LEVELS")) {
-            for (String line : LevelTable.of(session.store().stats())) {
+            for (String line : LevelTable.of(session.stats())) {
                 session.answers().say(line);
             }
             return Then.CONTINUE;
         }
         if (what.equalsIgnoreCase("JSON")) {
-            session.answers().say(StatsJson.of(session.store().stats()));
+            session.answers().say(StatsJson.of(session.stats()));
             return Then.CONTINUE;
         }
         boolean all = what.equalsIgnoreCase("ALL");
@@ -56,7 +56,7 @@ final class StatsVerb implements Verb {
             throw new IllegalArgumentException("STATS takes no argument, or ALL, LEVELS or JSON: " + usage());
         }
         session.answers().say(session.answers().style().statistics());
-        for (StoreStats.Stat stat : session.store().stats().all()) {
+        for (StoreStats.Stat stat : session.stats().all()) {
             if (all) {
                 session.answers().say("  " + stat.name() + ": " + stat.value() + " " + stat.unit());
             } else if (MAIN_STATS.contains(stat.name())) {

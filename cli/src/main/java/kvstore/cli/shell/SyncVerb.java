@@ -22,7 +22,7 @@ final class SyncVerb implements Verb {
     @Override
     public Then run(Arguments arguments, Session session) throws IOException {
         arguments.none(this);
-        session.store().sync();
+        session.store(this).sync();
         session.answers().say(session.answers().style().ok());
         return Then.CONTINUE;
     }

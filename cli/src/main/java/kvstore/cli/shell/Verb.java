@@ -35,6 +35,11 @@ interface Verb {
         return ExpectedTokens.NOTHING;
     }
 
+    /** Returns whether the verb has a line of its own in {@code HELP}. */
+    default boolean isListed() {
+        return true;
+    }
+
     /** Returns whether {@code :save} records lines with this verb. */
     default boolean isSaved() {
         return true;

@@ -3,13 +3,12 @@ package kvstore.cli.store;
 import java.io.IOException;
 import java.nio.file.Path;
 import kvstore.CheckpointMode;
-import kvstore.ForwardingStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.io.sim.SimulatedDisk;
 
 /** An empty in-memory substitute for a missing store, so that read-only commands create no files. */
-public final class AbsentStore extends ForwardingStore {
+public final class AbsentStore extends TransparentStore {
     private final Path directory;
 
     private AbsentStore(Path directory, StorageEngine engine, StoreOptions options) throws IOException {

@@ -1,7 +1,6 @@
 package kvstore.cli.store;
 
 import java.io.IOException;
-import kvstore.ForwardingStore;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.explain.Trace;
@@ -13,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * Wraps a remote store so that batches may be split across shards. Commands such as import use batches only for
  * throughput, and do not need atomicity.
  */
-public final class ShardedBatches extends ForwardingStore {
+public final class ShardedBatches extends TransparentStore {
     private interface Writer {
         void writeEach(WriteBatch batch) throws IOException;
     }

@@ -3,6 +3,7 @@ package kvstore.cli.store;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -12,9 +13,11 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import kvstore.CheckpointMode;
 import kvstore.Cursor;
-import kvstore.ForwardingStore;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.RangeDeletes;
+import kvstore.ReadSet;
+import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
 import kvstore.explain.Trace;
 import kvstore.io.BackgroundThreads;
@@ -28,18 +31,25 @@ import org.jspecify.annotations.Nullable;
  * compaction or a checkpoint: that work continues in the background, and only the waiting ends. {@link #close} waits
  * for checkpoints.
  */
-public final class StoppableStore extends ForwardingStore {
+public final class StoppableStore extends TransparentStore {
     private static final Logger LOG = Logger.getLogger(StoppableStore.class.getName());
 
     private static final String WORK_GOES_ON = "the work continues in the background";
 
     private final StopRequest stop;
+    private final boolean rangeTombstones;
     private final Executor threads = BackgroundThreads.named("kv-command");
     private final List<CompletableFuture<Void>> copies = new CopyOnWriteArrayList<>();
 
     public StoppableStore(KeyValueStore store, StopRequest stop) {
+        this(store, stop, true);
+    }
+
+    /** @param rangeTombstones whether the store deletes a range in constant time, so that there is nothing to stop */
+    public StoppableStore(KeyValueStore store, StopRequest stop, boolean rangeTombstones) {
         super(store);
         this.stop = stop;
+        this.rangeTombstones = rangeTombstones;
     }
 
     private interface Call {
@@ -68,6 +78,28 @@ public final class StoppableStore extends ForwardingStore {
     public void write(WriteBatch batch, @Nullable Trace trace) throws IOException {
         stop.check();
         super.write(batch, trace);
+    }
+
+    @Override
+    public void writeIf(ReadSet reads, WriteBatch batch) throws IOException {
+        stop.check();
+        super.writeIf(reads, batch);
+    }
+
+    @Override
+    public void deleteRange(KeyRange range) throws IOException {
+        stop.check();
+        if (rangeTombstones) {
+            super.deleteRange(range);
+        } else {
+            RangeDeletes.deleteInBatches(this, range, store::write); // this store's cursor stops between keys
+        }
+    }
+
+    @Override
+    public StoreTransaction beginTransaction(Duration timeout) throws IOException {
+        stop.check();
+        return new StoppableTransaction(super.beginTransaction(timeout), stop);
     }
 
     @Override

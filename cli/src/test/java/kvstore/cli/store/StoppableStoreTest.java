@@ -72,6 +72,21 @@ class StoppableStoreTest {
     }
 
     @Test
+    void rangeDeletionInBatchesStopsBeforeTheNextKey() throws IOException {
+        KeyValueStore interrupted = new ForwardingStore(real) {
+            @Override
+            public Cursor scan(KeyRange range) throws IOException {
+                stop.ask();
+                return super.scan(range);
+            }
+        };
+
+        assertThatThrownBy(() -> new StoppableStore(interrupted, stop, false).deleteRange(KeyRange.all()))
+                .isInstanceOf(InterruptedIOException.class);
+        assertThat(real.get(KEY)).isEqualTo(KEY);
+    }
+
+    @Test
     void scanStopsBeforeTheNextEntry() throws IOException {
         try (Cursor cursor = store.scan(KeyRange.all())) {
             assertThat(cursor.next()).isTrue();
