@@ -64,7 +64,8 @@ class ConnectTest {
 
     @Test
     void shellRunsTransactionsAndDeletesPrefixesOnAServer() {
-        assertThat(run.input("BEGIN\nGET b\nPUT a:1 1\nPUT b 2\nCOMMIT\nDELETE --prefix a:\n").kv())
+        assertThat(run.input("BEGIN\nGET b\nPUT a:1 1\nPUT b 2\nCOMMIT\nDELETE --prefix a:\n")
+                        .kv())
                 .as(run.errors())
                 .isZero();
 

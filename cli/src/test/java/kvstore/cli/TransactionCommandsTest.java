@@ -29,7 +29,8 @@ class TransactionCommandsTest {
 
     @Test
     void pipedTransactionCommits() {
-        assertThat(run.input("BEGIN\nDELETE --prefix a:\nPUT a:3 4\nCOMMIT\n").kv()).isZero();
+        assertThat(run.input("BEGIN\nDELETE --prefix a:\nPUT a:3 4\nCOMMIT\n").kv())
+                .isZero();
         assertThat(contents()).isEqualTo("a:3\t4\nb\t3\n");
     }
 

@@ -66,7 +66,8 @@ public final class DeleteCommand implements Callable<Integer> {
         }
         if (words.equals(List.of(PREFIX))
                 && !command.root().commandLine().getParseResult().originalArgs().contains("--")) {
-            throw new IllegalArgumentException("--prefix needs a value; to delete the key of that name, put -- before it");
+            throw new IllegalArgumentException(
+                    "--prefix needs a value; to delete the key of that name, put -- before it");
         }
         byte[] key = SingleKeyParser.of("delete", words);
         Limits.checkKey(key);

@@ -35,7 +35,8 @@ final class DeleteVerb implements Verb {
     @Override
     public List<String> details() {
         return List.of(
-                "DELETE " + PREFIX + " <prefix> cannot be undone, and asks for confirmation at a prompt. In a directory",
+                "DELETE " + PREFIX
+                        + " <prefix> cannot be undone, and asks for confirmation at a prompt. In a directory",
                 "of the engine leveled it is atomic, but older releases can then no longer open the store. Other stores",
                 "delete the keys in batches, or atomically inside a transaction.");
     }
@@ -54,7 +55,8 @@ final class DeleteVerb implements Verb {
             return Then.CONTINUE;
         }
         if (words.equals(List.of(PREFIX))) {
-            throw new IllegalArgumentException("--prefix needs a value; to delete the key of that name, put it in quotes");
+            throw new IllegalArgumentException(
+                    "--prefix needs a value; to delete the key of that name, put it in quotes");
         }
         byte[] key = arguments.onlyKey(this);
         Optional<StoreTransaction> transaction = session.transaction().current();

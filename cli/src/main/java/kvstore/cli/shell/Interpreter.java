@@ -26,7 +26,9 @@ final class Interpreter {
             session.transaction().abort(e);
             throw ShellTransaction.timedOut(e);
         } catch (IOException | RuntimeException e) {
-            if (e instanceof ConflictException || !session.isTyped() || session.source().hasPastedLines()) {
+            if (e instanceof ConflictException
+                    || !session.isTyped()
+                    || session.source().hasPastedLines()) {
                 session.transaction().abort(e);
             }
             throw e;

@@ -82,7 +82,8 @@ final class ShellTransaction implements Closeable {
             throw timedOut(e);
         } catch (IOException e) {
             throw new IOException(
-                    "the commit was not confirmed, so read the keys before you run it again: " + Failures.message(e), e);
+                    "the commit was not confirmed, so read the keys before you run it again: " + Failures.message(e),
+                    e);
         }
     }
 

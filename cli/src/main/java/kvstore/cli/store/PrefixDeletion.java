@@ -55,9 +55,9 @@ public final class PrefixDeletion {
         try {
             store.deleteRange(range);
         } catch (IOException e) {
-            String state = rangeTombstones ? "the deletion may not have been applied" : "only some keys may have been deleted";
-            throw new IOException(
-                    Failures.message(e) + "; " + state + ", so run the command again to finish it", e);
+            String state =
+                    rangeTombstones ? "the deletion may not have been applied" : "only some keys may have been deleted";
+            throw new IOException(Failures.message(e) + "; " + state + ", so run the command again to finish it", e);
         }
     }
 }

@@ -18,7 +18,8 @@ final class OpenShell implements LineSource {
     private boolean pasting;
 
     OpenShell(KeyValueStore store, ShellOutput.Listener listener) {
-        ShellOutput answers = new ShellOutput(new Output(out), new PrintStream(out, true, UTF_8), Style.PLAIN, listener);
+        ShellOutput answers =
+                new ShellOutput(new Output(out), new PrintStream(out, true, UTF_8), Style.PLAIN, listener);
         session = new Session(store, answers, this);
         shell = new Shell(session);
     }

@@ -37,7 +37,8 @@ class ShellTransactionTest {
 
     @BeforeEach
     void open() throws IOException {
-        store = StorageEngine.named("map").open(Path.of("/data"), StoreOptions.defaults().withDisk(new SimulatedDisk()));
+        store = StorageEngine.named("map")
+                .open(Path.of("/data"), StoreOptions.defaults().withDisk(new SimulatedDisk()));
         shell = new OpenShell(store, Listener.PERSON);
         other = new OpenShell(store, Listener.PERSON);
         other.type("PUT a 1", "PUT b 2");
