@@ -77,6 +77,7 @@ public final class Cycles {
      * empty list if there is none. Of several edges between two nodes, the cycle uses the one that was added first.
      */
     static List<Dependency> through(DependencyGraph graph, int start, int maxLength) {
+        // exercise week11/cycle
         Map<Integer, Dependency> reachedBy = new HashMap<>();
         List<Integer> level = List.of(start);
         for (int length = 0; length < maxLength && !level.isEmpty(); length++) {
@@ -94,6 +95,7 @@ public final class Cycles {
             level = nextLevel;
         }
         return List.of();
+        // exercise ends
     }
 
     /** Follows {@code reachedBy} backwards from an edge to the start of the search, which has no entry in that map. */
