@@ -60,6 +60,7 @@ final class Documentation {
                         "week7-raft",
                         "week9-cluster",
                         "week10-production",
+                        "week11-transactions",
                         "benchmarks",
                         "crash-lab",
                         "site",

@@ -122,6 +122,7 @@ class DocumentationIT {
             "mvn verify -pl week9-cluster",
             "mvn test -pl week10-production",
             "mvn verify -pl week10-production",
+            "mvn test -pl week11-transactions",
             "mvn test -pl week2-lsm -Dtest='Memtable*'",
             "JAZZER_FUZZ=1 mvn test -pl integration-tests -am -Dtest='ParsersTest#anyBytesAsALog' "
                     + "-Dsurefire.failIfNoSpecifiedTests=false",

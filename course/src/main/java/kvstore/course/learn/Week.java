@@ -17,7 +17,8 @@ public enum Week {
     WEEK7("week7-raft"),
     WEEK8("week7-raft"),
     WEEK9("week9-cluster"),
-    WEEK10("week10-production");
+    WEEK10("week10-production"),
+    WEEK11("week11-transactions");
 
     private final String module;
     private final Optional<String> engine;

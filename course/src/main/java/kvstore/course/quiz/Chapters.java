@@ -43,5 +43,10 @@ final class Chapters {
     static final String BACKUP = "docs/week10/03-backup.md";
     static final String UPGRADES = "docs/week10/04-upgrades.md";
 
+    static final String ANOMALIES = "docs/week11/01-anomalies.md";
+    static final String VALIDATION = "docs/week11/02-validation.md";
+    static final String PHANTOMS = "docs/week11/03-phantoms.md";
+    static final String CHECKER = "docs/week11/04-checker.md";
+
     private Chapters() {}
 }

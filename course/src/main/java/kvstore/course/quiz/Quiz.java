@@ -9,9 +9,9 @@ import kvstore.cli.terminal.Suggestion;
 
 /** The questions of a week. */
 public final class Quiz {
-    private static final Map<String, List<QuestionKind>> WEEKS = Map.of(
-            "week1",
-            List.of(
+    private static final Map<String, List<QuestionKind>> WEEKS = Map.ofEntries(
+            quiz(
+                    "week1",
                     new TornTailQuestion(),
                     new DamagedRecordQuestion(),
                     new TornBatchQuestion(),
@@ -19,8 +19,8 @@ public final class Quiz {
                     new FreshLogQuestion(),
                     new FailedFsyncQuestion(),
                     new KeyOrderQuestion()),
-            "week2",
-            List.of(
+            quiz(
+                    "week2",
                     new NewestVersionQuestion(),
                     new TombstoneScanQuestion(),
                     new SnapshotQuestion(),
@@ -28,8 +28,8 @@ public final class Quiz {
                     new LogAfterFlushQuestion(),
                     new TablesSearchedQuestion(),
                     new RangeQuestion()),
-            "week3",
-            List.of(
+            quiz(
+                    "week3",
                     new NextCompactionQuestion(),
                     new TombstoneDropQuestion(),
                     new FilterQuestion(),
@@ -37,62 +37,70 @@ public final class Quiz {
                     new CompressionQuestion(),
                     new AmplificationQuestion(),
                     new ManifestMismatchQuestion()),
-            "week4",
-            List.of(
+            quiz(
+                    "week4",
                     new SplitCommandsQuestion(),
                     new BulkLengthQuestion(),
                     new PipelineQuestion(),
                     new HalfCommandQuestion(),
                     new RepeatedCommandQuestion(),
                     new DeclaredLengthQuestion()),
-            "week5",
-            List.of(
+            quiz(
+                    "week5",
                     new MovedKeysQuestion(),
                     new NeedlessMovesQuestion(),
                     new NewOwnerQuestion(),
                     new MultiKeyBatchQuestion(),
                     new MergedScanQuestion(),
                     new ServerListMismatchQuestion()),
-            "week6",
-            List.of(
+            quiz(
+                    "week6",
                     new CopyWhileWritingQuestion(),
                     new NextChangeQuestion(),
                     new LostLeaderDataQuestion(),
                     new ConfirmedWritesQuestion(),
                     new PartitionedReadQuestion(),
                     new OldLeaderQuestion()),
-            "week7",
-            List.of(
+            quiz(
+                    "week7",
                     new VoteQuestion(),
                     new ElectableQuestion(),
                     new PartitionedLeaderQuestion(),
                     new ConflictQuestion(),
                     new CountedEntriesQuestion(),
                     new ProvedCommitQuestion()),
-            "week8",
-            List.of(
+            quiz(
+                    "week8",
                     new ReadRoundQuestion(),
                     new FirstReadQuestion(),
                     new InstallSnapshotQuestion(),
                     new RepeatedPutQuestion(),
                     new JointEntryQuestion(),
                     new LastMembersQuestion()),
-            "week9",
-            List.of(
+            quiz(
+                    "week9",
                     new ReplayIndexQuestion(),
                     new LogClockQuestion(),
                     new BatchedConditionsQuestion(),
                     new SessionRetryQuestion(),
                     new HashTagQuestion(),
                     new ZoneFailureQuestion()),
-            "week10",
-            List.of(
+            quiz(
+                    "week10",
                     new ScanRightsQuestion(),
                     new ConditionRightsQuestion(),
                     new DiskThresholdQuestion(),
                     new PrunedTablesQuestion(),
                     new UnexpectedBackupFileQuestion(),
-                    new NewerLogEntryQuestion()));
+                    new NewerLogEntryQuestion()),
+            quiz(
+                    "week11",
+                    new LostUpdateQuestion(),
+                    new TransactionReadQuestion(),
+                    new ReadSetQuestion(),
+                    new SkewQuestion(),
+                    new PartialScanQuestion(),
+                    new DependencyCycleQuestion()));
 
     private final String week;
     private final List<QuestionKind> kinds;
@@ -100,6 +108,10 @@ public final class Quiz {
     private Quiz(String week, List<QuestionKind> kinds) {
         this.week = week;
         this.kinds = kinds;
+    }
+
+    private static Map.Entry<String, List<QuestionKind>> quiz(String week, QuestionKind... kinds) {
+        return Map.entry(week, List.of(kinds));
     }
 
     /** Returns a week's quiz, or throws an {@link IllegalArgumentException} that lists the valid weeks. */

@@ -126,9 +126,9 @@ class LearnCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"start", "check"})
     void weekWithoutExercisesListsValidWeeks(String command) {
-        assertThat(learn(command, "week11")).isEqualTo(2);
+        assertThat(learn(command, "week99")).isEqualTo(2);
 
-        assertThat(run.errors()).contains("there are no exercises of 'week11', only of week1");
+        assertThat(run.errors()).contains("there are no exercises of 'week99', only of week1");
     }
 
     @Test
