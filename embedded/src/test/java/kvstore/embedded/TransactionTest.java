@@ -29,6 +29,7 @@ import kvstore.io.sim.SimulatedDisk;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -98,6 +99,7 @@ class TransactionTest {
     }
 
     @Test
+    @DisplayName("P23.2: transact does not retry after an unknown outcome")
     void transactDoesNotRetryAfterAnUnknownOutcome() {
         disk.inject(Fault.at(1).with(Fault.Effect.LATE_ERROR));
 
@@ -147,6 +149,7 @@ class TransactionTest {
     }
 
     @Test
+    @DisplayName("P23.3: an entry that expires after it was read is a conflict")
     void anEntryThatExpiresAfterItWasReadIsAConflict() throws IOException {
         store.put(X, bytes("lease"), SECOND);
         StoreTransaction transaction = store.beginTransaction();
