@@ -95,7 +95,7 @@ class RecordHeaderTest {
         System.arraycopy(operations.array(), 0, amongOthers, 20, operations.byteSize());
 
         OperationCursor cursor = new OperationCursor().reset(amongOthers, 20, operations.byteSize());
-        log.writer.append(new ReadResult.Batch(cursor).at(0, 300, 1));
+        log.writer.append(new ReadResult.Batch(cursor).at(0, 300, 1, false));
         log.writer.write();
 
         FIRST_RECORD.assertMatches(recordsOf(log));
