@@ -76,6 +76,7 @@ class ClusterRulesIT {
             try (Workload clients = new Workload("h" + i, random.nextLong(), cluster::client, cluster::client);
                     TransactionClients transactions =
                             new TransactionClients("list" + i, Setting.seed() + i, cluster::client)) {
+                transactions.awaitFirstWrite();
                 for (int outage = 0; outage < OUTAGES_IN_A_HISTORY; outage++) {
                     outages.next(clients.and(transactions));
                 }

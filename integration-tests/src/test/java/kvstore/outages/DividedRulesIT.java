@@ -49,6 +49,7 @@ class DividedRulesIT {
         try (Workload clients = new Workload(name, seed, cluster::client, cluster::client);
                 TransactionClients transactions = new TransactionClients("list", seed, cluster::client);
                 LockUsers programs = new LockUsers(cluster, "lock")) {
+            transactions.awaitFirstWrite();
             while (!isEven(cluster)) {
                 outages.next(clients.and(transactions));
             }

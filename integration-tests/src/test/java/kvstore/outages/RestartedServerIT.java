@@ -42,7 +42,8 @@ class RestartedServerIT {
         int restarts = Sample.of(3, 6, 100);
         try (TransactionClients clients = new TransactionClients(
                 "list", random.nextLong(), timeout -> KvClient.connect(HOST + ":" + port, timeout))) {
-            for (int i = 0; i < restarts; i++) {
+            serve(port, clients::awaitFirstWrite);
+            for (int i = 1; i < restarts; i++) {
                 serve(port, clients::awaitAnswers);
             }
             serve(port, () -> {

@@ -6,8 +6,10 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -38,7 +40,7 @@ final class TransactionClients implements Outages.Clients, Closeable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Future<?>> clients = new ArrayList<>();
     private final AtomicInteger answers = new AtomicInteger();
-    private final AtomicInteger failures = new AtomicInteger();
+    private final Deque<IOException> failures = new ConcurrentLinkedDeque<>();
     private volatile boolean stopped;
 
     /** @param prefix an unused key prefix without a hash tag; the workload adds its own */
@@ -56,20 +58,41 @@ final class TransactionClients implements Outages.Clients, Closeable {
         while (!stopped) {
             try (KvClient client = connector.connect(timeout)) {
                 while (!stopped) {
-                    workload.runOne(client, random);
-                    answers.incrementAndGet();
-                    LockSupport.parkNanos(PAUSE.toNanos());
+                    runOne(client, random);
                 }
-            } catch (IOException expectedDuringAnOutage) {
-                failures.incrementAndGet();
+            } catch (IOException cannotConnect) {
+                failures.add(cannotConnect);
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
         }
     }
 
+    /** Keeps the client after a failure, because it knows which nodes are unreachable. */
+    private void runOne(KvClient client, Random random) {
+        try {
+            workload.runOne(client, random);
+            answers.incrementAndGet();
+        } catch (IOException expectedDuringAnOutage) {
+            failures.add(expectedDuringAnOutage);
+        }
+        LockSupport.parkNanos(PAUSE.toNanos());
+    }
+
+    /** Call before the first outage: a cluster's first transaction that writes needs all nodes, to raise the format. */
+    void awaitFirstWrite() throws Exception {
+        Eventually.isTrue(() -> workload.history().stream()
+                .filter(transaction -> transaction.outcome() == Outcome.COMMITTED)
+                .flatMap(transaction -> transaction.operations().stream())
+                .anyMatch(Operation.Append.class::isInstance));
+    }
+
     @Override
     public void awaitAnswers() throws IOException, InterruptedException {
-        Workload.awaitAnswers(answers, SOME_TRANSACTIONS, clients);
+        try {
+            Workload.awaitAnswers(answers, SOME_TRANSACTIONS, clients);
+        } catch (AssertionError e) {
+            throw new AssertionError("transactions make no progress; last failure: " + failures.peekLast(), e);
+        }
     }
 
     /** Stops the clients, reads all keys, asserts that the history is strictly serializable, and returns its totals. */
@@ -81,12 +104,8 @@ final class TransactionClients implements Outages.Clients, Closeable {
         Eventually.isTrue(this::tryReadAll);
         Report report = Serializability.check(workload.history());
         assertThat(report.isValid()).withFailMessage("%s", report).isTrue();
-        assertThat(workload.history())
-                .as("a transaction that appends has committed: %s", report)
-                .anyMatch(each -> each.outcome() == Outcome.COMMITTED
-                        && each.operations().stream().anyMatch(Operation.Append.class::isInstance));
-        return "transactions: %s, %d conflicts, %s failed calls"
-                .formatted(report.totals(), workload.conflicts(), failures);
+        return "transactions: %s, %d conflicts, %d failed calls"
+                .formatted(report.totals(), workload.conflicts(), failures.size());
     }
 
     /** Returns false if a snapshot was lost, which a leadership transfer can cause even without an outage. */
