@@ -58,7 +58,7 @@ public final class KvServer implements Closeable {
             throws IOException {
         this.host = address.getHostString();
         this.loops = NetworkThread.group(Math.max(2, Runtime.getRuntime().availableProcessors()), "kv-server");
-        this.workers = Workers.few("kv-scan");
+        this.workers = Workers.compensating("kv-scan");
         this.snapshots = new OpenSnapshots(SNAPSHOT_LEASE, System::nanoTime);
         this.endpoint =
                 new StoreEndpoint(authentication.guard().around(service, "grpc"), snapshots, loops, workers, memory);

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -126,7 +127,7 @@ public final class ReplyDecoder {
         Callbacks.whenDone(result, (value, failure) -> done.countDown());
         try {
             if (!interrupted) {
-                done.await();
+                ForkJoinPool.managedBlock(new LatchBlocker(done));
             } else if (!done.await(INTERRUPTED_WAIT_SECONDS, TimeUnit.SECONDS)) {
                 abandon(result);
             }
@@ -136,6 +137,20 @@ public final class ReplyDecoder {
         }
         if (interrupted) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Lets a pool replace the waiting thread; see {@link kvstore.net.link.Workers#compensating}. */
+    private record LatchBlocker(CountDownLatch latch) implements ForkJoinPool.ManagedBlocker {
+        @Override
+        public boolean block() throws InterruptedException {
+            latch.await();
+            return true;
+        }
+
+        @Override
+        public boolean isReleasable() {
+            return latch.getCount() == 0;
         }
     }
 

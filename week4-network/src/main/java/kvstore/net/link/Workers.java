@@ -1,6 +1,8 @@
 package kvstore.net.link;
 
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadFactory;
@@ -13,16 +15,41 @@ public class Workers {
     private static final int IDLE_SECONDS = 10;
     private static final int CLOSE_SECONDS = 60;
 
+    private static final int FEW_THREADS = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
+    private static final int MAX_COMPENSATING_THREADS = 1024;
+
     /** Only for the deprecated alias in {@code kvstore.net}. */
     protected Workers() {}
 
     /** Returns a fixed-size pool with an unbounded queue, for short tasks such as reads. */
     public static ExecutorService few(String name) {
-        int threads = Math.max(4, 2 * Runtime.getRuntime().availableProcessors());
         ThreadPoolExecutor workers = new ThreadPoolExecutor(
-                threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(name));
+                FEW_THREADS, FEW_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), named(name));
         workers.allowCoreThreadTimeOut(true);
         return workers;
+    }
+
+    /**
+     * Like {@link #few}, for tasks that may also wait for another server. The pool adds a thread while a task waits in
+     * {@link ForkJoinPool#managedBlock}. With fixed pools, two servers that wait for each other would deadlock.
+     */
+    public static ExecutorService compensating(String name) {
+        AtomicInteger number = new AtomicInteger();
+        return new ForkJoinPool(
+                FEW_THREADS,
+                pool -> {
+                    ForkJoinWorkerThread thread = ForkJoinPool.defaultForkJoinWorkerThreadFactory.newThread(pool);
+                    thread.setName(name + "-" + number.incrementAndGet());
+                    return thread;
+                },
+                null, // the default handler for uncaught exceptions
+                true, // FIFO
+                0, // no extra threads are kept
+                FEW_THREADS + MAX_COMPENSATING_THREADS,
+                FEW_THREADS,
+                saturated -> true, // at the limit, block instead of throwing
+                IDLE_SECONDS,
+                TimeUnit.SECONDS);
     }
 
     /** Returns a pool without a queue, for tasks that may take minutes. Tasks beyond the thread limit are rejected. */
