@@ -59,8 +59,9 @@ public final class ResultsPage {
         rounds();
         results.failures().forEach(failure -> page.paragraph("**Failed:** " + failure));
         page.heading("With compression");
-        page.paragraph("`leveled` compresses by default. This is the table of the README; the other sections are without"
-                + " compression.");
+        page.paragraph(
+                "`leveled` compresses by default. This is the table of the README; the other sections are without"
+                        + " compression.");
         page.paragraph(ReadmeTable.BEGIN + "\n" + ReadmeTable.END);
         page.heading("Operations a second");
         page.paragraph(

@@ -47,8 +47,9 @@ class ForwardedScansTest {
             }
 
             assertThat(scans)
-                    .allSatisfy(scan ->
-                            assertThat(scan).succeedsWithin(Duration.ofSeconds(25)).isEqualTo(true));
+                    .allSatisfy(scan -> assertThat(scan)
+                            .succeedsWithin(Duration.ofSeconds(25))
+                            .isEqualTo(true));
         }
     }
 

@@ -51,7 +51,8 @@ final class EtcdBank implements Transfers.Bank {
                         .setTarget(Compare.Target.MOD)
                         .setKey(account.getKey())
                         .setModRevision(account.getModRevision()))
-                .addSuccess(put(account.getKey(), Transfers.add(account.getValue().toByteArray(), amount)));
+                .addSuccess(
+                        put(account.getKey(), Transfers.add(account.getValue().toByteArray(), amount)));
     }
 
     @Override

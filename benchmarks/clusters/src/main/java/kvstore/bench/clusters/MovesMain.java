@@ -146,7 +146,8 @@ public final class MovesMain {
             page.append(String.format(
                     Locale.ROOT, "| %s | %.0f | %.0f | %.0f |%n", name, median(name, Phase::seconds), puts, gets));
             if (!name.equals(SHARDING)) {
-                worst = Math.max(worst, Math.max(puts / median(BASELINE, Phase::puts), gets / median(BASELINE, Phase::gets)));
+                worst = Math.max(
+                        worst, Math.max(puts / median(BASELINE, Phase::puts), gets / median(BASELINE, Phase::gets)));
             }
         }
         return page.append(String.format(
