@@ -32,9 +32,20 @@ final class MaskedCursor extends EntryCursor {
 
     MaskedCursor(RangeMask mask, KeyRange range, boolean descending, Function<KeyRange, EntryCursor> opener) {
         this.mask = mask;
-        this.remaining = range;
         this.descending = descending;
         this.opener = opener;
+        this.remaining = withoutHiddenStart(range);
+    }
+
+    /** Skips a tombstone that covers the bound at which the scan starts, so that none of its entries are read. */
+    private @Nullable KeyRange withoutHiddenStart(KeyRange range) {
+        byte[] bound = descending ? range.to() : range.from();
+        if (bound == null) {
+            return range;
+        }
+        RangeTombstones tombstones = mask.tombstones();
+        Fragment first = descending ? tombstones.fragmentBefore(bound) : tombstones.fragmentAt(bound, 0, bound.length);
+        return first.stamp() > mask.stamp() ? beyond(first, range) : range;
     }
 
     @Override

@@ -115,12 +115,23 @@ public final class RangeTombstones {
 
     /** Returns the tombstone that covers the key, or else the gap between tombstones that contains the key. */
     public Fragment fragmentAt(byte[] key, int offset, int length) {
+        return find(key, offset, length, true);
+    }
+
+    /** Returns the tombstone or gap that contains the keys just below an exclusive upper bound. */
+    Fragment fragmentBefore(byte[] bound) {
+        return find(bound, 0, bound.length, false);
+    }
+
+    /** @param inclusive whether a fragment that starts exactly at the key matches */
+    private Fragment find(byte[] key, int offset, int length, boolean inclusive) {
         byte[] from = START;
         byte[] to = null;
         long stamp = UNCOVERED;
         Node node = root;
         while (node != null) {
-            if (compare(key, offset, length, node.key) >= 0) {
+            int order = compare(key, offset, length, node.key);
+            if (order > 0 || (order == 0 && inclusive)) {
                 from = node.key;
                 stamp = node.stamp;
                 node = node.right;
