@@ -22,8 +22,12 @@ import org.jspecify.annotations.Nullable;
 public final class TransactionsWorker {
     private static final int SYNC_THREADS = 16;
     private static final int BATCH_KEYS = 1_000;
-    private static final int WARM_UP_STORES = 10;
-    private static final int WARM_UP_RANGES = 100;
+    private static final int WARM_UP_STORES = 50;
+    private static final int WARM_UP_RANGES = 200;
+
+    /** More than a block, so that each warm-up scan loads an uncached block, as the measured scan does. */
+    private static final int WARM_UP_RANGE_KEYS = 300;
+
     private static final int MEASURED_RANGES = 3;
 
     private final boolean ours;
@@ -94,9 +98,9 @@ public final class TransactionsWorker {
     private void rangeDeletion(int count) throws IOException {
         for (int i = 0; i < WARM_UP_STORES; i++) {
             try (Store store = open(false)) {
-                fill(store, 10 * WARM_UP_RANGES + 1);
-                for (int range = 0; range < WARM_UP_RANGES; range++) {
-                    delete(store, 10L * range, 10L * (range + 1));
+                fill(store, WARM_UP_RANGE_KEYS * WARM_UP_RANGES + 1);
+                for (long range = 0; range < WARM_UP_RANGES; range++) {
+                    delete(store, WARM_UP_RANGE_KEYS * range, WARM_UP_RANGE_KEYS * (range + 1));
                 }
             }
         }
