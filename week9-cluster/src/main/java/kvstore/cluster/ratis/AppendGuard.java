@@ -20,6 +20,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
+import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
  * Follower-side guard around Ratis, which ensures that log entries are acknowledged only when they are durable.
@@ -93,8 +94,7 @@ final class AppendGuard {
         RaftServer.Division member = server.getDivision(
                 ProtoUtils.toRaftGroupId(offer.getServerRequest().getRaftGroupId()));
         TermIndex first = TermIndex.valueOf(offer.getNotification().getFirstAvailableTermIndex());
-        awaitTurn();
-        try {
+        return betweenAppends(() -> {
             if (hasOnDisk(member.getRaftLog(), first) && isStillIn(offer.getLeaderTerm(), member)) {
                 return InstallSnapshotReplyProto.newBuilder()
                         .setTerm(offer.getLeaderTerm())
@@ -103,9 +103,7 @@ final class AppendGuard {
                         .build();
             }
             return server.installSnapshot(OfferedMembers.withoutKnown(offer, server));
-        } finally {
-            turn.release();
-        }
+        });
     }
 
     private static boolean hasOnDisk(RaftLog log, TermIndex entry) {
@@ -124,6 +122,16 @@ final class AppendGuard {
             return server.requestVote(request);
         } finally {
             votes.addAndGet(-counted);
+        }
+    }
+
+    /** Runs an action after any append in progress has finished, and before the next one starts. */
+    <T> T betweenAppends(CheckedSupplier<T, IOException> action) throws IOException {
+        awaitTurn();
+        try {
+            return action.get();
+        } finally {
+            turn.release();
         }
     }
 

@@ -14,7 +14,9 @@ enum MessageKind {
     /** Ratis' {@code StartLeaderElection}, sent to the target of a leadership transfer. */
     ELECTION(4),
     /** An error message in place of a response. */
-    REFUSED(5);
+    REFUSED(5),
+    /** A {@code RequestVote} that asks whether the receiver also finds the leader down; see {@link EarlyElection}. */
+    EARLY_PRE_VOTE(6);
 
     private final int code;
 

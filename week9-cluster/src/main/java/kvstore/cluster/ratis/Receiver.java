@@ -74,6 +74,10 @@ public final class Receiver implements Closeable {
     private final ThreadFactory threads = Workers.named("kvstore-log");
     private final Thread acceptor = threads.newThread(this::accept);
     private final Set<Connection> connections = ConcurrentHashMap.newKeySet();
+
+    /** The header of the last AppendEntries request on each connection from a leader. */
+    private final Map<Connection, RaftRpcRequestProto> lastAppends = new ConcurrentHashMap<>();
+
     private final Contacts contacts;
 
     /** The number of connections, including those still in the handshake. */
@@ -249,6 +253,19 @@ public final class Receiver implements Closeable {
             }
         } finally {
             connections.remove(connection);
+            RaftRpcRequestProto fromLeader = lastAppends.remove(connection);
+            if (fromLeader != null && !listening.isClosed()) {
+                leaderDisconnected(fromLeader);
+            }
+        }
+    }
+
+    /** @param fromLeader the header of the last AppendEntries request on a connection that has closed */
+    void leaderDisconnected(RaftRpcRequestProto fromLeader) {
+        try {
+            transport(server(fromLeader)).earlyElection().leaderDisconnected(fromLeader);
+        } catch (IOException | IllegalStateException e) { // Ratis throws the latter if the member is closing
+            LOG.debug("no early election; the election timeout applies", e);
         }
     }
 
@@ -264,6 +281,11 @@ public final class Receiver implements Closeable {
                 StartLeaderElectionRequestProto start = StartLeaderElectionRequestProto.parseFrom(request.input());
                 connection.send(
                         MessageKind.ELECTION, server(start.getServerRequest()).startLeaderElection(start));
+            } else if (request.kind() == MessageKind.EARLY_PRE_VOTE.code()) {
+                RequestVoteRequestProto preVote = RequestVoteRequestProto.parseFrom(request.input());
+                Transport transport = transport(server(preVote.getServerRequest()));
+                connection.send(
+                        MessageKind.EARLY_PRE_VOTE, transport.earlyElection().preVote(preVote));
             } else {
                 connection.refuse("this node is older, and does not know messages of kind " + request.kind());
             }
@@ -311,6 +333,7 @@ public final class Receiver implements Closeable {
         AppendEntriesRequestProto entries = AppendEntriesRequestProto.parseFrom(request.input());
         RaftGroupId group = ProtoUtils.toRaftGroupId(entries.getServerRequest().getRaftGroupId());
         Transport transport = transport(server(entries.getServerRequest()));
+        lastAppends.put(connection, entries.getServerRequest());
         Callbacks.whenDone(transport.entries().take(entries), (reply, failure) -> {
             try {
                 if (failure == null) {

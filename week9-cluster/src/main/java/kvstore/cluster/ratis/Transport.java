@@ -58,6 +58,10 @@ final class Transport implements RaftServerRpc {
         return entries;
     }
 
+    EarlyElection earlyElection() {
+        return new EarlyElection(server, this, receiver.votingRight());
+    }
+
     @Override
     public void start() {
         receiver.add(server);
@@ -135,6 +139,11 @@ final class Transport implements RaftServerRpc {
                 server.getDivision(group).getInfo()::isCandidate,
                 () -> ask(MessageKind.VOTE, request, request.getServerRequest()));
         return RequestVoteReplyProto.parseFrom(vote.input());
+    }
+
+    RequestVoteReplyProto requestEarlyPreVote(RequestVoteRequestProto request) throws IOException {
+        return RequestVoteReplyProto.parseFrom(ask(MessageKind.EARLY_PRE_VOTE, request, request.getServerRequest())
+                .input());
     }
 
     /** Used only for heartbeats; entries go through a {@link LogSender}. */

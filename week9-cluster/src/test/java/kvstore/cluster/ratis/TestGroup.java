@@ -34,6 +34,7 @@ import kvstore.net.v1.Write;
 import kvstore.ports.FreePorts;
 import kvstore.waiting.Eventually;
 import kvstore.waiting.InParallel;
+import org.apache.ratis.protocol.RaftGroupId;
 
 /** An in-process Raft group. Each member has its own directory and port. */
 public final class TestGroup implements Closeable {
@@ -166,6 +167,14 @@ public final class TestGroup implements Closeable {
 
     GroupMember member(String name) {
         return Objects.requireNonNull(running.get(name), name).member();
+    }
+
+    Receiver receiverOf(String name) {
+        return Objects.requireNonNull(running.get(name), name).receiver();
+    }
+
+    RaftGroupId id() {
+        return RaftGroupId.valueOf(id);
     }
 
     List<GroupMember> running() {
