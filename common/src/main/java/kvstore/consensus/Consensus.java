@@ -35,6 +35,14 @@ public interface Consensus<E, R> extends Closeable {
     CompletableFuture<R> propose(E entry);
 
     /**
+     * Returns whether an entry is replicated without waiting for earlier ones, so that proposing at once has a lower
+     * latency than batching. If so, entries must be appended in the order of the calls to {@link #propose}.
+     */
+    default boolean pipelinesEntries() {
+        return false;
+    }
+
+    /**
      * Returns the Raft read index: the log index that a read must wait for to see all writes acknowledged before this
      * call. Only the leader can provide it, and it fails if the leader may have been replaced.
      */

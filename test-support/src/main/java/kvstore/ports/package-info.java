@@ -1,4 +1,4 @@
-/** Ports for servers that tests start. */
+/** Ports and proxies for servers that tests and benchmarks start. */
 @NullMarked
 package kvstore.ports;
 

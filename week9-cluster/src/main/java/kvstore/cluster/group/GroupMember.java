@@ -66,7 +66,8 @@ public final class GroupMember implements Closeable {
         this.timer = timer;
         this.configuration = new GroupConfiguration(log);
         this.clock = new GroupClock(log, machine, timer);
-        this.proposals = new Proposals(log::propose, clock::millis, clock::isNeeded, this::inAMoment);
+        this.proposals =
+                new Proposals(log::propose, log::pipelinesEntries, clock::millis, clock::isNeeded, this::inAMoment);
         clock.start(proposals::proposeTime);
     }
 

@@ -3,6 +3,7 @@ package kvstore.cluster.group;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
@@ -20,9 +21,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Batches client writes into Raft log entries. At most one entry is in flight; writes that arrive meanwhile form the
+ * Batches client writes into Raft log entries. Normally one entry is in flight; writes that arrive meanwhile form the
  * next batch. Hundreds of writers thus share one message and one fsync per member, and a single writer never waits. The
  * next entry may briefly {@link Linger} for writers that were just acknowledged.
+ *
+ * <p>Between distant nodes, that would make a write wait for up to two round trips. While the log pipelines its
+ * entries, several are therefore in flight.
  *
  * <p>Thread-safe.
  */
@@ -32,10 +36,16 @@ final class Proposals {
     /** Queue size above which writes are rejected; their clients retry. */
     private static final long MAX_WAITING_BYTES = 64 << 20;
 
+    private static final int MAX_PIPELINED_ENTRIES = 32;
+    private static final long MAX_PIPELINED_BYTES = 64 << 10;
+
     /**
      * Proposes an entry. Completes when this node has applied it, or fails with the reason why the outcome is unknown.
      */
     private final Function<LogEntry, CompletableFuture<GroupStore.Applied>> log;
+
+    /** See {@link Consensus#pipelinesEntries}. */
+    private final BooleanSupplier pipelining;
 
     private final LongSupplier clockMillis;
 
@@ -52,8 +62,11 @@ final class Proposals {
 
     private final WaitingWrites waiting = new WaitingWrites(MAX_WAITING_BYTES);
 
-    /** Whether an entry is in flight or lingering. */
-    private boolean inFlight;
+    /** Whether a thread is proposing, or an entry is lingering. One proposer at a time keeps the writes in order. */
+    private boolean turnTaken;
+
+    private int entriesInFlight;
+    private long bytesInFlight;
 
     private final Linger linger = new Linger();
 
@@ -65,10 +78,12 @@ final class Proposals {
 
     Proposals(
             Function<LogEntry, CompletableFuture<GroupStore.Applied>> log,
+            BooleanSupplier pipelining,
             LongSupplier clockMillis,
             LongPredicate needsTime,
             Consumer<Runnable> inAMoment) {
         this.log = log;
+        this.pipelining = pipelining;
         this.clockMillis = clockMillis;
         this.needsTime = needsTime;
         this.inAMoment = inAMoment;
@@ -81,8 +96,7 @@ final class Proposals {
         boolean send;
         synchronized (monitor) {
             added.forEach(write -> waiting.add(write, refused));
-            send = !inFlight || hasEnough();
-            inFlight = true;
+            send = hasEnough() || takeTurn();
         }
         if (send) {
             sendNext(false);
@@ -108,35 +122,81 @@ final class Proposals {
     void proposeTime() {
         boolean send;
         synchronized (monitor) {
-            send = !inFlight;
-            inFlight = true;
+            send = entriesInFlight == 0 && takeTurn();
         }
         if (send) {
             sendNext(true);
         }
     }
 
-    /** @param timeMatters whether an entry without writes may be sent */
+    /**
+     * Proposes the queued writes. The caller must have the turn.
+     *
+     * @param timeMatters whether an entry without writes may be sent
+     */
     private void sendNext(boolean timeMatters) {
         boolean evenNothing = timeMatters && isTimeNeeded();
-        List<Waiting> taken = take(evenNothing);
-        if (taken.isEmpty() && !evenNothing) {
+        for (boolean hasTurn = true; hasTurn; evenNothing = false) {
+            List<Waiting> taken;
+            long bytes;
+            synchronized (monitor) {
+                long before = waiting.bytes();
+                taken = waiting.takeEntry();
+                if (taken.isEmpty() && !evenNothing) {
+                    turnTaken = false;
+                    return;
+                }
+                bytes = before - waiting.bytes();
+                entriesInFlight++;
+                bytesInFlight += bytes;
+            }
+            long sent = System.nanoTime();
+            CompletableFuture<GroupStore.Applied> entry = send(taken);
+            synchronized (monitor) {
+                turnTaken = false;
+                hasTurn = waiting.count() > 0 && takeTurn();
+            }
+            Callbacks.whenDone(entry, (applied, failure) -> {
+                if (failure == null) {
+                    commits.addSince(sent);
+                }
+                completed(bytes, taken.size(), failure == null, () -> answer(taken, applied, failure));
+            });
+        }
+    }
+
+    /** Notifies the writers of an entry that is no longer in flight, and proposes the next one. */
+    private void completed(long bytes, int writes, boolean applied, Runnable notifyWriters) {
+        boolean hasTurn;
+        boolean idle;
+        int awaited;
+        synchronized (monitor) {
+            entriesInFlight--;
+            bytesInFlight -= bytes;
+            hasTurn = takeTurn();
+            idle = hasTurn && applied && entriesInFlight == 0;
+            awaited = idle && !pipelining.getAsBoolean() ? linger.worthWaitingFor(writes, waiting.count()) : 0;
+        }
+        if (awaited > 0) {
+            notifyWriters.run();
+            sendWithAtLeast(awaited);
             return;
         }
-        long sent = System.nanoTime();
-        Callbacks.whenDone(send(taken), (applied, failure) -> {
-            if (failure == null) {
-                commits.addSince(sent);
-            }
-            int writes = failure == null ? worthWaitingFor(taken.size()) : 0;
-            if (writes == 0) {
-                sendNext(failure == null); // first, because the writers' callbacks may be slow
-                answer(taken, applied, failure);
-            } else {
-                answer(taken, applied, failure);
-                sendWithAtLeast(writes);
-            }
-        });
+        if (hasTurn) {
+            sendNext(idle); // first, because the writers' callbacks may be slow
+        }
+        notifyWriters.run();
+    }
+
+    /** Takes the turn to propose, if it is free and another entry may be in flight. */
+    private boolean takeTurn() {
+        boolean free = !turnTaken
+                && (entriesInFlight == 0
+                        || (entriesInFlight < MAX_PIPELINED_ENTRIES
+                                && bytesInFlight < MAX_PIPELINED_BYTES
+                                && pipelining.getAsBoolean()));
+        turnTaken |= free;
+        return free;
     }
 
     /** Returns false on failure; the periodic clock check retries. */
@@ -160,12 +220,6 @@ final class Proposals {
             return log.apply(entry.build());
         } catch (RuntimeException | Error e) {
             return CompletableFuture.failedFuture(e);
-        }
-    }
-
-    private int worthWaitingFor(int answered) {
-        synchronized (monitor) {
-            return linger.worthWaitingFor(answered, waiting.count());
         }
     }
 
@@ -216,14 +270,6 @@ final class Proposals {
             last = waits;
         }
         waitNoLonger(last);
-    }
-
-    private List<Waiting> take(boolean evenNothing) {
-        synchronized (monitor) {
-            List<Waiting> taken = waiting.takeEntry();
-            inFlight = evenNothing || !taken.isEmpty();
-            return taken;
-        }
     }
 
     private static void answer(List<Waiting> taken, GroupStore.Applied applied, Throwable failure) {

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replicates the leader's log to one follower. Entries that arrive while a request is in flight are batched into the
- * next one.
+ * next one. Requests to a distant follower are pipelined instead; see {@link AppendWindow}.
  *
  * <p>A follower responds once the entries are durable. If that takes long, heartbeats are sent over a separate
  * connection, so that a slow disk does not trigger an election.
@@ -53,6 +53,7 @@ final class LogSender extends LogAppenderBase {
 
     private static final long FEW_ENTRIES = 64;
 
+    /** Exceeds the size of any entry. */
     private static final long MESSAGE_BYTES = 4 << 20;
 
     private final Transport transport;
@@ -63,6 +64,7 @@ final class LogSender extends LogAppenderBase {
     private final Semaphore wakeups = new Semaphore(0);
 
     private volatile @Nullable Connection connection;
+    private volatile AppendWindow window = new AppendWindow(System::nanoTime);
     private boolean away;
     private String lastFailure = "";
 
@@ -193,8 +195,9 @@ final class LogSender extends LogAppenderBase {
             offerCopy(firstAvailable);
         }
         boolean heartbeat = firstAvailable != null || !hasAppendEntries() || getHeartbeatWaitTimeMs() <= 0;
-        AppendEntriesRequestProto request =
-                heartbeat ? newAppendEntriesRequest(calls.incrementAndGet(), true) : nextEntries();
+        AppendEntriesRequestProto request = heartbeat
+                ? newAppendEntriesRequest(calls.incrementAndGet(), true)
+                : nextEntries(getFollower().getNextIndex(), MESSAGE_BYTES);
         if (request == null) {
             TimeUnit.MILLISECONDS.sleep(1); // the log is being purged right now
         } else {
@@ -203,10 +206,10 @@ final class LogSender extends LogAppenderBase {
     }
 
     /**
-     * Returns null if the entries have just been purged. Ratis' own method would fail then, and on every later call.
+     * Returns null if no entry fits, or if the entries have just been purged. Ratis' own method would fail after a
+     * purge, and on every later call.
      */
-    private @Nullable AppendEntriesRequestProto nextEntries() throws IOException {
-        long first = getFollower().getNextIndex();
+    private @Nullable AppendEntriesRequestProto nextEntries(long first, long maxBytes) throws IOException {
         TermIndex previous = getPrevious(first);
         if (previous == null
                 && first > RaftLog.LEAST_VALID_LOG_INDEX
@@ -218,7 +221,7 @@ final class LogSender extends LogAppenderBase {
         for (long index = first, end = getRaftLog().getNextIndex(); index < end; index++) {
             LogEntryProto entry = getRaftLog().get(index);
             bytes += entry == null ? 0 : entry.getSerializedSize();
-            if (entry == null || (bytes > MESSAGE_BYTES && !entries.isEmpty())) {
+            if (entry == null || bytes > maxBytes) {
                 break;
             }
             entries.add(entry);
@@ -240,27 +243,66 @@ final class LogSender extends LogAppenderBase {
                 && next == getRaftLog().getStartIndex();
     }
 
+    /** Sends a request, and returns when it and any requests that were pipelined after it have been answered. */
     private void append(AppendEntriesRequestProto request) throws IOException {
-        boolean heartbeat = request.getEntriesCount() == 0;
         // Not the request's commit index: Ratis caps that at the request's last entry.
         long committed = getRaftLog().getLastCommittedIndex();
-        resetHeartbeatTrigger();
-        Timestamp sent = Timestamp.currentTime();
-        getFollower().updateLastRpcSendTime(heartbeat);
         Connection used = connection();
-        used.send(MessageKind.APPEND, asToFullMember(request));
-        awaitAnswer(used);
-        AppendEntriesReplyProto reply =
-                AppendEntriesReplyProto.parseFrom(Transport.answer(used).input());
-        getFollower().updateLastRespondedAppendEntriesSendTime(sent);
-        getFollower().updateLastRpcResponseTime();
-        back();
-        take(
-                reply,
-                heartbeat ? RaftLog.INVALID_LOG_INDEX : request.getEntries(0).getIndex());
-        if (matchIndex() >= committed) {
-            transport.catchingUp().remove(this);
+        transmit(request, used);
+        while (!window.isEmpty()) {
+            if (!pipelineUntilAnswer(used)) {
+                awaitAnswer(used);
+            }
+            AppendEntriesReplyProto reply =
+                    AppendEntriesReplyProto.parseFrom(Transport.answer(used).input());
+            boolean accepted = reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS;
+            AppendWindow.Request answered =
+                    window.answered(reply.getServerReply().getCallId(), accepted);
+            getFollower().updateLastRespondedAppendEntriesSendTime(Timestamp.valueOf(answered.sentNanos()));
+            getFollower().updateLastRpcResponseTime();
+            back();
+            take(reply, answered.firstIndex());
+            if (matchIndex() >= committed) {
+                transport.catchingUp().remove(this);
+            }
+            if (!accepted && !window.isEmpty()) {
+                disconnect(); // the later requests would be rejected too
+                return;
+            }
         }
+    }
+
+    private void transmit(AppendEntriesRequestProto request, Connection used) throws IOException {
+        transport.checkContact(getFollowerId());
+        resetHeartbeatTrigger();
+        getFollower().updateLastRpcSendTime(request.getEntriesCount() == 0);
+        window.sent(request);
+        used.send(MessageKind.APPEND, asToFullMember(request));
+    }
+
+    /**
+     * Sends new entries to a distant follower while waiting for its next response. Polls for them, because a thread
+     * that is blocked on a socket cannot be woken.
+     *
+     * @return whether a response has arrived
+     */
+    private boolean pipelineUntilAnswer(Connection used) throws IOException {
+        while (window.isOpen() && isRunning() && getFollower().getNextIndex() == matchIndex() + 1) {
+            AppendEntriesRequestProto more =
+                    nextEntries(Math.max(window.nextIndex(), matchIndex() + 1), window.freeBytes());
+            if (more != null) {
+                transmit(more, used);
+            }
+            if (used.awaitMessage(1)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns whether requests to this follower are pipelined. */
+    boolean isDistant() {
+        return window.isDistant();
     }
 
     /**
@@ -275,11 +317,11 @@ final class LogSender extends LogAppenderBase {
     }
 
     private Connection connection() throws IOException {
-        transport.checkContact(getFollowerId());
         Connection present = connection;
         if (present == null) {
             present = transport.connect(getFollowerId());
             connection = present;
+            window = new AppendWindow(System::nanoTime);
         }
         return present;
     }

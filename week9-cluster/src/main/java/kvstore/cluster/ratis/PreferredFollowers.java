@@ -38,6 +38,11 @@ final class PreferredFollowers {
         }
     }
 
+    /** Returns whether a commit has to wait for a distant follower. */
+    synchronized boolean areDistant() {
+        return first.stream().anyMatch(LogSender::isDistant);
+    }
+
     /** Vacates the place of a follower that is unreachable or no longer a follower. */
     synchronized void left(LogSender follower) {
         first.remove(follower);

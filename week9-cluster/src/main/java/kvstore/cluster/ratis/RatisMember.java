@@ -156,6 +156,13 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     }
 
     @Override
+    public boolean pipelinesEntries() {
+        return ((Transport) server.getServerRpc())
+                .orderOf(division.getMemberId().getGroupId())
+                .areDistant();
+    }
+
+    @Override
     public CompletableFuture<Long> readIndex() {
         return reads.next();
     }

@@ -23,9 +23,10 @@ class ProposalsTest {
     private final List<Integer> entries = new ArrayList<>();
     private final Queue<CompletableFuture<GroupStore.Applied>> inFlight = new ArrayDeque<>();
     private final Queue<Runnable> moments = new ArrayDeque<>();
+    private boolean pipelining;
     private LongSupplier clock = () -> 0;
     private final Proposals proposals =
-            new Proposals(this::append, () -> clock.getAsLong(), now -> false, moments::add);
+            new Proposals(this::append, () -> pipelining, () -> clock.getAsLong(), now -> false, moments::add);
 
     @Test
     void aSingleWriterDoesNotWait() {
@@ -42,6 +43,37 @@ class ProposalsTest {
         apply();
 
         assertThat(entries).containsExactly(1, 69);
+    }
+
+    @Test
+    void writesDoNotWaitForEarlierEntriesWhileTheLogPipelines() {
+        pipelining = true;
+        write(3);
+
+        assertThat(entries).containsExactly(1, 1, 1);
+    }
+
+    @Test
+    void writesShareAnEntryWhenThePipelineIsFull() {
+        pipelining = true;
+        write(40);
+        apply();
+
+        assertThat(entries).hasSize(33).endsWith(1, 8);
+    }
+
+    @Test
+    void pipelineDrainsWhenTheLogStopsPipelining() {
+        pipelining = true;
+        write(2);
+        pipelining = false;
+        write(70);
+        apply();
+        assertThat(entries).containsExactly(1, 1);
+
+        apply();
+
+        assertThat(entries).containsExactly(1, 1, 70);
     }
 
     @Test

@@ -1,0 +1,81 @@
+package kvstore.cluster.ratis;
+
+import static kvstore.cluster.ratis.TestGroup.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.state.Outcome;
+import kvstore.cluster.v1.Member;
+import kvstore.net.Address;
+import kvstore.ports.DelayProxy;
+import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A group whose members are a round trip of 10 ms apart. */
+@LongTest
+@Timeout(600)
+class PipeliningIT {
+    private static final int WRITES = 2_000;
+    private static final int IN_FLIGHT = 16;
+    private static final int WRITES_BETWEEN_CUTS = 400;
+
+    @Test
+    void pipelinedWritesKeepTheirOrderAcrossBrokenConnections(@TempDir Path directory) throws Exception {
+        try (DelayProxy proxy = new DelayProxy(Duration.ofMillis(10));
+                TestGroup group = new TestGroup(directory, 3)) {
+            startBehind(proxy, group);
+            GroupMember leader = group.leader();
+            List<CompletableFuture<Outcome>> writes = new ArrayList<>();
+
+            for (int i = 0; i < WRITES; i++) {
+                if (i % WRITES_BETWEEN_CUTS == 0) {
+                    Eventually.isTrue(() -> pipelines(leader));
+                }
+                writes.add(leader.write(put("key", Integer.toString(i))));
+                if (i >= IN_FLIGHT) {
+                    writes.get(i - IN_FLIGHT).join();
+                }
+                if (i % WRITES_BETWEEN_CUTS == WRITES_BETWEEN_CUTS / 2) {
+                    proxy.cut();
+                }
+            }
+
+            assertThat(writes.stream().map(write -> write.join().version()).toList())
+                    .isSorted();
+            assertThat(TestGroup.get(leader, "key")).isEqualTo(Integer.toString(WRITES - 1));
+            assertThat(group.checksums(leader.takeChecksum().join())).hasSize(1);
+        }
+    }
+
+    private static void startBehind(DelayProxy proxy, TestGroup group) throws Exception {
+        List<Member> advertised = new ArrayList<>();
+        for (Member member : group.members()) {
+            int port = proxy.forwardTo(Address.parse(member.getLogAddress()).port());
+            advertised.add(member.toBuilder().setLogAddress("127.0.0.1:" + port).build());
+        }
+        for (Member member : group.members()) {
+            group.start(member, advertised);
+        }
+    }
+
+    /** Returns whether three writes in a row get a log entry each. Batching would need at most two entries. */
+    private static boolean pipelines(GroupMember leader) {
+        long before = leader.write(put("probe", ""))
+                .thenApply(done -> leader.lastIndex())
+                .join();
+        IntStream.range(0, 3)
+                .mapToObj(i -> leader.write(put("probe", "")))
+                .toList()
+                .forEach(CompletableFuture::join);
+        return leader.lastIndex() >= before + 3;
+    }
+}
