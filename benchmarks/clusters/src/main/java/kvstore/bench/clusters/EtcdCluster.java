@@ -24,6 +24,7 @@ import kvstore.bench.clusters.etcd.RangeRequest;
 import kvstore.bench.clusters.etcd.StatusRequest;
 import kvstore.bench.clusters.etcd.StatusResponse;
 import kvstore.bench.workload.Transfers;
+import kvstore.ports.DelayProxy;
 
 /**
  * etcd with default settings; {@code etcd} must be on the path. The client sends requests to the leader, which is
@@ -35,10 +36,13 @@ final class EtcdCluster implements Cluster {
     private static final int FIRST_PEER_PORT = 20_601;
     private static final long START_SECONDS = 60;
 
+    /** A follower drops a put that it has forwarded to a dead leader, so a long deadline would lengthen a failover. */
+    private static final long PUT_ATTEMPT_MILLIS = 100;
+
     private final Path directory;
     private final List<Process> nodes = new ArrayList<>();
     private final List<ManagedChannel> channels = new ArrayList<>();
-    private int leader;
+    private volatile int leader;
 
     EtcdCluster(Path directory) {
         this.directory = directory;
@@ -51,9 +55,22 @@ final class EtcdCluster implements Cluster {
 
     @Override
     public void start() throws IOException, InterruptedException {
+        start(IntStream.range(FIRST_PEER_PORT, FIRST_PEER_PORT + NODES).toArray());
+    }
+
+    /** Starts the nodes so that they reach each other through a proxy. */
+    void startBehind(DelayProxy proxy) throws IOException, InterruptedException {
+        int[] advertised = new int[NODES];
+        for (int i = 0; i < NODES; i++) {
+            advertised[i] = proxy.forwardTo(FIRST_PEER_PORT + i);
+        }
+        start(advertised);
+    }
+
+    private void start(int[] advertisedPeerPorts) throws IOException, InterruptedException {
         Files.createDirectories(directory);
         String members = IntStream.range(0, NODES)
-                .mapToObj(i -> "e" + i + "=http://127.0.0.1:" + (FIRST_PEER_PORT + i))
+                .mapToObj(i -> "e" + i + "=http://127.0.0.1:" + advertisedPeerPorts[i])
                 .collect(Collectors.joining(","));
         for (int i = 0; i < NODES; i++) {
             String clients = "http://127.0.0.1:" + (FIRST_PORT + i);
@@ -65,7 +82,7 @@ final class EtcdCluster implements Cluster {
                     "--listen-client-urls=" + clients,
                     "--advertise-client-urls=" + clients,
                     "--listen-peer-urls=" + peers,
-                    "--initial-advertise-peer-urls=" + peers,
+                    "--initial-advertise-peer-urls=http://127.0.0.1:" + advertisedPeerPorts[i],
                     "--initial-cluster=" + members);
             nodes.add(node.redirectErrorStream(true)
                     .redirectOutput(directory.resolve("e" + i + ".log").toFile())
@@ -158,11 +175,11 @@ final class EtcdCluster implements Cluster {
         while (true) {
             try {
                 var unused = KVGrpc.newBlockingStub(channels.get(leader))
-                        .withDeadlineAfter(500, TimeUnit.MILLISECONDS)
+                        .withDeadlineAfter(PUT_ATTEMPT_MILLIS, TimeUnit.MILLISECONDS)
                         .put(request(key, value));
                 return;
             } catch (StatusRuntimeException gone) {
-                leader = (leader + 1) % NODES;
+                findLeader();
             }
         }
     }

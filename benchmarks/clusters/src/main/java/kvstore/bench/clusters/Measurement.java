@@ -31,7 +31,6 @@ final class Measurement {
     private static final int[] IN_FLIGHT_PUTS = {1, 16, 64, 256};
     private static final int[] IN_FLIGHT_GETS = {1, 64};
     private static final long MAX_WARM_UP_SECONDS = 90;
-    private static final long FAILOVER_NANOS = TimeUnit.SECONDS.toNanos(6);
 
     private final Cluster cluster;
     private final long secondsEach;
@@ -71,7 +70,7 @@ final class Measurement {
         }
         measure("scans of 100 entries a second, " + SCANS_IN_FLIGHT + " in flight", this::scansPerSecond);
         figures.put("memory of three nodes, MB", memoryMegabytes());
-        measure("longest gap when the leader is killed, s", this::gapSeconds);
+        measure("longest gap when the leader is killed, s", () -> WriteLatency.failoverMillis(cluster) / 1e3);
     }
 
     /** Measures a metric, or skips it if the cluster does not support the operation. */
@@ -176,28 +175,5 @@ final class Measurement {
                     .sum();
         }
         return kilobytes / 1024.0;
-    }
-
-    /**
-     * Measures failover time: the longest gap between one thread's continuous writes when the leader is killed after
-     * one second.
-     */
-    private double gapSeconds() throws IOException, InterruptedException {
-        long started = System.nanoTime();
-        long last = started;
-        long longest = 0;
-        boolean killed = false;
-        while (System.nanoTime() - started < FAILOVER_NANOS) {
-            if (!killed && System.nanoTime() - started > TimeUnit.SECONDS.toNanos(1)) {
-                cluster.killLeader();
-                killed = true;
-                last = System.nanoTime();
-            }
-            cluster.putPatiently(key(), value);
-            long now = System.nanoTime();
-            longest = killed ? Math.max(longest, now - last) : 0;
-            last = now;
-        }
-        return longest / 1e9;
     }
 }

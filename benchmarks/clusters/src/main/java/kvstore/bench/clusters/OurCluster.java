@@ -6,7 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.Cursor;
@@ -15,14 +17,23 @@ import kvstore.bench.workload.Transfers;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodeProcesses;
+import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.v1.Member;
+import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
+import kvstore.ports.DelayProxy;
 import org.jspecify.annotations.Nullable;
 
 /** This project's cluster, run from the jar and the class data sharing archive that {@code ./kv} built. */
 final class OurCluster implements Cluster {
+    private static final int NODES = 3;
     private static final int FIRST_PORT = 18_401;
+    private static final int FIRST_RAFT_PORT = FIRST_PORT + 200;
+    private static final long START_SECONDS = 60;
 
     private final Kind kind;
+    private final Path directory;
+    private final NodeProcesses program;
     private final LocalCluster cluster;
     private @Nullable KvClient client;
 
@@ -49,7 +60,9 @@ final class OurCluster implements Cluster {
 
     OurCluster(Path directory, Kind kind) {
         this.kind = kind;
-        this.cluster = new LocalCluster(directory, program(kind.javaOptions));
+        this.directory = directory;
+        this.program = program(kind.javaOptions);
+        this.cluster = new LocalCluster(directory, program);
     }
 
     /** Returns a node launcher that uses the build output of {@code ./kv}. */
@@ -78,11 +91,46 @@ final class OurCluster implements Cluster {
 
     @Override
     public void start() throws IOException, InterruptedException {
-        cluster.create(3, FIRST_PORT);
+        cluster.create(NODES, FIRST_PORT);
         if (kind == Kind.ENCRYPTED) {
             cluster.certificates().create();
         }
         cluster.start(cluster.nodes());
+        connect();
+    }
+
+    /** Starts the nodes so that their Raft traffic passes through a proxy. */
+    void startBehind(DelayProxy proxy) throws IOException, InterruptedException {
+        List<Member> members = new ArrayList<>();
+        for (int i = 0; i < NODES; i++) {
+            members.add(Member.newBuilder()
+                    .setId("n" + (i + 1))
+                    .setAddress("127.0.0.1:" + (FIRST_PORT + i))
+                    .setLogAddress("127.0.0.1:" + proxy.forwardTo(FIRST_RAFT_PORT + i))
+                    .build());
+        }
+        UUID id = UUID.randomUUID();
+        UUID group = UUID.randomUUID();
+        for (Member member : members) {
+            Path node = directory.resolve(member.getId());
+            ClusterNode.create(node, id, group, member, members, RealDisk.instance());
+            program.start(
+                    List.of("node", "--data", node.toString(), "--listen", member.getAddress()),
+                    new LocalNode(node, member).log());
+        }
+        long started = System.nanoTime();
+        for (LocalNode node : cluster.nodes()) {
+            while (node.status().isEmpty()) {
+                if (System.nanoTime() - started > TimeUnit.SECONDS.toNanos(START_SECONDS)) {
+                    throw new IOException(node.name() + " has not started: " + Files.readString(node.log()));
+                }
+                TimeUnit.MILLISECONDS.sleep(50);
+            }
+        }
+        connect();
+    }
+
+    private void connect() throws IOException {
         client = KvClient.connect(
                 cluster.nodes().stream().map(LocalNode::address).collect(Collectors.joining(",")), cluster.login());
     }
