@@ -2,13 +2,14 @@ package kvstore.bench.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
 import kvstore.Compression;
+import kvstore.bench.disk.DiskWorker.Part;
 import kvstore.bench.process.ChildJob;
 import kvstore.bench.process.ChildJvm;
 import kvstore.bench.process.MachineInfo;
@@ -47,6 +48,19 @@ public final class DiskMain implements Callable<Integer> {
     @Option(names = "--dir", paramLabel = "DIR", description = "Where the stores are created, one at a time.")
     Path directory = Path.of(System.getProperty("kvstore.bench.directory", "."));
 
+    @Option(
+            names = "--parts",
+            paramLabel = "PART",
+            split = ",",
+            description = "Some of ${COMPLETION-CANDIDATES}. Default: all but SORTED.")
+    List<Part> parts = List.of(Part.MIXED, Part.PACED, Part.QUEUE, Part.LARGE);
+
+    @Option(
+            names = "--size",
+            paramLabel = "FACTOR",
+            description = "The data as a multiple of the memory. Default ${DEFAULT-VALUE}.")
+    double size = 2;
+
     /** Exits with status 0 on success, 1 on failure and 2 on a usage error. */
     public static void main(String[] arguments) {
         System.exit(new CommandLine(new DiskMain())
@@ -61,7 +75,7 @@ public final class DiskMain implements Callable<Integer> {
     public Integer call() throws IOException {
         List<SubjectProvider> providers = List.of(Subjects.named(store), Subjects.named(peer));
         MachineInfo machine = MachineInfo.look(directory);
-        long count = 2 * machine.memoryBytes() / (Keys.BYTES + VALUE_BYTES);
+        long count = (long) (size * machine.memoryBytes() / (Keys.BYTES + VALUE_BYTES));
         Plan plan = new Plan(List.of(), count, VALUE_BYTES, 1, MEMTABLE_BYTES, CACHE_BYTES, SECONDS, 1)
                 .with(Compression.LZ4, 0, 0);
         System.out.print(String.format(
@@ -71,28 +85,44 @@ public final class DiskMain implements Callable<Integer> {
                 plan.payloadBytes() / 1e9,
                 machine.describe(),
                 machine.warning()));
-        List<Map<String, Double>> results = new ArrayList<>();
-        for (SubjectProvider provider : providers) {
-            Measurements measured = Measurements.empty();
-            try (ScratchDirectory scratch = ScratchDirectory.in(directory, "disk")) {
-                new ChildJob("run", provider, plan, scratch.path())
-                        .run(DiskWorker.class, JAVA, measured, ChildJvm.NO_LIMIT);
+        Map<String, Double> ours = new LinkedHashMap<>();
+        Map<String, Double> theirs = new LinkedHashMap<>();
+        for (Part part : parts) {
+            if (part == Part.PACED) {
+                if (!theirs.containsKey(DiskWorker.PUTS)) {
+                    theirs.putAll(measure(Part.MIXED, providers.get(1), plan));
+                }
+                int rate = (int) Math.round(theirs.getOrDefault(DiskWorker.PUTS, 0.0));
+                theirs.put(DiskWorker.SLOWEST_PACED_PUT, theirs.getOrDefault(DiskWorker.SLOWEST_PUT, Double.NaN));
+                ours.putAll(measure(part, providers.get(0), plan.with(plan.compression(), 0, rate)));
+            } else {
+                ours.putAll(measure(part, providers.get(0), plan));
+                theirs.putAll(measure(part, providers.get(1), plan));
             }
-            results.add(measured.figures());
         }
         Table table = new Table("", List.of(store, peer, "ratio"));
-        results.get(0).forEach((row, ours) -> {
-            double theirs = results.get(1).getOrDefault(row, Double.NaN);
+        ours.forEach((row, our) -> {
+            double their = theirs.getOrDefault(row, Double.NaN);
             table.row(
                     row,
                     List.of(
-                            Numbers.rate(OptionalDouble.of(ours)),
-                            Numbers.rate(OptionalDouble.of(theirs)),
-                            Numbers.ratio(OptionalDouble.of(ours / theirs))));
+                            Numbers.rate(OptionalDouble.of(our)),
+                            Numbers.rate(OptionalDouble.of(their)),
+                            Numbers.ratio(OptionalDouble.of(our / their))));
         });
         MarkdownPage page = new MarkdownPage();
         page.table(table);
         System.out.print(page.end());
         return 0;
+    }
+
+    private Map<String, Double> measure(Part part, SubjectProvider provider, Plan plan) throws IOException {
+        System.err.println(part + ": " + provider.name());
+        Measurements measured = Measurements.empty();
+        try (ScratchDirectory scratch = ScratchDirectory.in(directory, "disk")) {
+            new ChildJob(part.name(), provider, plan, scratch.path())
+                    .run(DiskWorker.class, JAVA, measured, ChildJvm.NO_LIMIT);
+        }
+        return measured.figures();
     }
 }

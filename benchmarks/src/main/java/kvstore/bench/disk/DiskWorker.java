@@ -1,12 +1,15 @@
 package kvstore.bench.disk;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import kvstore.bench.process.ChildJob;
 import kvstore.bench.process.Measurements;
 import kvstore.bench.store.Subject;
+import kvstore.bench.store.SubjectProvider.Settings;
 import kvstore.bench.workload.IdleWait;
 import kvstore.bench.workload.Keys;
 import kvstore.bench.workload.MixedLoops;
@@ -14,12 +17,21 @@ import kvstore.bench.workload.OperationTimer;
 import kvstore.bench.workload.Plan;
 import kvstore.bench.workload.Workload;
 import kvstore.bench.workload.WorkloadLoops;
-import kvstore.io.FileTree;
 
 /** The child process that measures one store. Each result is named after its row in the report. */
 public final class DiskWorker {
+    static final String PUTS = "random puts/s";
+    static final String SLOWEST_PUT = "slowest of these puts, ms";
+    static final String SLOWEST_PACED_PUT = "slowest put at the peer's rate, ms";
+
     private static final int MANY_THREADS = 16;
     private static final int LARGE_VALUE_BYTES = 32 << 10;
+
+    private static final String READ = "read_bytes: ";
+    private static final String WRITTEN = "write_bytes: ";
+
+    /** The written bytes that never reached the disk, because their file was deleted first. */
+    private static final String CANCELLED = "cancelled_write_bytes: ";
 
     /** Compactions of gigabytes must finish before reads are measured. */
     private static final IdleWait IDLE = new IdleWait(3_000, 180_000);
@@ -37,10 +49,31 @@ public final class DiskWorker {
 
     public static void main(String[] arguments) throws Exception {
         DiskWorker worker = new DiskWorker(ChildJob.of(arguments));
-        worker.inNewStore(worker::smallValues);
-        worker.inNewStore(worker::queue);
-        worker.inNewStore(worker::largeValues);
+        IdleWait.ofDisk();
+        switch (Part.valueOf(worker.job.step())) {
+            case MIXED -> worker.withStore(worker.plan.settings(false), worker::smallValues);
+            case PACED -> worker.withStore(worker.plan.settings(false), worker::paced);
+            case QUEUE -> worker.withStore(worker.plan.settings(false), worker::queue);
+            case LARGE -> worker.withStore(worker.plan.settings(false), worker::largeValues);
+            case SORTED -> {
+                worker.withStore(worker.plan.settings(false), worker::sorted);
+                worker.withStore(new Settings(false, 1 << 20, 1 << 20, worker.plan.compression()), worker::heap);
+            }
+        }
         worker.measured.print();
+    }
+
+    /** The parts of the benchmark. Each has its own store and process. */
+    enum Part {
+        /** Random puts, followed by gets, scans and YCSB. */
+        MIXED,
+        /** Random puts at a limited rate. */
+        PACED,
+        QUEUE,
+        /** Random puts of large values. */
+        LARGE,
+        /** Gets after a fill in key order, which needs no compaction and so suits very large stores. */
+        SORTED
     }
 
     /** Workloads that share a store. */
@@ -49,12 +82,10 @@ public final class DiskWorker {
         void run(Subject store) throws Exception;
     }
 
-    private void inNewStore(Phase phase) throws Exception {
-        IdleWait.ofDisk();
-        try (Subject store = job.provider().open(Files.createDirectories(directory()), plan.settings(false))) {
+    private void withStore(Settings settings, Phase phase) throws Exception {
+        try (Subject store = job.provider().open(Files.createDirectories(directory()), settings)) {
             phase.run(store);
         }
-        FileTree.delete(directory());
     }
 
     private Path directory() {
@@ -65,11 +96,12 @@ public final class DiskWorker {
         MixedLoops mixed = new MixedLoops(store, plan, keys);
         long started = System.nanoTime();
         long slowestNanos = mixed.fill();
-        measured.add("random puts/s", plan.count() * 1e9 / (System.nanoTime() - started));
-        measured.add("slowest of these puts, ms", slowestNanos / 1e6);
+        measured.add(PUTS, plan.count() * 1e9 / (System.nanoTime() - started));
+        measured.add(SLOWEST_PUT, slowestNanos / 1e6);
         IDLE.await(directory());
         IdleWait.ofDisk();
-        reads(store);
+        gets(store);
+        scans(store);
         for (Workload workload : Workload.values()) {
             if (workload.isOfYcsb()) {
                 measured.add(
@@ -78,18 +110,46 @@ public final class DiskWorker {
         }
     }
 
-    private void reads(Subject store) throws Exception {
+    private void sorted(Subject store) throws Exception {
+        new WorkloadLoops(plan, keys).fill(store, 1, Keys::inOrder, WorkloadLoops.NO_LIMIT);
+        IDLE.await(directory());
+        IdleWait.ofDisk();
+        gets(store);
+    }
+
+    /** With a tiny memtable and cache, nearly all of the heap holds indexes and filters. */
+    private void heap(Subject store) throws Exception {
+        read(store, Workload.READRANDOM, MANY_THREADS, 1);
+        MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
+        memory.gc();
+        measured.add(
+                "Java heap, MB per million keys",
+                (double) memory.getHeapMemoryUsage().getUsed() / plan.count());
+    }
+
+    private void paced(Subject store) throws Exception {
+        measured.add(SLOWEST_PACED_PUT, new MixedLoops(store, plan, keys).fill() / 1e6);
+    }
+
+    private void gets(Subject store) throws Exception {
         read(store, Workload.READRANDOM, MANY_THREADS, 1); // warms up the JIT compiler and the caches
-        long before = bytesRead();
+        long before = ioBytes(READ);
         OperationTimer.Outcome gets = read(store, Workload.READRANDOM, 1, 100);
         measured.add("gets/s", gets.perSecond());
-        measured.add("KB read from disk per get", (bytesRead() - before) / 1e3 / gets.operations());
+        measured.add("KB read from disk per get", (ioBytes(READ) - before) / 1e3 / gets.operations());
         measured.add(
                 "gets/s, 16 threads",
                 read(store, Workload.READRANDOM, MANY_THREADS, 200).perSecond());
+    }
+
+    private void scans(Subject store) throws Exception {
         measured.add(
                 "scans of 51 keys/s", read(store, Workload.SEEKRANDOM, 1, 300).perSecond());
-        measured.add("full scan, keys/s", read(store, Workload.READSEQ, 1, 400).perSecond());
+        read(store, Workload.READHOT, MANY_THREADS, 400); // caches a working set
+        measured.add("full scan, keys/s", read(store, Workload.READSEQ, 1, 500).perSecond());
+        long before = ioBytes(READ);
+        read(store, Workload.READHOT, 1, 400);
+        measured.add("MB of hot keys reread after that scan", (ioBytes(READ) - before) / 1e6);
     }
 
     /** @param seed differs between calls, so that a workload does not find its keys cached by the previous one */
@@ -106,9 +166,12 @@ public final class DiskWorker {
 
     private void largeValues(Subject store) throws Exception {
         Plan large = planOf(Math.max(1, plan.payloadBytes() / LARGE_VALUE_BYTES), LARGE_VALUE_BYTES, 1, plan.seed());
+        long before = ioBytes(WRITTEN) - ioBytes(CANCELLED);
         long started = System.nanoTime();
         new MixedLoops(store, large, new Keys(large.count(), large.seed())).fill();
         measured.add("puts/s of 32 KB values", large.count() * 1e9 / (System.nanoTime() - started));
+        double written = ioBytes(WRITTEN) - ioBytes(CANCELLED) - before;
+        measured.add("bytes written to disk per byte of these values", written / large.payloadBytes());
     }
 
     private Plan planOf(long count, int valueBytes, int threads, long seed) {
@@ -124,9 +187,8 @@ public final class DiskWorker {
                 .with(plan.compression(), plan.compressiblePercent(), 0);
     }
 
-    /** Returns the bytes that this process has read from storage, as opposed to the page cache. */
-    private static long bytesRead() throws IOException {
-        String field = "read_bytes: ";
+    /** Returns a count of this process's traffic with storage, as opposed to the page cache. */
+    private static long ioBytes(String field) throws IOException {
         return Files.readAllLines(Path.of("/proc/self/io")).stream()
                 .filter(line -> line.startsWith(field))
                 .mapToLong(line -> Long.parseLong(line.substring(field.length())))

@@ -83,16 +83,19 @@ public final class MixedLoops {
                 .outcome();
     }
 
-    /** Puts all keys of the plan in random order, and returns the duration of the slowest put in nanoseconds. */
-    public long fill() throws IOException {
+    /**
+     * Puts all keys of the plan in random order, at the plan's rate limit, and returns the duration of the slowest put
+     * in nanoseconds.
+     */
+    public long fill() throws Exception {
         long slowest = 0;
-        long before = System.nanoTime();
+        RateLimiter pace = new RateLimiter(plan.writesPerSecond());
         for (long i = 0; i < plan.count(); i++) {
             keys.shuffled(i, key);
+            pace.await(i);
+            long before = System.nanoTime();
             store.put(key, values.get(i));
-            long after = System.nanoTime();
-            slowest = Math.max(slowest, after - before);
-            before = after;
+            slowest = Math.max(slowest, System.nanoTime() - before);
         }
         return slowest;
     }

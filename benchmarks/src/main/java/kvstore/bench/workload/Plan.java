@@ -16,7 +16,7 @@ import kvstore.bench.store.SubjectProvider;
  *     completion
  * @param compression the compression for stores that support it
  * @param compressiblePercent the percentage of each value that is one repeated byte; the rest is random
- * @param writesPerSecond the rate limit of the writer in readwhilewriting, or 0 for no limit
+ * @param writesPerSecond the rate limit of the writer in readwhilewriting and in a paced fill, or 0 for no limit
  */
 public record Plan(
         List<Workload> workloads,
