@@ -91,7 +91,7 @@ public final class DelayProxy implements Closeable {
 
     /** Closes all current connections, which loses the bytes in transit. New connections still work. */
     public void cut() throws IOException {
-        for (Socket socket : sockets) {
+        for (Socket socket : List.copyOf(sockets)) {
             sockets.remove(socket);
             socket.close();
         }
