@@ -63,7 +63,7 @@ public final class TransactionsWorker {
         this.keys = Integer.parseInt(arguments[4]);
     }
 
-    /** @param arguments the suite, the store, a directory, the seconds per measurement and the number of accounts */
+    /** Takes the suite, the store, a directory, the seconds per measurement and the number of accounts. */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         TransactionsWorker worker = new TransactionsWorker(arguments);
         switch (Suite.valueOf(arguments[0])) {
