@@ -2,6 +2,7 @@ package kvstore.ports;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -55,7 +56,7 @@ public final class DelayProxy implements Closeable {
             }
         } catch (IOException e) {
             if (!listening.isClosed()) {
-                System.err.println("the proxy cannot accept a connection: " + e.getMessage());
+                throw new UncheckedIOException("the proxy cannot accept a connection", e);
             }
         }
     }
