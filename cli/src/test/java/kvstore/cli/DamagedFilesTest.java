@@ -36,7 +36,7 @@ class DamagedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"STORE", "INVENTORY", "wal.log", "sstable_0.db", "sstable_1.db"})
-    @DisplayName("P5: a flipped bit")
+    @DisplayName("P5: a flipped bit is reported as corruption")
     void aFlippedBitIsNamed(String name) throws IOException {
         byte[] bytes = Files.readAllBytes(data.resolve(name));
         bytes[10] ^= 4;
@@ -47,7 +47,7 @@ class DamagedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"STORE", "INVENTORY", "wal.log", "sstable_0.db", "sstable_1.db"})
-    @DisplayName("P5: a file cut to its half")
+    @DisplayName("P5: a file truncated by half is reported as corruption")
     void aCutFileIsNamed(String name) throws IOException {
         byte[] bytes = Files.readAllBytes(data.resolve(name));
         Files.write(data.resolve(name), Arrays.copyOf(bytes, bytes.length / 2));
@@ -57,7 +57,7 @@ class DamagedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"STORE", "wal.log", "sstable_0.db", "sstable_1.db"})
-    @DisplayName("P5.2: a file that is gone")
+    @DisplayName("P5.2: a missing file is reported as corruption")
     void aMissingFileIsNamed(String name) throws IOException {
         Files.delete(data.resolve(name));
 
@@ -65,7 +65,7 @@ class DamagedFilesTest {
     }
 
     @Test
-    @DisplayName("P5.3: two tables that changed places")
+    @DisplayName("P5.3: two swapped tables are reported as corruption")
     void swappedTablesAreNamed() throws IOException {
         byte[] older = Files.readAllBytes(data.resolve("sstable_0.db"));
         Files.copy(data.resolve("sstable_1.db"), data.resolve("sstable_0.db"), StandardCopyOption.REPLACE_EXISTING);
@@ -75,7 +75,7 @@ class DamagedFilesTest {
     }
 
     @Test
-    @DisplayName("P5.3: a log that was cut exactly where its last record ends, so that it looks like any other log")
+    @DisplayName("P5.3: a log truncated at a record boundary is detected")
     void aLogThatLacksItsEndIsNamed() throws IOException {
         byte[] bytes = Files.readAllBytes(data.resolve("wal.log"));
         Files.write(data.resolve("wal.log"), Arrays.copyOf(bytes, 36));
@@ -85,7 +85,7 @@ class DamagedFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"wal.log", "sstable_0.db"})
-    @DisplayName("P5: inspect shows what it can, and says where the damage is")
+    @DisplayName("P5: inspect shows the readable fields and the location of the corruption")
     void inspectSaysWhereTheDamageIs(String name) throws IOException {
         byte[] bytes = Files.readAllBytes(data.resolve(name));
         bytes[40] ^= 4;

@@ -60,7 +60,7 @@ class NewerFormatTest {
     }
 
     @Test
-    @DisplayName("a version that its checksum does not confirm is damage, with status 3")
+    @DisplayName("a version with a wrong checksum is corruption, with status 3")
     void aVersionThatItsChecksumDoesNotConfirmIsDamage() throws IOException {
         byte[] damaged = Files.readAllBytes(table);
         LittleEndian.putInt(damaged, damaged.length - FOOTER_BYTES + VERSION, 3);

@@ -50,7 +50,7 @@ public final class ExpiringValue {
     /** Formats the deadline for display. */
     public static String deadlineText(byte[] bytes, int offset) {
         long deadline = deadline(bytes, offset);
-        return deadline == NEVER ? "for ever" : Instant.ofEpochMilli(deadline).toString();
+        return deadline == NEVER ? "forever" : Instant.ofEpochMilli(deadline).toString();
     }
 
     /**

@@ -88,7 +88,7 @@ public interface Consensus<E, R> extends Closeable {
      * Changes the membership, if this member is the leader. New members catch up first. Returns once a majority has
      * accepted the change.
      *
-     * @throws SilentMemberException if a new member is unreachable, in which case the membership is unchanged
+     * @throws MemberUnreachableException if a new member is unreachable, in which case the membership is unchanged
      */
     void change(Configuration wanted) throws IOException;
 

@@ -17,7 +17,7 @@ class BackgroundThreadsTest {
     private final Executor threads = BackgroundThreads.named("kvstore-test");
 
     @Test
-    @DisplayName("a task never waits for another one, however long that takes")
+    @DisplayName("a task never waits for another task")
     void everyTaskHasAThreadForItself() {
         CountDownLatch bothAreRunning = new CountDownLatch(2);
 
@@ -28,7 +28,7 @@ class BackgroundThreadsTest {
     }
 
     @Test
-    @DisplayName("the threads keep no program alive, and no application in memory")
+    @DisplayName("the threads neither keep the JVM alive nor retain the application's classes")
     void threadsHoldOnToNothing() {
         Thread thread =
                 CompletableFuture.supplyAsync(Thread::currentThread, threads).join();
@@ -39,7 +39,7 @@ class BackgroundThreadsTest {
     }
 
     @Test
-    @DisplayName("a thread that has nothing to do ends by itself")
+    @DisplayName("an idle thread terminates")
     void idleThreadsEnd() throws InterruptedException {
         Thread thread =
                 CompletableFuture.supplyAsync(Thread::currentThread, threads).join();

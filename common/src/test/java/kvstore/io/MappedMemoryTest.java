@@ -103,7 +103,7 @@ class MappedMemoryTest {
     }
 
     @Test
-    @DisplayName("touching every page finds the one that is missing")
+    @DisplayName("touching every page detects a missing page")
     void touchFindsAMissingPage() throws IOException {
         assertThat(mapping.memory().touch()).isTrue();
 

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
 /** Tests the oracle: a store with illegal contents is rejected, for the right reason. */
-@DisplayName("The laboratory itself")
+@DisplayName("The commit history of the crash laboratory")
 class CommitHistoryTest {
     private final CommitHistory commits = new CommitHistory(new TreeMap<>());
     private KeyValueStore store;

@@ -36,8 +36,7 @@ class KeptInputsTest {
 
     @ParameterizedTest
     @MethodSource("tables")
-    @DisplayName(
-            "P5: a table that is kept as an input is read with all its entries, by each engine that knows its format")
+    @DisplayName("P5: each engine that supports its format reads all entries of a seed table")
     void aKeptTableIsRead(Path input) throws IOException {
         byte[] table = Files.readAllBytes(input);
 
@@ -51,7 +50,7 @@ class KeptInputsTest {
     }
 
     @Test
-    @DisplayName("P5: the manifest that is kept as an input is one for which only its tables are missing")
+    @DisplayName("P5: the seed manifest is valid, apart from its missing tables")
     void aKeptManifestIsRead() throws IOException {
         List<Path> manifests = sound("anyBytesAsAManifest").toList();
 
@@ -66,7 +65,7 @@ class KeptInputsTest {
 
     @ParameterizedTest
     @MethodSource("tables")
-    @DisplayName("P5: checksums that are right already stay as they are, and wrong ones are put right, in tables")
+    @DisplayName("P5: checksum repair keeps correct checksums and fixes wrong ones, in tables")
     void checksumsOfTablesArePutRight(Path input) throws IOException {
         byte[] sound = Files.readAllBytes(input);
 
@@ -76,7 +75,7 @@ class KeptInputsTest {
 
     @ParameterizedTest
     @MethodSource("logs")
-    @DisplayName("P5: checksums that are right already stay as they are, and wrong ones are put right, in logs")
+    @DisplayName("P5: checksum repair keeps correct checksums and fixes wrong ones, in logs")
     void checksumsOfLogsArePutRight(Path input) throws IOException {
         byte[] sound = Files.readAllBytes(input);
 
@@ -86,8 +85,7 @@ class KeptInputsTest {
 
     @ParameterizedTest
     @MethodSource("lines")
-    @DisplayName(
-            "P5: checksums that are right already stay as they are, and wrong ones are put right, in files of lines")
+    @DisplayName("P5: checksum repair keeps correct checksums and fixes wrong ones, in text files")
     void checksumsOfLinesArePutRight(Path input) throws IOException {
         byte[] sound = Files.readAllBytes(input);
 

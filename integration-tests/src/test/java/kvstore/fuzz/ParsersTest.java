@@ -36,7 +36,7 @@ import org.junit.jupiter.api.DisplayName;
  * file is read twice, the second time with repaired checksums. {@code docs/labs/damage.md} explains how to fuzz for new
  * inputs.
  */
-@DisplayName("P5, P10: any bytes give the documented errors and no others")
+@DisplayName("P5, P10: arbitrary bytes cause only the documented errors")
 @LongTest
 public class ParsersTest {
     private static final Path FILE = Path.of("/data/file");

@@ -66,7 +66,7 @@ class CheckpointIT {
     }
 
     @Test
-    @DisplayName("P15: only who asks for links gets tables that are shared")
+    @DisplayName("P15: tables are shared only if hard links are requested")
     void tablesAreSharedIfThatIsAskedFor() throws IOException {
         Path linked = temporary.resolve("linked");
         Path copied = temporary.resolve("copied");
@@ -110,7 +110,7 @@ class CheckpointIT {
     }
 
     @Test
-    @DisplayName("P15: a checkpoint may lie inside the store, but not under a name of the store's own")
+    @DisplayName("P15: a checkpoint may be inside the store's directory, but not under a reserved name")
     void aCheckpointInsideTheStoreDoesNotDisturbIt() throws IOException {
         try (KeyValueStore store = storeWithATable()) {
             store.checkpoint(data().resolve("monday"));
@@ -129,7 +129,7 @@ class CheckpointIT {
     }
 
     @Test
-    @DisplayName("P15: a checkpoint that a crash cut off is no store, and not an empty one either")
+    @DisplayName("P15: a checkpoint interrupted by a crash does not open, not even as an empty store")
     void aCheckpointThatWasCutOffDoesNotOpen() throws IOException {
         SimulatedDisk disk = new SimulatedDisk();
         int begun;
@@ -164,7 +164,7 @@ class CheckpointIT {
     }
 
     @Test
-    @DisplayName("P7, P15: a checkpoint that does not fit gives its space back, and the store goes on")
+    @DisplayName("P7, P15: a checkpoint that does not fit frees its space, and the store keeps working")
     void aCheckpointThatDoesNotFitLeavesNothing() throws IOException {
         SimulatedDisk disk = new SimulatedDisk();
         byte[] value = new byte[10_000];

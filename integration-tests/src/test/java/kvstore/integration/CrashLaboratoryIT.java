@@ -40,8 +40,7 @@ class CrashLaboratoryIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
-    @DisplayName(
-            "P1, P2, P3, P4, P8: after any power cut, in a recovery too, all that is owed is there, without a hole")
+    @DisplayName("P1, P2, P3, P4, P8: a power cut, even during recovery, leaves a prefix with all durable writes")
     void anyPowerCutLeavesAPrefixOfTheCommitsWithAllThatIsOwed(StorageEngine engine) throws IOException {
         int target = engine.name().equals("lsm") ? STATES_LSM : STATES_OTHERS;
         CrashLaboratory laboratory = new CrashLaboratory(THREADS);
@@ -77,8 +76,7 @@ class CrashLaboratoryIT {
 
     @ParameterizedTest
     @MethodSource("someEngines")
-    @DisplayName(
-            "The laboratory itself: an engine that forgets to force is found out, and its states can be seen again")
+    @DisplayName("Self-test: a missing fsync is detected, and the crash state can be replayed")
     void anEngineThatForgetsToForceIsFoundOut(StorageEngine engine) throws IOException {
         for (OperationKind forgotten : Sample.oneIn(2, List.of(OperationKind.FORCE, OperationKind.FORCE_DIRECTORY))) {
             StorageEngine forgetful = new NoFsyncEngine(engine, forgotten);
@@ -104,7 +102,7 @@ class CrashLaboratoryIT {
 
     @ParameterizedTest
     @MethodSource("someEngines")
-    @DisplayName("The laboratory itself: a disk that was opened before is no different one, whatever led to it")
+    @DisplayName("Self-test: identical disks are deduplicated, whatever their history")
     void aDiskCountsOnce(StorageEngine engine) throws IOException {
         CrashLaboratory laboratory = new CrashLaboratory(THREADS);
 

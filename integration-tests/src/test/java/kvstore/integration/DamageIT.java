@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import kvstore.StorageEngine;
 import kvstore.choice.CaseFilter;
+import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.PlantedBug;
-import kvstore.lab.bugs.Planting;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.lab.damage.CorruptionKind;
 import kvstore.lab.damage.DamageLaboratory;
@@ -66,8 +66,7 @@ class DamageIT {
 
     @ParameterizedTest
     @MethodSource("engines")
-    @DisplayName(
-            "P5: damage is found and named, with nothing changed, or it changes no answer; what is not noticed is known")
+    @DisplayName("P5: corruption is reported without changing a file, or affects no result; the exceptions are known")
     void damageIsNamedOrHarmless(StorageEngine engine) throws IOException {
         DamageReport report = laboratory(engine).run();
 
@@ -96,10 +95,10 @@ class DamageIT {
         "block-checksum-ignored, leveled, 'closed: FLIPPED sstable_0.db offset 2 ', verify finds damage",
         "another-table-taken, leveled, closed: SWAPPED_FILES, wrong answers"
     })
-    @DisplayName("The laboratory itself: an engine that takes damage for data is found out")
+    @DisplayName("Self-test: an engine that returns corrupt data is detected")
     void anEngineThatTakesDamageForDataIsFoundOut(String bug, String engine, String injuries, String why)
             throws IOException {
-        StorageEngine planted = new Planting(SourceTree.find())
+        StorageEngine planted = new BugInjector(SourceTree.find())
                 .plant(PlantedBug.named(bug).in(engine))
                 .get(0);
 

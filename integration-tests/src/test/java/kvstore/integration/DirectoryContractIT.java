@@ -64,7 +64,7 @@ class DirectoryContractIT {
     }
 
     @Test
-    @DisplayName("P15: a checkpoint is a store of its own")
+    @DisplayName("P15: a checkpoint is an independent store")
     void checkpointIsIndependent() throws IOException {
         store.put(bytes("a"), bytes("1"));
         store.flush();
@@ -131,7 +131,7 @@ class DirectoryContractIT {
     }
 
     @Test
-    @DisplayName("P9: a second open fails, by whatever path, and harms nothing")
+    @DisplayName("P9: a second open fails through any path, and changes nothing")
     void aDirectoryHasOneOwner() throws IOException {
         store.put(bytes("a"), bytes("1"));
         Path link = Files.createSymbolicLink(temporary.resolve("link"), directory);
@@ -159,7 +159,7 @@ class DirectoryContractIT {
 
     @ParameterizedTest
     @EnumSource
-    @DisplayName("P9: a store whose directory was replaced writes nothing there, and says so")
+    @DisplayName("P9: a store whose directory was replaced reports that, and writes nothing there")
     @LongTest
     void aReplacedDirectoryIsLeftAlone(Interference interference) throws IOException {
         Path backup = temporary.resolve("backup");
@@ -224,7 +224,7 @@ class DirectoryContractIT {
     }
 
     @Test
-    @DisplayName("P5.2: data without the file that says whose it is are not touched")
+    @DisplayName("P5.2: data files without their STORE file are not modified")
     void dataWithoutTheirStoreFileAreRefused() throws IOException {
         store.put(bytes("a"), bytes("1"));
         store.close();
@@ -250,7 +250,7 @@ class DirectoryContractIT {
     }
 
     @Test
-    @DisplayName("P16.2: a directory that cannot be one is a clear error")
+    @DisplayName("P16.2: an invalid directory path causes a clear error")
     void aFileIsNoDirectory() throws IOException {
         Path file = Files.writeString(temporary.resolve("file"), "mine");
 
@@ -266,7 +266,7 @@ class DirectoryContractIT {
     }
 
     @Test
-    @DisplayName("P16.3: files of others are left alone")
+    @DisplayName("P16.3: other programs' files are not modified")
     void foreignFilesStay() throws IOException {
         store.put(bytes("a"), bytes("1"));
         store.close();

@@ -73,7 +73,8 @@ class DiskFullIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
-    @DisplayName("P7: a full disk is a clear error; nothing is lost, reads go on, and so do writes once there is room")
+    @DisplayName(
+            "P7: a full disk causes a clear error and loses nothing; reads continue, and writes resume after space is freed")
     void aFullDiskLosesNothing(StorageEngine engine) throws IOException {
         NavigableMap<String, String> acknowledged = new TreeMap<>();
         disk.leavePages(200);
@@ -92,7 +93,8 @@ class DiskFullIT {
 
     @ParameterizedTest
     @MethodSource("enginesAndModes")
-    @DisplayName("P7, P6, P1.2, P16.3: a disk that is full anywhere in a flush loses nothing; half a table is removed")
+    @DisplayName(
+            "P7, P6, P1.2, P16.3: a full disk at any step of a flush loses nothing, and the partial table is deleted")
     void aDiskThatFillsUpInAFlushLosesNothing(StorageEngine engine, Durability durability) throws IOException {
         int pages = 0;
         while (pages < MAX_PAGES && !flushWithRoomFor(pages, engine, durability)) {
@@ -133,7 +135,7 @@ class DiskFullIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
-    @DisplayName("P5: a store can be checked where nothing can be written, such as a backup")
+    @DisplayName("P5: a store can be verified on a read-only medium, such as a backup")
     void aStoreOnAFileSystemThatCanOnlyBeReadCanBeVerified(StorageEngine engine) throws IOException {
         try (KeyValueStore store = engine.open(directory, options(Durability.OS))) {
             fill(store, 10, new TreeMap<>());
@@ -145,7 +147,8 @@ class DiskFullIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
-    @DisplayName("P7.1, P8, P16.3: a disk that is full anywhere in a recovery loses nothing; with room it is recovered")
+    @DisplayName(
+            "P7.1, P8, P16.3: a full disk at any step of recovery loses nothing, and recovery succeeds after space is freed")
     void aDiskThatFillsUpInARecoveryLosesNothing(StorageEngine engine) throws IOException {
         NavigableMap<String, String> acknowledged = new TreeMap<>();
         Path killed = killed(engine, acknowledged);

@@ -69,7 +69,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P13: a value is there until it is overwritten or deleted")
+    @DisplayName("P13: a value is readable until it is overwritten or deleted")
     void getReturnsAValueUntilOverwrittenOrDeleted() throws IOException {
         assertThat(store.get(bytes("k"))).isNull();
 
@@ -85,7 +85,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P13: the same in memory, on disk, and after reopening")
+    @DisplayName("P13: reads return the same values from memory, from disk, and after reopening")
     void flushedAndReopenedDataReadAlike() throws IOException {
         store.put(bytes("a"), bytes("1"));
         store.put(bytes("b"), bytes("1"));
@@ -102,7 +102,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P13.1: an empty value is a value")
+    @DisplayName("P13.1: an empty value differs from a missing key")
     void anEmptyValueIsAValue() throws IOException {
         store.put(bytes("k"), new byte[0]);
         assertThat(store.get(bytes("k"))).isEmpty();
@@ -137,7 +137,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P14.1: arrays handed in may be reused, arrays handed out belong to the caller")
+    @DisplayName("P14.1: the caller may reuse argument arrays, and owns returned arrays")
     void arraysAreNotShared() throws IOException {
         byte[] key = bytes("k");
         byte[] value = bytes("v");
@@ -197,7 +197,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P10.1: the longest key and the longest value are taken, kept and found again")
+    @DisplayName("P10.1: the longest key and the longest value are stored and read back")
     @LongTest
     void theLimitsThemselvesAreTaken() throws IOException {
         byte[] longKey = new byte[Limits.MAX_KEY_BYTES];
@@ -237,7 +237,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P13.3: a scan shows a range in order, either way round")
+    @DisplayName("P13.3: a scan returns a range in order, in both directions")
     void rangesOfAllKindsAreWalkedBothWays() throws IOException {
         for (String key : List.of("a", "b", "ba", "bb", "c", "d")) {
             store.put(bytes(key), bytes(key));
@@ -259,7 +259,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P11.2: a scan shows the store as of its call")
+    @DisplayName("P11.2: a scan sees the store as of the call")
     void aScanDoesNotSeeLaterWrites() throws IOException {
         store.put(bytes("a"), bytes("1"));
         store.put(bytes("b"), bytes("1"));
@@ -280,7 +280,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P11.3: a snapshot is not moved by later writes and flushes")
+    @DisplayName("P11.3: later writes and flushes do not change a snapshot")
     void aSnapshotStays() throws IOException {
         store.put(bytes("a"), bytes("1"));
         store.put(bytes("b"), bytes("1"));
@@ -305,7 +305,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P14.2: a cursor that stands on no entry, a closed cursor and a closed snapshot say so")
+    @DisplayName("P14.2: an unpositioned cursor, a closed cursor and a closed snapshot throw")
     void cursorsAndSnapshotsAreUsedInOrder() throws IOException {
         store.put(bytes("a"), bytes("1"));
         Cursor cursor = store.scan(KeyRange.all());
@@ -329,7 +329,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P14.2: a closed store says so, and so do its snapshots and cursors; closing twice is fine")
+    @DisplayName("P14.2: a closed store throws, as do its snapshots and cursors; close is idempotent")
     void nothingWorksAfterClose() throws IOException {
         store.put(bytes("a"), bytes("1"));
         Snapshot snapshot = store.snapshot();
@@ -361,7 +361,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P14.3: figures begin with memtable_size and num_sstables")
+    @DisplayName("P14.3: statistics begin with memtable_size and num_sstables")
     void statsBeginWithTheMetricsOfTheShell() throws IOException {
         store.put(bytes("a"), new byte[1000]);
 
@@ -374,7 +374,7 @@ class EngineContractIT {
     }
 
     @Test
-    @DisplayName("P12.1: an interrupted caller gets its work done and harms nobody")
+    @DisplayName("P12.1: an interrupted call completes, and does not affect other threads")
     void interruptAffectsNoOtherCaller() throws IOException {
         for (int i = 0; i < 20; i++) {
             Thread.currentThread().interrupt();

@@ -48,7 +48,7 @@ class EngineModelIT {
 
     @ParameterizedTest
     @MethodSource("enginesAndMemtables")
-    @DisplayName("P13, P3.1, P13.3, P11.3, P1.3, P15: a store answers like a map in memory")
+    @DisplayName("P13, P3.1, P13.3, P11.3, P1.3, P15: a store behaves like an in-memory map")
     void aStoreAnswersLikeAMap(StorageEngine engine, long memtableBytes) throws IOException {
         int rounds = engine instanceof ServedEngine ? ROUNDS_SERVED : ROUNDS;
         for (int round = 0; round < rounds; round++) {

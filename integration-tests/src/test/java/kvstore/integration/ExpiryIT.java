@@ -107,7 +107,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("P13.4: an entry is there up to its last millisecond, and not after it, for every way to read")
+    @DisplayName("P13.4: every kind of read sees an entry until its last millisecond, and not later")
     void keyIsVisibleExactlyUntilItsDeadline() throws IOException {
         store.put(bytes("a"), bytes("stays"));
         store.put(KEY, bytes("v"), SECOND);
@@ -134,7 +134,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("P13.4: an entry tells how long it still has, and one that stays tells nothing")
+    @DisplayName("P13.4: an entry reports its remaining TTL, if it has one")
     void entryReportsItsRemainingTtl() throws IOException {
         store.put(KEY, bytes("v"), Duration.ofSeconds(10));
         store.put(bytes("z"), bytes("stays"));
@@ -158,8 +158,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName(
-            "P13.4: the time counts from the write, also of a batch that was made long before, or is written again")
+    @DisplayName("P13.4: a TTL starts at the write, even if the batch was built earlier or is reused")
     void theTimeCountsFromTheWrite() throws IOException {
         WriteBatch batch = new WriteBatch().put(KEY, bytes("v"), SECOND);
         for (int i = 0; i < 2; i++) {
@@ -173,7 +172,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("P13.4: a put or a delete ends a time to live, and one can be carried over")
+    @DisplayName("P13.4: a put or a delete clears a TTL, and a TTL can be carried over")
     void laterWritesDecide() throws IOException {
         store.put(KEY, bytes("v"), SECOND);
         store.put(KEY, bytes("stays"));
@@ -190,7 +189,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("P13.5: what has expired hides older values, also when tables were merged")
+    @DisplayName("P13.5: an expired entry hides older values, even after compaction")
     void anExpiredEntryHidesOlderValues() throws Exception {
         store.put(KEY, bytes("old"));
         store.flush();
@@ -211,7 +210,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("P11.3: snapshots and scans see the entries of their own moment")
+    @DisplayName("P11.3: snapshots and scans evaluate TTLs as of their creation")
     void aSnapshotSeesTheEntriesOfItsMoment() throws IOException {
         store.put(KEY, bytes("v"), SECOND);
         try (Snapshot snapshot = store.snapshot();
@@ -230,7 +229,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("P13.5: what was seen to have expired never comes back, whatever a crash leaves and the clock says")
+    @DisplayName("P13.5: an entry that was seen to be expired never reappears, despite crashes and clock changes")
     void expiredKeysStayExpiredAfterACrash() throws IOException {
         store.put(KEY, bytes("v"), SECOND);
         store.put(bytes("long"), bytes("v"), Duration.ofHours(3));
@@ -249,7 +248,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("P13.6: if the clock is set back, times to live stay what they are")
+    @DisplayName("P13.6: setting the clock back does not change remaining TTLs")
     void aClockThatIsSetBackChangesNoTimeToLive() throws IOException {
         store.put(KEY, bytes("v"), SECOND);
         time.wallMillis.addAndGet(-Duration.ofDays(400).toMillis());
@@ -376,7 +375,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("the space of what has expired is free after a compaction, or when the log of map is written anew")
+    @DisplayName("a compaction, or a log rewrite in map, reclaims the space of expired entries")
     @LongTest
     void theSpaceIsFreed() throws Exception {
         assumeThat(engine.name()).isNotEqualTo("lsm"); // the lsm engine never compacts
@@ -397,7 +396,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("a store has the format of earlier versions until the first entry that expires")
+    @DisplayName("a store keeps the earlier format until its first entry with a TTL")
     void aStoreGetsTheNewFormatWithTheFirstSuchEntry() throws IOException {
         store.put(KEY, bytes("v"));
         reopen();
@@ -415,7 +414,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("P13.4: a copy has the same times to live")
+    @DisplayName("P13.4: a copy of a store has the same TTLs")
     void aCheckpointKeepsTimesToLive() throws IOException {
         Path copy = Path.of("/copy");
         store.put(KEY, bytes("v"), SECOND);
@@ -430,7 +429,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("P13: a value that looks like one with a deadline is a value like others")
+    @DisplayName("P13: a value that resembles an encoded deadline is an ordinary value")
     void aValueThatLooksLikeOneThatExpiresStays() throws IOException {
         byte[] lookalike = storedFormOf(bytes("v"));
         store.put(KEY, lookalike);
@@ -452,7 +451,7 @@ class ExpiryIT {
     }
 
     @Test
-    @DisplayName("P10.2: a time to live under a millisecond, and a value that is too long, are rejected")
+    @DisplayName("P10.2: a TTL under a millisecond and an oversized value are rejected")
     void inputBeyondLimitsIsRejected() throws IOException {
         assertThatThrownBy(() -> store.put(KEY, bytes("v"), Duration.ZERO))
                 .isInstanceOf(IllegalArgumentException.class)

@@ -77,8 +77,7 @@ class FaultIT {
     @ParameterizedTest
     @MethodSource("enginesAndScenarios")
     @DisplayName(
-            "P6, P6.1, P7, P12.2, P1, P2, P3, P8, P15: an operation that fails stops the writes, or nothing, and loses"
-                    + " nothing acknowledged")
+            "P6, P6.1, P7, P12.2, P1, P2, P3, P8, P15: a failed disk operation at most stops writes, and loses no acknowledged write")
     void anOperationThatFailsLosesNothing(StorageEngine engine, FaultScenario scenario) throws IOException {
         FaultLaboratory laboratory = new FaultLaboratory(engine, scenario, Setting.seed());
         String prefix = prefix(engine, scenario);
@@ -107,7 +106,7 @@ class FaultIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
-    @DisplayName("The laboratory itself: a failure prints a promise, the seed, and a command that brings it back")
+    @DisplayName("Self-test: a failure prints the promise, the seed, and the command that reproduces it")
     void aFailureCanBeBroughtBackByItsCommand(StorageEngine engine) throws IOException {
         StorageEngine forgetful = new NoFsyncEngine(engine, OperationKind.FORCE);
         FaultLaboratory laboratory = new FaultLaboratory(forgetful, FaultScenario.COMMITS, Setting.seed());

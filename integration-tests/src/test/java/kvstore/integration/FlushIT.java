@@ -29,7 +29,7 @@ class FlushIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
-    @DisplayName("P13: what was flushed reads like what was not")
+    @DisplayName("P13: flushed and unflushed entries read alike")
     void seventyThousandKeysMakeATableAndReadBack(StorageEngine engine) throws IOException {
         StoreOptions options = StoreOptions.defaults().withDurability(Durability.OS);
         byte[] value = new byte[1024];
@@ -77,7 +77,7 @@ class FlushIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"lsm", "leveled"})
-    @DisplayName("P8.1: what a recovery has to read of logs is a few memtables' worth, however much was written")
+    @DisplayName("P8.1: recovery replays only a few memtables' worth of logs, however much was written")
     void logsStayShortHoweverMuchIsWritten(String name) throws IOException {
         StorageEngine engine = StorageEngine.named(name);
         SimulatedDisk disk = new SimulatedDisk();

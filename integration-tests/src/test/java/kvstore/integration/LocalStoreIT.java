@@ -151,7 +151,7 @@ class LocalStoreIT {
     }
 
     @Test
-    @DisplayName("P6: a flush that fails is reported to those who wait for it, and to those who come later")
+    @DisplayName("P6: a failed flush is reported to waiting callers and to later ones")
     void aFlushThatFailsEndsTheFutures() throws IOException {
         LocalStore store = open(options().withDurability(Durability.NONE));
         writeNumbered(store, 1);

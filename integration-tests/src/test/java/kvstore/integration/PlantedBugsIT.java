@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import kvstore.StorageEngine;
 import kvstore.choice.CaseFilter;
 import kvstore.lab.BrokenPromise;
+import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.PlantedBug;
-import kvstore.lab.bugs.Planting;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.lab.experiments.SmallExperiment;
 import kvstore.lab.experiments.Verdict;
@@ -72,10 +72,9 @@ class PlantedBugsIT {
 
     @ParameterizedTest
     @MethodSource("bugs")
-    @DisplayName(
-            "a planted bug that breaks this promise is caught by its experiment, for what it breaks, in every engine that has it:")
+    @DisplayName("each planted bug that violates this promise is detected by its experiment, in every affected engine:")
     void everyPlantedBugIsCaught(PlantedBug bug) throws IOException {
-        for (StorageEngine engine : new Planting(SourceTree.find()).plant(bug)) {
+        for (StorageEngine engine : new BugInjector(SourceTree.find()).plant(bug)) {
             Verdict verdict = bug.experiment().on(engine, Engines.seed());
 
             assertThat(verdict.broken())
@@ -114,7 +113,7 @@ class PlantedBugsIT {
 
     @ParameterizedTest
     @MethodSource("enginesAndExperiments")
-    @DisplayName("the same experiments raise no alarm about the engines as they are")
+    @DisplayName("the same experiments report no violation for the unmodified engines")
     void correctEngineRaisesNoAlarm(StorageEngine engine, SmallExperiment experiment) {
         Verdict verdict = experiment.on(engine, Engines.seed());
 

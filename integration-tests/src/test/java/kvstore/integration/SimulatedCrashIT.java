@@ -48,7 +48,7 @@ class SimulatedCrashIT {
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
     @DisplayName(
-            "P1, P2, P3, P4, P8: forced in the background or not, a prefix of the commits is there, and stays there")
+            "P1, P2, P3, P4, P8: with or without background fsyncs, a crash leaves a prefix of the commits, which is then durable")
     void anyPowerCutInModeIntervalLeavesAPrefixOfTheCommits(StorageEngine engine) throws IOException {
         Durability durability = Durability.INTERVAL;
         long seed = Engines.seed();
@@ -65,7 +65,7 @@ class SimulatedCrashIT {
 
     @ParameterizedTest
     @MethodSource("enginesAndModes")
-    @DisplayName("P1, P4: kill -9 loses nothing that was acknowledged, nor does a power cut after what was read then")
+    @DisplayName("P1, P4: kill -9 loses no acknowledged write, and a later power cut loses nothing that was read")
     void aKillLosesNothingAndWhatIsReadAfterItStays(StorageEngine engine, Durability durability) throws IOException {
         long seed = Engines.seed();
         CrashScenario scenario = CrashScenario.onNewDisk(engine, durability, seed);

@@ -97,8 +97,7 @@ class StoreWithoutLogIT {
 
     /** Each round opens the state that the previous crash left. */
     @Test
-    @DisplayName(
-            "P1, P2, P8: whatever modes follow one another, a crash at any moment leaves what was durable, and a prefix")
+    @DisplayName("P1, P2, P8: in any sequence of durability modes, a crash leaves a prefix with all durable writes")
     void crashesBetweenModesLeaveWhatWasDurable() throws IOException {
         SplittableRandom random = new SplittableRandom(Setting.seed());
         for (int run = 0; run < Sample.of(60, 500); run++) {
@@ -142,7 +141,7 @@ class StoreWithoutLogIT {
     }
 
     @Test
-    @DisplayName("P5.3: a log with operations beside a manifest that says that there is none is damage, and is kept")
+    @DisplayName("P5.3: a non-empty log that the manifest rules out is reported as corruption, and is kept")
     void anOldManifestDoesNotHideALog() throws IOException {
         try (LocalStore store = open(Durability.NONE)) {
             write(store, 10);
@@ -165,7 +164,7 @@ class StoreWithoutLogIT {
     }
 
     @Test
-    @DisplayName("P5.2: a log that a store must have is missed in every mode")
+    @DisplayName("P5.2: a missing log is detected in every mode")
     void aMissingLogIsDamageInEveryMode() throws IOException {
         try (LocalStore store = open(Durability.SYNC)) {
             write(store, 10);

@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
-/** A sequence of non-overlapping accidents on three nodes. */
+/** A sequence of non-overlapping faults in a three-node cluster. */
 final class Outages {
     private static final int NODES = 3;
 

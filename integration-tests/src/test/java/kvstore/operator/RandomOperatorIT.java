@@ -46,13 +46,14 @@ class RandomOperatorIT {
     }
 
     @Test
-    @DisplayName("P17.1, P18, P19, P20: a cluster works, or says what to do, whatever its operator types")
+    @DisplayName(
+            "P17.1, P18, P19, P20: a cluster works, or reports the next step, after any sequence of operator commands")
     void aClusterSurvivesItsOperator() throws Exception {
         new StepRunner(directory, totals).of(Step.parse(Setting.STEPS.text().orElse(A_USUAL_DAY)));
     }
 
     @ParameterizedTest
-    @DisplayName("P17.1, P18, P19, P20: a cluster works, or says what to do, after what has once broken one")
+    @DisplayName("P17.1, P18, P19, P20: a cluster works, or reports the next step, in the regression scenarios")
     @ValueSource(
             strings = {
                 "start 4; balance; replace 2; lose 4",
@@ -64,7 +65,7 @@ class RandomOperatorIT {
     }
 
     @Test
-    @DisplayName("P17.1, P18, P19, P20: a cluster works, or says what to do, when its operator types at random")
+    @DisplayName("P17.1, P18, P19, P20: a cluster works, or reports the next step, after random operator commands")
     void aClusterSurvivesARandomOperator() throws Exception {
         Random random = new Random(Setting.seed());
         StepRunner play = new StepRunner(directory, totals);

@@ -64,8 +64,7 @@ class ClusterRulesIT {
     }
 
     @Test
-    @DisplayName(
-            "Rules 2 to 13: one order of changes explains what all clients and watchers are told, whatever happens to the nodes")
+    @DisplayName("Rules 2 to 13: all responses and watch events are linearizable under node faults")
     void whatClientsAreToldCanBeTrue() throws Exception {
         Random random = new Random(Setting.seed());
         Outages outages = new Outages(cluster, random);
@@ -95,14 +94,14 @@ class ClusterRulesIT {
     }
 
     @Test
-    @DisplayName("Rule 8: a write that comes three times is done once")
+    @DisplayName("Rule 8: a write that is sent three times is applied once")
     void aRepeatedWriteIsDoneOnce() throws Exception {
         assertThat(Rules.violation(withWrites("repeated", WriteProxy::threeTimes)))
                 .isEmpty();
     }
 
     @Test
-    @DisplayName("The checker itself: if the cluster does not recognise writes that come again, it objects")
+    @DisplayName("Self-test: the checker detects a cluster that does not deduplicate writes")
     void withoutRuleEightTheCheckerObjects() throws Exception {
         assertThat(Rules.violation(withWrites("unrecognised", WriteProxy::threeTimesUnrecognised)))
                 .hasValueSatisfying(
@@ -118,7 +117,7 @@ class ClusterRulesIT {
     }
 
     @Test
-    @DisplayName("Rule 15: a lock is renewed, though the leader is killed at any step of that")
+    @DisplayName("Rule 15: a lock is renewed although the leader is killed at any step of the renewal")
     void aRenewalOutlivesTheLeader() throws Exception {
         for (KillAtAStep.Step step : Sample.oneIn(3, List.of(KillAtAStep.Step.values()))) {
             byte[] lock = step.name().getBytes(UTF_8);

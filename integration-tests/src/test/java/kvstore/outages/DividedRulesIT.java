@@ -24,7 +24,7 @@ class DividedRulesIT {
     private Path directory;
 
     @Test
-    @DisplayName("Rules 2 to 13 and 16 hold while the data are divided, whatever happens to the nodes")
+    @DisplayName("Rules 2 to 13 and 16 hold during sharding, under node faults")
     void whatClientsAreToldCanBeTrue() throws Exception {
         Random random = new Random(Setting.seed());
         int clusters = Sample.of(1, 1, 20);

@@ -46,7 +46,7 @@ class LockRulesIT {
     private Path directory;
 
     @Test
-    @DisplayName("Rules 15 to 17: a lock is never held twice, and never lost, whatever happens to nodes and programs")
+    @DisplayName("Rules 15 to 17: a lock is never held twice and never lost, under node and client faults")
     @SuppressWarnings("try") // the network is a resource only so that it is closed last
     void aLockIsNeverHeldTwice() throws Exception {
         try (NodeNetwork network = NodeNetwork.ifAllowed(LockPrograms.networks(3));

@@ -13,8 +13,8 @@ import kvstore.Durability;
 import kvstore.StorageEngine;
 import kvstore.lab.BrokenPromise;
 import kvstore.lab.Promise;
+import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.PlantedBug;
-import kvstore.lab.bugs.Planting;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
@@ -63,14 +63,13 @@ class KillIT {
 
     @ParameterizedTest
     @MethodSource("someEngines")
-    @DisplayName(
-            "The laboratory itself: an engine that acknowledges what is in its own buffer alone is found out by a kill")
+    @DisplayName("Self-test: a kill exposes an engine that acknowledges buffered writes")
     @LongTest
     void anEngineThatAcknowledgesTooEarlyIsFoundOut(StorageEngine engine) throws IOException {
         PlantedBug bug = PlantedBug.named("acknowledged-in-the-buffer").in(engine.name());
         Path classes = temporary.resolve("classes");
         for (Map.Entry<String, byte[]> planted :
-                new Planting(SourceTree.find()).classes(bug).entrySet()) {
+                new BugInjector(SourceTree.find()).classes(bug).entrySet()) {
             Path file = classes.resolve(planted.getKey().replace('.', '/') + ".class");
             Files.createDirectories(file.getParent());
             Files.write(file, planted.getValue());

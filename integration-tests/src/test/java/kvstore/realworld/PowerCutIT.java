@@ -25,7 +25,7 @@ class PowerCutIT {
 
     @ParameterizedTest
     @EnumSource(FileSystemImage.Kind.class)
-    @DisplayName("P1, P2, P3, P4, P8: a real power cut leaves a prefix, with all that is owed")
+    @DisplayName("P1, P2, P3, P4, P8: a real power cut leaves a prefix with all durable writes")
     void nothingThatIsOwedIsLostInAPowerCut(FileSystemImage.Kind kind) throws IOException {
         Skipped.ifThereIs(PrivateMounts.obstacle(kind), "power cuts of " + kind);
 
@@ -38,8 +38,7 @@ class PowerCutIT {
 
     @ParameterizedTest
     @EnumSource(FileSystemImage.Kind.class)
-    @DisplayName(
-            "The harness itself: a store that forces nothing has lost what was owed, and that is seen after the cut")
+    @DisplayName("Self-test: a power cut exposes a store that never calls fsync")
     void aStoreThatForcesNothingIsFoundOut(FileSystemImage.Kind kind) throws IOException {
         Skipped.ifThereIs(PrivateMounts.obstacle(kind), "power cuts of " + kind + " without a force");
 

@@ -16,7 +16,7 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
-import kvstore.io.sim.Remains;
+import kvstore.io.sim.CrashModelCheck;
 import kvstore.lab.BrokenPromise;
 import kvstore.lab.Promise;
 import kvstore.repeat.Setting;
@@ -181,7 +181,7 @@ final class PowerCuts {
         if (last == null) {
             return;
         }
-        Remains remains = last.disk().judge(last.certain());
+        CrashModelCheck remains = last.disk().judge(last.certain());
         if (!remains.objections().isEmpty()) {
             throw new AssertionError(
                     "it is not the store that is wrong, but the ground on which P1, P2, P3, P4 and P8 are"

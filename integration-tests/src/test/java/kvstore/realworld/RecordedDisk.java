@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import kvstore.io.AppendFile;
 import kvstore.io.Disk;
 import kvstore.io.ForwardingDisk;
+import kvstore.io.sim.CrashModelCheck;
 import kvstore.io.sim.DiskHistory;
-import kvstore.io.sim.Remains;
 import kvstore.io.sim.SimulatedDisk;
 
 /**
@@ -48,9 +48,9 @@ final class RecordedDisk extends ForwardingDisk {
     }
 
     /** Compares the current contents with the states allowed by a power cut after the given number of operations. */
-    Remains judge(int certain) throws IOException {
+    CrashModelCheck judge(int certain) throws IOException {
         DiskHistory history = notes.history();
-        return Remains.judge(history, certain, directory, Files.exists(directory) ? contents() : Map.of());
+        return CrashModelCheck.judge(history, certain, directory, Files.exists(directory) ? contents() : Map.of());
     }
 
     private Map<String, byte[]> contents() throws IOException {

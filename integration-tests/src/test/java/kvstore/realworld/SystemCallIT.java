@@ -86,7 +86,7 @@ class SystemCallIT {
                 "EIO from pread64 no. 12 on sstable_#.db",
                 "ENOSPC at unlink no. 1 on ."
             })
-    @DisplayName("The laboratory itself: what is printed of a system call can be given back")
+    @DisplayName("Self-test: the printed form of a system call can be parsed again")
     void printedFormCanBeParsedBack(String text) {
         assertThat(SyscallFault.parse(text)).hasToString(text);
     }

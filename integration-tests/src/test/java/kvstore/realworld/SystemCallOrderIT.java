@@ -38,7 +38,7 @@ class SystemCallOrderIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
-    @DisplayName("P1: a file gets its name when its bytes are forced, and the directory is forced next")
+    @DisplayName("P1: a file is fsynced before it is renamed, and its directory afterwards")
     void everyFileIsForcedBeforeItIsNamedAndTheDirectoryAfterwards(StorageEngine engine) throws IOException {
         Recording recording = record(engine);
 
@@ -62,7 +62,7 @@ class SystemCallOrderIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"lsm", "leveled"})
-    @DisplayName("P1: a log is removed when the table that replaces it has been forced, and so has its name")
+    @DisplayName("P1: a log is deleted only after its table and the directory are fsynced")
     void aLogIsRemovedAfterItsTableIsDurable(String engine) throws IOException {
         Recording recording = record(StorageEngine.named(engine));
 
@@ -76,7 +76,7 @@ class SystemCallOrderIT {
     }
 
     @Test
-    @DisplayName("P1: a log is removed when the manifest has its table, and the manifest is forced")
+    @DisplayName("P1: a log is deleted only after the manifest lists its table and is fsynced")
     void aLogIsRemovedAfterTheEditWithItsTableIsDurable() throws IOException {
         Recording recording = record(StorageEngine.named("leveled"));
         Path manifest = recording.directory().resolve("MANIFEST");
@@ -94,7 +94,7 @@ class SystemCallOrderIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
-    @DisplayName("P1: in mode sync a write is forced before it is acknowledged")
+    @DisplayName("P1: in mode sync, a write is fsynced before it is acknowledged")
     void aWriteIsForcedBeforeItIsAcknowledged(StorageEngine engine) throws IOException {
         Recording recording = record(engine);
         Path log = recording.directory().resolve("wal.log");

@@ -36,7 +36,7 @@ class TruncatedTableIT {
 
     @ParameterizedTest
     @MethodSource("enginesAndMachines")
-    @DisplayName("P5: a table that is truncated while it is open is an IOException of the call that reads it")
+    @DisplayName("P5: reading a table that was truncated while open throws an IOException")
     void aTruncatedTableIsAnErrorOfTheCallThatReadsIt(String engine, String compiler, String collector)
             throws IOException {
         List<String> command = new ArrayList<>(ChildProcess.java(

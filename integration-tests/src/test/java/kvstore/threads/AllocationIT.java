@@ -47,7 +47,7 @@ class AllocationIT {
 
     @ParameterizedTest
     @MethodSource("lives")
-    @DisplayName("P12.2: wherever memory runs out, the store goes on or stops, and what was acknowledged is there")
+    @DisplayName("P12.2: after any failed allocation, the store continues or stops, and keeps all acknowledged writes")
     void nothingIsLostWhereverMemoryRunsOut(String engine, Beginning beginning, boolean fromThenOn) throws Exception {
         AllocationSweep sweep = new AllocationSweep(engine, DURABILITY, beginning, fromThenOn, false);
 
@@ -58,7 +58,7 @@ class AllocationIT {
     }
 
     @Test
-    @DisplayName("The sweep itself: a batch that is written in parts is found")
+    @DisplayName("Self-test: a partially written batch is detected")
     void aTornBatchIsFound() throws Exception {
         AllocationSweep sweep = new AllocationSweep("lsm", Durability.OS, Beginning.NEW, true, true);
 

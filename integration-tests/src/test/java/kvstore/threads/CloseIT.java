@@ -40,7 +40,7 @@ class CloseIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.threads.Engines#all")
-    @DisplayName("P12, P14.2, P1: closing beside every other call gives results or says closed, and loses nothing")
+    @DisplayName("P12, P14.2, P1: a call concurrent with close succeeds or reports a closed store, and nothing is lost")
     void closeIsSafeDuringAnyOperation(StorageEngine engine) throws Exception {
         long acknowledged = 0;
         try (ThreadTeam crew = new ThreadTeam(WORKERS + 1)) {

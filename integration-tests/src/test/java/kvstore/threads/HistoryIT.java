@@ -28,7 +28,7 @@ class HistoryIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.threads.Engines#all")
-    @DisplayName("P11: one order explains all that eight threads wrote and saw, batches, scans and snapshots whole")
+    @DisplayName("P11: the writes, batches, scans and snapshots of eight threads are linearizable")
     void oneOrderExplainsWhatAllThreadsSaw(StorageEngine engine) throws Exception {
         HistoryRun run = new HistoryRun(engine, Setting.seed(), UnaryOperator.identity());
 
@@ -49,7 +49,7 @@ class HistoryIT {
 
     @ParameterizedTest
     @MethodSource("enginesAndRaces")
-    @DisplayName("The checker itself: a race that was planted is found")
+    @DisplayName("Self-test: the checker detects a planted race")
     void aPlantedRaceIsFound(StorageEngine engine, PlantedRace race) throws Exception {
         HistoryRun run = new HistoryRun(engine, Setting.seed(), race);
 

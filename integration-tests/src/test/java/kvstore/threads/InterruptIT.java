@@ -36,7 +36,7 @@ class InterruptIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.threads.Engines#all")
-    @DisplayName("P12.1: interrupted threads get their work done and keep their flag, and nobody else notices")
+    @DisplayName("P12.1: interrupted calls complete and keep the interrupt flag, and other threads are unaffected")
     void storeSurvivesAnInterruptStorm(StorageEngine engine) throws Exception {
         long interrupts = 0;
         for (int i = 0; i < STORMS; i++) {
@@ -61,7 +61,7 @@ class InterruptIT {
 
     @ParameterizedTest
     @EnumSource
-    @DisplayName("The storm itself: a store that takes interrupts ill is found")
+    @DisplayName("Self-test: a store that mishandles interrupts is detected")
     void interruptBugsAreDetected(PlantedHarm harm) {
         StorageEngine engine = StorageEngine.all().get(0);
         InterruptStorm storm = new InterruptStorm(engine, options(2), Setting.seed(), harm);

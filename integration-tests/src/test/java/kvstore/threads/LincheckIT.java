@@ -36,8 +36,7 @@ class LincheckIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.threads.Engines#all")
-    @DisplayName(
-            "P11, P1.3: Lincheck finds one order for what three threads see beside flushes, and nothing lost by closing")
+    @DisplayName("P11, P1.3: Lincheck finds three threads linearizable during flushes, and no loss on close")
     void threadsAgreeOnOneOrder(StorageEngine engine) {
         StoreCalls.tryOut(new StoreCalls.Subject(engine, Durability.OS, UnaryOperator.identity()));
 
@@ -49,7 +48,7 @@ class LincheckIT {
 
     @ParameterizedTest
     @EnumSource(names = {"TORN_BATCH", "STALE_CACHE", "SCAN_OF_TWO_MOMENTS"})
-    @DisplayName("Lincheck itself: a race that was planted is found")
+    @DisplayName("Self-test: Lincheck detects a planted race")
     void aPlantedRaceIsFound(PlantedRace race) {
         StoreCalls.tryOut(new StoreCalls.Subject(StorageEngine.named("lsm"), Durability.OS, race));
 

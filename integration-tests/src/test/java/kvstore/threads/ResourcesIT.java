@@ -58,7 +58,7 @@ class ResourcesIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.threads.Engines#all")
-    @DisplayName("P14.2, P12: what was open is closed with the store: no file, no mapping and no thread is left")
+    @DisplayName("P14.2, P12: closing a store releases all its files, mappings and threads")
     void nothingIsLeftOfAStoreThatWasClosed(StorageEngine engine) throws Exception {
         useOnce(engine, 0);
         ResourceUse before = ResourceUse.below(directory);
@@ -131,7 +131,7 @@ class ResourcesIT {
     }
 
     @Test
-    @DisplayName("The count itself: a file, a mapping and a thread that are left are found")
+    @DisplayName("Self-test: a leaked file, mapping and thread are detected")
     void leaksAreDetected() throws Exception {
         ResourceUse before = ResourceUse.below(directory);
         Path file = Files.write(directory.resolve("left"), new byte[4096]);

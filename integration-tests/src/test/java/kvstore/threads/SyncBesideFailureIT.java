@@ -32,7 +32,7 @@ class SyncBesideFailureIT {
 
     @ParameterizedTest
     @MethodSource("kvstore.threads.Engines#all")
-    @DisplayName("P1.2: sync does not say done about a log that was closed after a failed force")
+    @DisplayName("P1.2: sync does not report success for a log that was closed after a failed fsync")
     void syncBesideAFailedForceAndCloseFails(StorageEngine engine) throws Exception {
         for (int round = 0; round < ROUNDS; round++) {
             FailingForce force = new FailingForce();

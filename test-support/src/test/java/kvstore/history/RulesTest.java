@@ -238,7 +238,7 @@ class RulesTest {
     }
 
     @Test
-    @DisplayName("Without anybody who watched, an entry may have gone when its time was over")
+    @DisplayName("Without a watcher, an entry may disappear after its TTL")
     void expiryMayGoUnseen() {
         done(Request.put("a", "1").expiringAfter(10), 1, 2, 1);
         get(9, 11, KeyState.absent("a"));

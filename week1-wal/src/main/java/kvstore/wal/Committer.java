@@ -49,8 +49,8 @@ public final class Committer {
     private boolean busy;
     private final Queue waiting = new Queue();
 
-    /** Whether {@link Target#runErrand} has been requested. Cleared by the leader. */
-    private volatile boolean errandDue;
+    /** Whether {@link Target#runDeferredTask} has been requested. Cleared by the leader. */
+    private volatile boolean deferredTaskDue;
 
     /** Whether the last group with concurrent writers took less than {@link #QUICK_NANOS}. */
     private volatile boolean quick;
@@ -101,10 +101,10 @@ public final class Committer {
         }
 
         /**
-         * Runs the task requested by {@link #requestErrand}. Does not throw: failures are stored for the threads that
+         * Runs the task requested by {@link #requestDeferredTask}. Does not throw: failures are stored for the threads that
          * await the task.
          */
-        default void runErrand() {}
+        default void runDeferredTask() {}
     }
 
     /** An action that runs while no commit is in progress. */
@@ -194,23 +194,23 @@ public final class Committer {
 
     private void endExclusive() {
         passLeadership(0);
-        serveErrand();
+        serveDeferredTask();
     }
 
     /**
-     * Requests a call of {@link Target#runErrand} between two commit groups, without waiting for other threads. The
+     * Requests a call of {@link Target#runDeferredTask} between two commit groups, without waiting for other threads. The
      * calling thread runs the task if there is no leader; otherwise a leader runs it.
      */
-    public void requestErrand() {
-        errandDue = true;
-        serveErrand();
+    public void requestDeferredTask() {
+        deferredTaskDue = true;
+        serveDeferredTask();
     }
 
     /** Runs a pending task unless another thread is the leader. That leader calls this method after its own handoff. */
-    private void serveErrand() {
-        while (errandDue && leadIfFree()) {
+    private void serveDeferredTask() {
+        while (deferredTaskDue && leadIfFree()) {
             try {
-                runErrandIfDue();
+                runDeferredTaskIfDue();
             } finally {
                 passLeadership(0);
             }
@@ -225,10 +225,10 @@ public final class Committer {
         }
     }
 
-    private void runErrandIfDue() {
-        if (errandDue) {
-            errandDue = false; // clear first, so that a request made during the run triggers another run
-            target.runErrand();
+    private void runDeferredTaskIfDue() {
+        if (deferredTaskDue) {
+            deferredTaskDue = false; // clear first, so that a request made during the run triggers another run
+            target.runDeferredTask();
         }
     }
 
@@ -253,7 +253,7 @@ public final class Committer {
         Explanation groupSteps = null;
         boolean begun = false;
         try {
-            runErrandIfDue(); // also here, because under constant load leadership may never be free
+            runDeferredTaskIfDue(); // also here, because under constant load leadership may never be free
             latch.check();
             checkOpen.run();
             begun = true;
@@ -284,7 +284,7 @@ public final class Committer {
             for (Waiter follower = last; follower != null; follower = follower.previousFollower) {
                 follower.finish(failure, members, groupSteps);
             }
-            serveErrand();
+            serveDeferredTask();
         }
         if (trace != null && groupSteps != null) {
             trace.add(groupSteps);

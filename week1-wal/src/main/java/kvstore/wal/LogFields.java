@@ -60,7 +60,7 @@ public final class LogFields {
     private long records;
     private int damaged;
 
-    /** Description of the last corrupt mark; empty if there is none. */
+    /** Description of the last corrupt sync mark; empty if there is none. */
     private String damagedMark = "";
 
     private LogFields(Path path, ReadFile file, long size, LogReader reader, FieldCutter cutter) {

@@ -60,7 +60,7 @@ public final class LogWriter implements Closeable {
 
     private LogWriter(AppendFile file, long number, long nextSequence, long syncedTo) {
         this.file = file;
-        this.buffer = new byte[file == NoFile.NO_FILE ? 0 : BUFFER_BYTES];
+        this.buffer = new byte[file == NullAppendFile.NO_FILE ? 0 : BUFFER_BYTES];
         this.number = number;
         this.headerChecksum = new LogFormat.HeaderChecksum(number);
         this.nextSequence = nextSequence;
@@ -95,7 +95,7 @@ public final class LogWriter implements Closeable {
      * @param firstSequence all earlier operations are durable without a log
      */
     public static LogWriter none(long number, long firstSequence) {
-        LogWriter none = new LogWriter(NoFile.NO_FILE, number, firstSequence, firstSequence - 1);
+        LogWriter none = new LogWriter(NullAppendFile.NO_FILE, number, firstSequence, firstSequence - 1);
         none.endsInMark = true;
         return none;
     }
@@ -282,7 +282,7 @@ public final class LogWriter implements Closeable {
 
     /** Returns {@code false} for the placeholder created by {@link #none}. */
     public boolean hasFile() {
-        return file != NoFile.NO_FILE;
+        return file != NullAppendFile.NO_FILE;
     }
 
     /** Returns the log's current write and fsync positions. May be called from any thread. */

@@ -175,7 +175,7 @@ class MapStoreCrashTest {
     }
 
     @Test
-    @DisplayName("P5.1: a torn tail is cut off and counted")
+    @DisplayName("P5.1: a torn tail is truncated and counted")
     void aTornTailIsCutOffAndCounted() throws IOException {
         put(open(disk, Durability.OS), "key", "value");
         SimulatedDisk next = disk.killed();

@@ -54,8 +54,8 @@ final class CommitterHarness {
         }
 
         @Override
-        public void runErrand() {
-            events.add("errand");
+        public void runDeferredTask() {
+            events.add("task");
         }
     }
 

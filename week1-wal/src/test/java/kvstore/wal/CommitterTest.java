@@ -442,35 +442,35 @@ class CommitterTest {
     }
 
     @Test
-    void anErrandIsRunAtOnceIfNoThreadCommits() {
-        committer.requestErrand();
+    void aDeferredTaskIsRunAtOnceIfNoThreadCommits() {
+        committer.requestDeferredTask();
 
-        assertThat(harness.events()).containsExactly("errand");
+        assertThat(harness.events()).containsExactly("task");
     }
 
     @Test
-    void anErrandIsLeftToTheThreadThatCommits() throws Exception {
+    void aDeferredTaskIsLeftToTheThreadThatCommits() throws Exception {
         CommitterHarness.Call a = harness.leader("a");
 
-        committer.requestErrand();
+        committer.requestDeferredTask();
 
         assertThat(harness.events()).containsExactly("[a]");
         harness.letAll();
         a.returned();
-        assertThat(harness.events()).containsExactly("[a]", "errand");
+        assertThat(harness.events()).containsExactly("[a]", "task");
     }
 
     @Test
-    void anErrandComesBeforeTheNextGroup() throws Exception {
+    void aDeferredTaskComesBeforeTheNextGroup() throws Exception {
         CommitterHarness.Call a = harness.leader("a");
         CommitterHarness.Call b = harness.follower("b");
 
-        committer.requestErrand();
+        committer.requestDeferredTask();
         harness.letAll();
 
         a.returned();
         b.returned();
-        assertThat(harness.events()).containsExactly("[a]", "errand", "[b]");
+        assertThat(harness.events()).containsExactly("[a]", "task", "[b]");
     }
 
     @Test

@@ -67,7 +67,7 @@ class LogChainTest {
     }
 
     @Test
-    @DisplayName("P5.1: the torn tail of the last log is cut off and counted")
+    @DisplayName("P5.1: the torn tail of the last log is truncated and counted")
     void theTornTailOfTheLastLogIsCutOffAndCounted() throws IOException {
         LogImage whole = log(1, 2, 0).batch("b=2").image();
         add(log(0, 1, 0).batch("a=1"));

@@ -77,8 +77,8 @@ final class WritePath {
         this.validator = validator;
         this.log = log;
         this.visibleSequence = log.nextSequence() - 1;
-        this.requests =
-                new FlushRequests(latch, committer::requestErrand, view.peek().flushedOperation());
+        this.requests = new FlushRequests(
+                latch, committer::requestDeferredTask, view.peek().flushedOperation());
         this.room = new MemtableLimit(options, this::freeMemorySoon, view::pinnedBytes);
         this.flusher = new Flusher(directory, view, tables, latch, requests, room, options);
         this.throttle = new Throttle(flusher, tables, options.listener());
@@ -141,7 +141,7 @@ final class WritePath {
         }
 
         @Override
-        public void runErrand() {
+        public void runDeferredTask() {
             freezeForRequests();
         }
     }

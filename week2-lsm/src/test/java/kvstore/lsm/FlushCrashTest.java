@@ -100,7 +100,7 @@ class FlushCrashTest {
     /** The active log follows the hole; with three logs, a sealed log follows it too. */
     @ParameterizedTest
     @ValueSource(ints = {2, 3})
-    @DisplayName("P2: what is behind a hole between two logs is gone for good, whenever the power goes again")
+    @DisplayName("P2: records after a gap between two logs never reappear, even after another power cut")
     @LongTest
     void writesAfterAHoleAreNotRecovered(int logs) throws IOException {
         int written = writeLogs(logs);

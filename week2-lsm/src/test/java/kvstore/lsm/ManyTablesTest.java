@@ -28,7 +28,7 @@ class ManyTablesTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
     @Test
-    @DisplayName("P1: tables that the inventory lacks are there after a crash all the same")
+    @DisplayName("P1: tables that the inventory does not list yet survive a crash")
     void tablesThatTheInventoryLacksAreFound() throws Exception {
         SimulatedDisk killed = killedWithTables();
         assertThat(Inventory.read(killed, DIRECTORY).tables()).hasSizeBetween(1, TABLES - 1);
@@ -42,7 +42,7 @@ class ManyTablesTest {
     }
 
     @Test
-    @DisplayName("P5.2: the newest table is missed, though the inventory lacks it")
+    @DisplayName("P5.2: the loss of the newest table is detected, although the inventory does not list it")
     void theNewestTableIsMissed() throws Exception {
         SimulatedDisk killed = killedWithTables();
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-@DisplayName("P11: one order explains what threads see of a memtable")
+@DisplayName("P11: concurrent operations on a memtable are linearizable")
 @LongTest
 class MemtableLincheckTest {
     private static final int SCENARIOS = Setting.SCENARIOS.number(1, 3);

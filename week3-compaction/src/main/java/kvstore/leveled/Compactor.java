@@ -340,7 +340,7 @@ final class Compactor {
         }
         if (flushedSinceWrite != lastWrite) {
             flushedSinceWrite = lastWrite;
-            return new Work(tables::flushWhenIdle, "nobody writes, so the memtable is flushed");
+            return new Work(tables::flushWhenIdle, "the store is idle, so the memtable is flushed");
         }
         return picker.pickWhenIdle(levels).map(this::merging).orElse(null);
     }

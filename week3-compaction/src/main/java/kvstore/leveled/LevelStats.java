@@ -44,7 +44,7 @@ final class LevelStats {
                 .with("compaction_time", counters.compactionNanos() / 1_000_000, "ms")
                 .with("compaction_read", counters.mergedBytes(), "bytes")
                 .with("compaction_written", counters.compactedBytes(), "bytes")
-                .with("compaction_progress", counters.progressPercent(), "percent of the one under way")
+                .with("compaction_progress", counters.progressPercent(), "percent of the running compaction")
                 .with("compaction_stopped", compactionStopped ? 1 : 0, "(1: yes)")
                 .with("write_pressure", delay.pressurePercent(), "percent");
         for (int level = 0; level < levels.count(); level++) {

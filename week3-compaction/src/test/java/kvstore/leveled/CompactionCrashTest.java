@@ -32,8 +32,7 @@ class CompactionCrashTest {
 
     @ParameterizedTest
     @EnumSource
-    @DisplayName(
-            "P1, P4, P8: wherever the power goes during a compaction, all entries are there, and the store works on")
+    @DisplayName("P1, P4, P8: a power cut at any step of a compaction loses no entry, and the store keeps working")
     void aPowerCutDuringACompactionLosesNothing(CompactionStrategy strategy) throws IOException {
         int begin;
         try (KeyValueStore store = open(disk, strategy)) {
@@ -58,7 +57,7 @@ class CompactionCrashTest {
     }
 
     @Test
-    @DisplayName("P6: a compaction for which the disk has no room is given up; its files go, and writes go on")
+    @DisplayName("P6: a compaction that lacks disk space is aborted; its files are deleted, and writes continue")
     void aFullDiskEndsTheCompactionAndNothingElse() throws IOException {
         try (KeyValueStore store = open(disk, CompactionStrategy.LEVELED)) {
             fill(store, 3);

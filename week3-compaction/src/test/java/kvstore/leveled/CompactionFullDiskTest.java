@@ -44,7 +44,7 @@ class CompactionFullDiskTest {
     @ParameterizedTest
     @EnumSource
     @DisplayName(
-            "P6, P7: wherever the disk fills up in a compaction, it is given up and counted, its files go, writes go on")
+            "P6, P7: a full disk at any step aborts the compaction, which is counted and cleaned up; writes continue")
     void aDiskThatFillsUpInACompactionEndsItAndNothingElse(CompactionStrategy strategy) throws IOException {
         long room = 0;
         while (room < MAX_BYTES && !compactionFitsInto(room, strategy)) {

@@ -57,7 +57,7 @@ class LeveledScanTest {
 
     @ParameterizedTest
     @CsvSource({"LEVELED,1", "TIERED,3"})
-    @DisplayName("backward through memtable, level 0 and deeper levels, a scan of any range answers like a sorted map")
+    @DisplayName("a descending scan of any range through the memtable and all levels matches a sorted map")
     @LongTest
     void scansBackwardAnswerLikeASortedMap(CompactionStrategy strategy, long seed) throws IOException {
         Random random = new Random(seed);
@@ -82,7 +82,7 @@ class LeveledScanTest {
 
     @ParameterizedTest
     @EnumSource
-    @DisplayName("a scan with a prefix reads nothing of tables that have no key with it, forward and backward")
+    @DisplayName("a prefix scan in either direction skips the tables that have no matching key")
     void aScanWithAPrefixReadsNothingOfTablesThatCannotMatch(CompactionStrategy strategy) throws IOException {
         try (KeyValueStore store = open(strategy)) {
             for (String group : List.of("a", "b", "c", "d")) {

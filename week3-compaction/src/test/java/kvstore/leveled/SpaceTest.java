@@ -46,7 +46,7 @@ class SpaceTest {
 
     @ParameterizedTest
     @MethodSource("seeds")
-    @DisplayName("after everything was overwritten ten times, the tables take at most 1.3 times what is alive")
+    @DisplayName("after ten overwrites of all keys, space amplification is at most 1.3")
     void overwritingEverythingTenTimesGivesTheSpaceBack(long seed) throws IOException {
         Random random = new Random(seed);
         try (KeyValueStore store = StorageEngine.named("leveled").open(DIRECTORY, SMALL.withDisk(disk))) {

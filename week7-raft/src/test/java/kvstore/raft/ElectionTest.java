@@ -89,7 +89,7 @@ class ElectionTest {
     }
 
     @Test
-    @DisplayName("rule 3: the same candidate may ask again, because an answer may get lost")
+    @DisplayName("rule 3: a candidate may repeat its request, because a response may be lost")
     void sameCandidateMayAskAgain() {
         String sameName = String.join("", "n", "2"); // another object, as after decoding a message
         bench.receive(new Vote("n2", 1, false, 0, 0));
@@ -120,7 +120,7 @@ class ElectionTest {
     }
 
     @Test
-    @DisplayName("rule 3: a new term has a vote of its own")
+    @DisplayName("rule 3: a node can vote again in a new term")
     void newTermHasAVoteOfItsOwn() {
         bench.receive(new Vote("n2", 1, false, 0, 0));
 
@@ -130,7 +130,7 @@ class ElectionTest {
     }
 
     @Test
-    @DisplayName("rule 3: a vote in this term is no reason against a pre-vote, which is about the next one")
+    @DisplayName("rule 3: a vote in this term does not prevent a pre-vote for the next term")
     void voterOfThisTermMayGrantAPreVote() {
         bench.receive(new Vote("n2", 1, false, 0, 0));
 
@@ -288,7 +288,7 @@ class ElectionTest {
     }
 
     @Test
-    @DisplayName("rule 9: a node that hears its leader does not answer candidates")
+    @DisplayName("rule 9: a node that has a live leader ignores candidates")
     void nodeThatHearsItsLeaderDoesNotVote() {
         bench.receive(NodeHarness.append("n2", 1, 0, 0, 0));
         bench.ticks(9);
@@ -298,7 +298,7 @@ class ElectionTest {
     }
 
     @Test
-    @DisplayName("rule 10: a leader that hears nobody steps down")
+    @DisplayName("rule 10: a leader without responses from a quorum steps down")
     void isolatedLeaderStepsDown() {
         NodeHarness leader = NodeHarness.leader();
 

@@ -26,7 +26,7 @@ class LogTest {
     }
 
     @Test
-    @DisplayName("rule 12: entries behind a gap are refused")
+    @DisplayName("rule 12: entries after a gap are rejected")
     void entriesAfterAGapAreRefused() {
         NodeHarness follower = NodeHarness.withLog(1, 1, 1);
 
@@ -68,7 +68,7 @@ class LogTest {
     }
 
     @Test
-    @DisplayName("rule 13: an entry that conflicts is deleted with all behind it")
+    @DisplayName("rule 13: a conflicting entry is deleted with all later entries")
     void entryThatConflictsIsDeletedWithAllBehindIt() {
         NodeHarness follower = NodeHarness.withLog(2, 1, 2, 2, 2);
 
@@ -123,7 +123,7 @@ class LogTest {
     }
 
     @Test
-    @DisplayName("rule 14: a node alone saves a write before it answers")
+    @DisplayName("rule 14: a single node persists a write before it responds")
     void nodeAloneSavesBeforeItAnswers() {
         NodeHarness alone = NodeHarness.of("n1");
         alone.timeout();
@@ -134,7 +134,7 @@ class LogTest {
     }
 
     @Test
-    @DisplayName("rule 15: an answer names the last entry of its request, and not the end of the log")
+    @DisplayName("rule 15: a response names the last entry of its request, not the end of the log")
     void answerNamesWhatItsRequestContained() {
         NodeHarness follower = NodeHarness.withLog(2, 1, 2, 2);
 
@@ -154,7 +154,7 @@ class LogTest {
     }
 
     @Test
-    @DisplayName("rule 16: after a refusal the leader sends earlier entries, but none that are proved")
+    @DisplayName("rule 16: after a rejection the leader sends earlier entries, but none up to the match index")
     void leaderGoesBackButNotBelowWhatIsProved() {
         NodeHarness leader = NodeHarness.leader();
         leader.step(new Event.Write(NodeHarness.command("c1", 1)));
@@ -184,7 +184,7 @@ class LogTest {
     }
 
     @Test
-    @DisplayName("rule 18: a follower commits nothing behind the entries that it was sent")
+    @DisplayName("rule 18: a follower commits nothing beyond the entries that it was sent")
     void followerCommitsOnlyWhatIsProved() {
         NodeHarness follower = NodeHarness.withLog(2, 1, 2, 2);
 

@@ -29,7 +29,7 @@ class ReadTest {
     }
 
     @Test
-    @DisplayName("rule 23: an answer to a round before the read does not count")
+    @DisplayName("rule 23: a response to a round that began before the read does not count")
     void answerToAnEarlierRoundDoesNotCount() {
         leader.receive(new Appended("n2", 1, 0, true, 1));
         leader.ticks(3);

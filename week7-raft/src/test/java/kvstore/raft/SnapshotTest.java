@@ -137,7 +137,7 @@ class SnapshotTest {
     }
 
     @Test
-    @DisplayName("rule 26: entries behind the snapshot stay if the log has its last entry")
+    @DisplayName("rule 26: entries after the snapshot stay if the log has its last entry")
     void entriesAfterTheSnapshotStay() {
         NodeHarness follower = NodeHarness.withLog(2, 1, 2, 2);
 
@@ -149,7 +149,7 @@ class SnapshotTest {
     }
 
     @Test
-    @DisplayName("rule 26: entries behind the snapshot are deleted if the log has another last entry")
+    @DisplayName("rule 26: entries after the snapshot are deleted if the log conflicts with its last entry")
     void entriesAfterAConflictAreDeleted() {
         NodeHarness follower = NodeHarness.withLog(1, 1, 1, 1);
         Snapshot snapshot = new Snapshot(2, 2, MEMBERS, STATE);

@@ -18,7 +18,7 @@ public enum Sweep {
     /** The data size grows beyond the cache size; see {@code SizesCommand}. */
     SIZES("sizes", "Bytes of keys and values");
 
-    /** The sweeps of {@code GrowthCommand}. */
+    /** The parameters that {@code benchmarks/run growth} varies. */
     public static final List<Sweep> GROWN = List.of(ENTRIES, VALUES, THREADS);
 
     private static final long[] ENTRY_STEPS = {10_000, 30_000, 100_000, 300_000, 1_000_000, 3_000_000, 10_000_000};

@@ -206,7 +206,7 @@ public final class ClusterReport {
         return GSON.toJson(state.nodes().stream().map(this::fields).toList());
     }
 
-    /** Role, leader and applied entries are those of the first group, which every node has. */
+    /** Role, leader and applied entries are those of the first Raft group, which is on every node. */
     private Map<String, Object> fields(NodeState node) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", node.name());

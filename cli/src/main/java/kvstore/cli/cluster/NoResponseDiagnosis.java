@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kvstore.cli.terminal.Failures;
 import kvstore.cluster.node.NodeClient;
-import kvstore.cluster.peers.OthersAwayException;
+import kvstore.cluster.peers.PeersUnreachableException;
 import kvstore.net.Login;
 import kvstore.net.RefusedException;
 import kvstore.net.StoreConnection;
@@ -35,8 +35,8 @@ final class NoResponseDiagnosis {
         IOException first = problemAt(addresses.get(0), login);
         return addresses.size() == 1
                 ? first
-                : new OthersAwayException("none of the " + addresses.size() + " addresses belongs to a reachable node: "
-                        + first.getMessage());
+                : new PeersUnreachableException("none of the " + addresses.size()
+                        + " addresses belongs to a reachable node: " + first.getMessage());
     }
 
     /** Returns the certificate or login failure at an address, if any. Such rejections are fast. */
@@ -50,7 +50,7 @@ final class NoResponseDiagnosis {
     }
 
     private static IOException problemAt(String address, Login login) {
-        IOException silent = new OthersAwayException(
+        IOException silent = new PeersUnreachableException(
                 "the node at " + address + " is unreachable; name another node of its cluster with --connect");
         try (StoreConnection connection = StoreConnection.open(address, login)) {
             HelloReply reply = connection
@@ -61,7 +61,7 @@ final class NoResponseDiagnosis {
                     : new IOException("the server at " + address
                             + " is a standalone server, not a cluster node; 'kv cluster start' creates a cluster");
         } catch (ExecutionException e) {
-            return new OthersAwayException(Failures.message(e.getCause() == null ? e : e.getCause()));
+            return new PeersUnreachableException(Failures.message(e.getCause() == null ? e : e.getCause()));
         } catch (TimeoutException e) {
             return silent;
         } catch (InterruptedException e) {

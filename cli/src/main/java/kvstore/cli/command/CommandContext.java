@@ -83,7 +83,7 @@ public final class CommandContext {
     public KeyValueStore open() throws IOException {
         Optional<String> server = flags.server();
         if (server.isPresent()) {
-            return ServersStore.open(server.get(), flags.login(), flags.sharded, this::note);
+            return RemoteStores.open(server.get(), flags.login(), flags.sharded, this::note);
         }
         Standbys.requireLeader(flags.directoryPath(), flags.storeOptions().disk());
         return openHere();
@@ -144,7 +144,7 @@ public final class CommandContext {
         String address = flags.server()
                 .orElseThrow(() -> new IllegalArgumentException(
                         what + " needs a server or a cluster; name it with --connect, as in --connect 127.0.0.1:7401"));
-        return ServersStore.openWithVersions(address, flags.login(), flags.sharded);
+        return RemoteStores.openWithVersions(address, flags.login(), flags.sharded);
     }
 
     /**
@@ -154,7 +154,7 @@ public final class CommandContext {
     public KeyValueStore openToRead() throws IOException {
         Optional<String> server = flags.server();
         if (server.isPresent()) {
-            return ServersStore.openToRead(server.get(), flags.login(), flags.sharded, this::note);
+            return RemoteStores.openToRead(server.get(), flags.login(), flags.sharded, this::note);
         }
         requireNoNode(flags.directoryPath());
         if (place() == StoreLocation.STORE) {

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.process.PathLookup;
 import kvstore.cli.process.ProcessTree;
-import kvstore.cli.process.Programs;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.TimeSpan;
 import kvstore.cluster.recipes.Lease;
@@ -89,7 +89,7 @@ public final class LockCommand extends Subcommand {
 
     private int statusWithoutCommand() {
         String program = command.get(0);
-        if (Programs.has(program, context.environment().variable("PATH"))) {
+        if (PathLookup.has(program, context.environment().variable("PATH"))) {
             context.note(
                     "kv: " + program + " cannot be run; check its permissions, and its first line if it is a script");
             return ExitStatus.CANNOT_RUN;

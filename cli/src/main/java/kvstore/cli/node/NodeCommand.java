@@ -31,7 +31,7 @@ import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.node.NodeOptions;
 import kvstore.cluster.node.SoleVoterRecovery;
-import kvstore.cluster.peers.OthersAwayException;
+import kvstore.cluster.peers.PeersUnreachableException;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
@@ -363,7 +363,7 @@ public final class NodeCommand extends Subcommand {
         while (true) {
             try {
                 return joining.start(directory, place, options);
-            } catch (OthersAwayException e) {
+            } catch (PeersUnreachableException e) {
                 String reason = "waiting: " + e.getMessage();
                 if (!reason.equals(said)) {
                     sayState(reason);

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ProcessStateTest {
     @Test
     void psDetectsAPausedProcessWithoutProcfs() throws Exception {
-        assumeThat(Programs.has("ps", System.getenv("PATH"))).isTrue();
+        assumeThat(PathLookup.has("ps", System.getenv("PATH"))).isTrue();
         Process waiting = new ProcessBuilder("cat").start();
         try {
             NodeProcesses.signal("STOP", waiting.toHandle());

@@ -12,9 +12,9 @@ import kvstore.cli.terminal.Suggestion;
 import kvstore.course.learn.BugTest;
 import kvstore.course.learn.Verdict;
 import kvstore.lab.bugs.Bug;
+import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.BugText;
 import kvstore.lab.bugs.PlantedBug;
-import kvstore.lab.bugs.Planting;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.lab.bugs.TestedBug;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +51,7 @@ final class BugOptions {
         }
         PlantedBug bug = ofEngine();
         PlantedBug planted = engine.isPresent() ? in(engine.get(), bug) : bug;
-        Planting planting = new Planting(SourceTree.find());
+        BugInjector planting = new BugInjector(SourceTree.find());
         print(context, BugText.introduction(planted, planting));
         context.out().println("");
         BugText.Hunt hunt = BugText.hunt(planted, planting, seed);
@@ -61,7 +61,7 @@ final class BugOptions {
 
     private static int showBug(CommandContext context, TestedBug bug) throws IOException, InterruptedException {
         SourceTree tree = SourceTree.find();
-        print(context, BugText.introduction(bug, new Planting(tree)));
+        print(context, BugText.introduction(bug, new BugInjector(tree)));
         context.out().println("");
         Optional<Verdict> found = BugTest.run(bug, tree);
         print(context, List.of("test " + bug.finder()));
@@ -92,7 +92,7 @@ final class BugOptions {
         PlantedBug planted = engine.isPresent()
                 ? in(engine.get(), bug)
                 : bug.in(bug.engines().get(0));
-        return new Planting(SourceTree.find()).plant(planted).get(0);
+        return new BugInjector(SourceTree.find()).plant(planted).get(0);
     }
 
     private static PlantedBug in(StorageEngine engine, PlantedBug bug) {

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.Mutation;
-import kvstore.lab.bugs.Planting;
 import kvstore.lab.bugs.SourceTree;
 
 /** Builds a class path on which the classes with a planted bug shadow the originals. */
@@ -19,7 +19,8 @@ final class BuggyClasses {
     /** @param directory where the class files may be written */
     static List<Path> before(List<Path> sound, Mutation bug, SourceTree tree, Path directory) throws IOException {
         Path changed = directory.resolve("bugs").resolve(bug.name());
-        for (Map.Entry<String, byte[]> entry : new Planting(tree).classes(bug).entrySet()) {
+        for (Map.Entry<String, byte[]> entry :
+                new BugInjector(tree).classes(bug).entrySet()) {
             Path file = changed.resolve(entry.getKey().replace('.', '/') + ".class");
             Files.createDirectories(file.getParent());
             Files.write(file, entry.getValue());

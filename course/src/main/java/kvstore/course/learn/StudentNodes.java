@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import kvstore.course.raft.SequenceDiagram;
-import kvstore.lab.bugs.ChangedNodes;
+import kvstore.lab.bugs.MutatedSimulator;
 import kvstore.lab.bugs.RaftBug;
 import kvstore.raft.Rule;
 import kvstore.raft.film.Findings;
@@ -38,7 +38,7 @@ public final class StudentNodes {
             own.put(name, Files.readAllBytes(classes.resolve(file)));
         }
         try {
-            this.simulator = ChangedNodes.simulator(own);
+            this.simulator = MutatedSimulator.simulator(own);
         } catch (ReflectiveOperationException | LinkageError e) {
             throw new IOException("the simulator does not work with these nodes; something other than the exercises has"
                     + " changed in the working copy: " + e);

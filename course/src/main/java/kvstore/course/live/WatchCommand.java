@@ -85,9 +85,9 @@ public final class WatchCommand extends Subcommand {
                 session.play();
             }
             if (listing == null) {
-                Watch.run(session, new Screen.Look(environment.showsColours(), plain));
+                TerminalView.run(session, new Screen.Look(environment.showsColours(), plain));
             } else {
-                for (String line : Watch.listing(session, new Screen.Look(false, plain), listing, COLUMNS)) {
+                for (String line : TerminalView.listing(session, new Screen.Look(false, plain), listing, COLUMNS)) {
                     context.out().println(line);
                 }
             }

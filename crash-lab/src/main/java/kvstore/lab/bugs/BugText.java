@@ -21,7 +21,7 @@ public final class BugText {
     }
 
     /** Returns the bug's description, its impact and its source diff. */
-    public static List<String> introduction(Bug bug, Planting planting) throws IOException {
+    public static List<String> introduction(Bug bug, BugInjector planting) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add(bug.name() + ", in " + String.join(" and ", bug.places()));
         lines.add("  what is wrong   " + bug.what());
@@ -44,7 +44,7 @@ public final class BugText {
     }
 
     /** Plants the bug and runs its experiment on each affected engine. */
-    public static Hunt hunt(PlantedBug bug, Planting planting, long seed) throws IOException {
+    public static Hunt hunt(PlantedBug bug, BugInjector planting, long seed) throws IOException {
         List<String> lines = new ArrayList<>();
         boolean foundEverywhere = true;
         for (StorageEngine engine : planting.plant(bug)) {

@@ -48,7 +48,7 @@ public record RaftBug(
     /** Returns a simulator whose nodes have this bug. The original classes are unaffected. */
     public Simulator plant(SourceTree sources) throws IOException {
         try {
-            return ChangedNodes.simulator(new Planting(sources).classes(this));
+            return MutatedSimulator.simulator(new BugInjector(sources).classes(this));
         } catch (ReflectiveOperationException e) {
             throw new BugNotPlantedException(name, "the simulator cannot be loaded: " + e);
         }

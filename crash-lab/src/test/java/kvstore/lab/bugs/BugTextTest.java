@@ -14,7 +14,7 @@ class BugTextTest {
     @Test
     void detectedBugIsReportedWithTheBrokenGuarantee() throws IOException {
         BugText.Hunt hunt =
-                BugText.hunt(PlantedBug.named("close-does-not-force").in("map"), new Planting(SourceTree.find()), 1);
+                BugText.hunt(PlantedBug.named("close-does-not-force").in("map"), new BugInjector(SourceTree.find()), 1);
 
         assertThat(hunt.foundEverywhere()).isTrue();
         assertThat(hunt.lines()).anyMatch(line -> line.startsWith("  broken: P1 Durability: "));
@@ -36,7 +36,7 @@ class BugTextTest {
                 SmallExperiment.CLOSING,
                 List.of(harmless));
 
-        BugText.Hunt hunt = BugText.hunt(none, new Planting(SourceTree.find()), 1);
+        BugText.Hunt hunt = BugText.hunt(none, new BugInjector(SourceTree.find()), 1);
 
         assertThat(hunt.foundEverywhere()).isFalse();
         assertThat(hunt.lines()).anyMatch(line -> line.startsWith("  not found with seed 1, in "));

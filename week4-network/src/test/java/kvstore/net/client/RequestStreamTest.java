@@ -91,7 +91,7 @@ class RequestStreamTest {
         server.send(reply(server.received("fig"), "ripe"));
 
         assertThat(server.messagesAskedFor)
-                .as("messages asked for; gRPC delivers no more than that, and then all callers wait for ever")
+                .as("messages asked for; gRPC delivers no more than that, and then all callers wait forever")
                 .isEqualTo(2);
     }
 

@@ -124,7 +124,7 @@ class ClientMemoryTest {
 
         assertThat(gone.looks)
                 .as("looks at a client that has given everything back; its connection may be closed, but it still is"
-                        + " one of the holders, and stays in memory for ever")
+                        + " one of the holders, and stays in memory forever")
                 .isZero();
     }
 

@@ -80,7 +80,7 @@ class RecentChangesTest {
     }
 
     @Test
-    @DisplayName("Rule 14: the groups of a node keep no more changes together than one would")
+    @DisplayName("Rule 14: the change histories of a node's groups share one memory limit")
     void evictionIsFifoAcrossStores() {
         ChangesMemory memory = new ChangesMemory(3 << 20);
         RecentChanges early = new RecentChanges(0, memory);

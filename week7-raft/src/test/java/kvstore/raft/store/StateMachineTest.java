@@ -45,7 +45,7 @@ class StateMachineTest {
     }
 
     @Test
-    @DisplayName("rule 21: a repeated request changes nothing, and gets its first answer")
+    @DisplayName("rule 21: a retried request changes nothing, and gets its first response")
     void repeatedRequestGetsItsFirstAnswer() throws IOException {
         machine.apply(put(1, "c1", 1, "x", "1"));
         machine.apply(put(2, "c2", 1, "x", "2"));
@@ -58,7 +58,7 @@ class StateMachineTest {
     }
 
     @Test
-    @DisplayName("rule 24: a snapshot has the state, and the clients' answers")
+    @DisplayName("rule 24: a snapshot contains the state and the clients' responses")
     void snapshotHasTheAnswers() throws IOException {
         machine.apply(put(7, "c1", 1, "x", "1"));
         StateMachine other = new StateMachine(open(), rule -> {});

@@ -42,11 +42,11 @@ final class FetchedSnapshot implements Closeable {
         }
     }
 
-    private Path createTarget() throws CopyNotWrittenException {
+    private Path createTarget() throws SnapshotWriteException {
         try {
             return directories.beginNext();
         } catch (IOException e) {
-            throw new CopyNotWrittenException(e);
+            throw new SnapshotWriteException(e);
         }
     }
 

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import kvstore.consensus.Configuration;
 import kvstore.consensus.Consensus;
-import kvstore.consensus.SilentMemberException;
+import kvstore.consensus.MemberUnreachableException;
 
 /**
  * A member's view of its Raft group's membership. The leader can change it.
@@ -39,7 +39,7 @@ public final class GroupConfiguration {
     /**
      * Changes the membership, and blocks until the change is committed. New members first receive all data.
      *
-     * @throws SilentMemberException if a new member is unreachable; the membership is then unchanged
+     * @throws MemberUnreachableException if a new member is unreachable; the membership is then unchanged
      */
     public void change(Members wanted) throws IOException {
         log.change(new Configuration(Peers.of(wanted.voters()), Peers.of(wanted.learners())));

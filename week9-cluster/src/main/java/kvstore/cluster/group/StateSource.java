@@ -13,7 +13,7 @@ public interface StateSource {
      *
      * @param directory an empty target directory
      * @param cancelled completes when the snapshot is no longer needed; the call must then end promptly
-     * @throws CopyNotWrittenException if the local disk fails
+     * @throws SnapshotWriteException if the local disk fails
      */
     void fetch(Member from, Path directory, CompletableFuture<?> cancelled) throws IOException;
 }

@@ -177,7 +177,7 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     public LogPosition fetch(Peer from) throws IOException {
         try {
             return position(copy.fetch(Peers.node(from)).progress());
-        } catch (CopyNotWrittenException e) {
+        } catch (SnapshotWriteException e) {
             hasDiskFailed = true;
             throw e;
         }

@@ -25,7 +25,7 @@ final class WaitingWrites {
     private static final int WRITE_OVERHEAD_BYTES = 5;
 
     /** Size charged for a touch, which rewrites the whole value. Limits a log entry to about a hundred touches. */
-    private static final int TOUCH_BYTES = Consensus.MAX_ENTRY_BYTES / Touches.MAX_IN_WRITE;
+    private static final int TOUCH_BYTES = Consensus.MAX_ENTRY_BYTES / TouchCounter.MAX_IN_WRITE;
 
     /** Size charged for each entry that a transaction has read. Limits the validation work of a log entry. */
     private static final int READ_BYTES = Consensus.MAX_ENTRY_BYTES / (2 * Limits.MAX_TRANSACTION_READS);
@@ -45,7 +45,7 @@ final class WaitingWrites {
      */
     record Waiting(Write write, int bytes, long workBytes, CompletableFuture<Outcome> outcome) {
         static Waiting of(Write write) {
-            long workBytes = (long) Touches.in(write) * TOUCH_BYTES;
+            long workBytes = (long) TouchCounter.in(write) * TOUCH_BYTES;
             for (int i = 0; i < write.getConditionsCount(); i++) {
                 workBytes += (long) write.getConditions(i).getUnchanged().getEntries() * READ_BYTES;
             }

@@ -22,7 +22,7 @@ import kvstore.cluster.peers.QuorumDiagnosis;
 import kvstore.cluster.peers.SnapshotTransfer;
 import kvstore.cluster.ratis.GroupSetup;
 import kvstore.cluster.ratis.RatisMember;
-import kvstore.cluster.requests.FullDisks;
+import kvstore.cluster.requests.DiskSpaceGuard;
 import kvstore.cluster.requests.GroupService;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
@@ -49,7 +49,7 @@ public final class HostedGroup implements Closeable {
     private final Membership membership;
     private final OwnMembership place;
     private final ConsistencyCheck consistency;
-    private final FullDisks disks;
+    private final DiskSpaceGuard disks;
     private final GroupService service;
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
 
@@ -75,7 +75,7 @@ public final class HostedGroup implements Closeable {
         this.membership = new Membership(identity, member, voters, leader);
         this.place = new OwnMembership(identity.self(), member, membership, neighbours.freshness());
         this.consistency = new ConsistencyCheck(member, leader);
-        this.disks = new FullDisks(member, neighbours, shared.room());
+        this.disks = new DiskSpaceGuard(member, neighbours, shared.room());
         this.service = new GroupService(member, first ? "" : member.group(), neighbours, quorum, disks, shared);
     }
 

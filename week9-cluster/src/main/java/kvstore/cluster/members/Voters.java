@@ -15,7 +15,7 @@ import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.v1.Member;
-import kvstore.consensus.SilentMemberException;
+import kvstore.consensus.MemberUnreachableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -116,7 +116,7 @@ public final class Voters {
                 promoted |= hasVoterAmong(now.learners(), next.get());
                 now = members();
             }
-        } catch (SilentMemberException e) {
+        } catch (MemberUnreachableException e) {
             promoted |= !members().learners().isEmpty();
             throw e;
         } finally {

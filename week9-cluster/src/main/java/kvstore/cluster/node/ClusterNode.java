@@ -31,7 +31,7 @@ import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.ratis.RatisMember;
 import kvstore.cluster.ratis.RecordedMembers;
-import kvstore.cluster.requests.RedisFront;
+import kvstore.cluster.requests.RedisFrontend;
 import kvstore.cluster.v1.CutOffRequest;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.Member;
@@ -71,7 +71,7 @@ public final class ClusterNode implements Closeable {
     private final NodeControl control;
 
     /** Created on request, at any time before the node is closed. */
-    private @Nullable RedisFront redis;
+    private @Nullable RedisFrontend redis;
 
     /** Whether the node is still joining the cluster. */
     private volatile boolean joining;
@@ -383,7 +383,8 @@ public final class ClusterNode implements Closeable {
         if (closed || redis != null) {
             throw new IllegalStateException("the node is closed, or serves Redis already: port=" + port);
         }
-        RedisFront started = RedisFront.start(service, listeningHost(), port, options.protection(), options.timing());
+        RedisFrontend started =
+                RedisFrontend.start(service, listeningHost(), port, options.protection(), options.timing());
         redis = started;
         control.counts("redis", started::connections);
         String reached = new Address(Address.parse(address()).host(), started.port()).toString();
@@ -404,7 +405,7 @@ public final class ClusterNode implements Closeable {
         closed = true;
         housekeeping.close();
         searching.close();
-        RedisFront front = redis;
+        RedisFrontend front = redis;
         try (lock;
                 shared;
                 groups;

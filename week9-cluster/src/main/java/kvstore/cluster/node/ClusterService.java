@@ -19,9 +19,9 @@ import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.peers.Forwarder;
 import kvstore.cluster.peers.NodeRights;
-import kvstore.cluster.requests.CallerService;
+import kvstore.cluster.requests.CallerIdentityService;
+import kvstore.cluster.requests.ForwardedGroupName;
 import kvstore.cluster.requests.Maintenance;
-import kvstore.cluster.requests.PartOfGroup;
 import kvstore.cluster.requests.RemoteShards;
 import kvstore.cluster.requests.TransactionGate;
 import kvstore.cluster.v1.PlacedGroup;
@@ -87,7 +87,7 @@ final class ClusterService implements StoreService, Closeable {
 
     @Override
     public StoreService as(Caller caller) {
-        return new CallerService(this, rights, caller, groups.first().member()::clients);
+        return new CallerIdentityService(this, rights, caller, groups.first().member()::clients);
     }
 
     @Override
@@ -197,7 +197,7 @@ final class ClusterService implements StoreService, Closeable {
 
     @Override
     public CompletableFuture<Snapshot> snapshotOf(String group, boolean forwarded) {
-        PartOfGroup part = PartOfGroup.parse(group);
+        ForwardedGroupName part = ForwardedGroupName.parse(group);
         return groups.find(part.group())
                 .map(here -> here.service()
                         .snapshot(part.slots().orElseGet(() -> here.member().slotCount()), forwarded))

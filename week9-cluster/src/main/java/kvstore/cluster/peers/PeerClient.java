@@ -125,7 +125,7 @@ public class PeerClient implements Closeable {
         } catch (RefusedException e) {
             throw e;
         } catch (IOException e) {
-            throw new OthersAwayException(
+            throw new PeersUnreachableException(
                     "the cluster could not be joined through " + address + ": " + e.getMessage(), e);
         }
     }

@@ -15,8 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
-import kvstore.cluster.group.CopyNotWrittenException;
 import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.group.SnapshotWriteException;
 import kvstore.cluster.state.Directories;
 import kvstore.cluster.v1.FetchStateRequest;
 import kvstore.cluster.v1.KnownFile;
@@ -127,7 +127,7 @@ public final class SnapshotTransfer {
                             + reason,
                     e);
         } catch (IOException e) {
-            throw new CopyNotWrittenException(e);
+            throw new SnapshotWriteException(e);
         } finally {
             channel.shutdownNow();
         }

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeoutException;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.consensus.Configuration;
 import kvstore.consensus.Consensus;
+import kvstore.consensus.MemberUnreachableException;
 import kvstore.consensus.Peer;
-import kvstore.consensus.SilentMemberException;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
@@ -135,7 +135,7 @@ final class RatisMembership {
                 }
                 RetryDelay.millis(PAUSE_MILLIS, "the members were changed");
             } catch (ReconfigurationTimeoutException e) {
-                throw new SilentMemberException(e);
+                throw new MemberUnreachableException(e);
             }
         }
     }

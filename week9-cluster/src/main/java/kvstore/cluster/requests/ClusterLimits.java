@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kvstore.KeyRange;
 import kvstore.ReadSet.Read;
-import kvstore.cluster.group.Touches;
+import kvstore.cluster.group.TouchCounter;
 import kvstore.net.CrossSlotException;
 import kvstore.net.Slots;
 import kvstore.net.link.ReadConditions;
@@ -39,9 +39,9 @@ public final class ClusterLimits {
             throw new IllegalArgumentException("a batch in a cluster has at most " + MAX_WRITE_BYTES
                     + " bytes (3 MiB); split it: batchBytes=" + write.getSerializedSize());
         }
-        int touches = Touches.in(write);
-        if (touches > Touches.MAX_IN_WRITE) {
-            throw new IllegalArgumentException("a batch in a cluster renews at most " + Touches.MAX_IN_WRITE
+        int touches = TouchCounter.in(write);
+        if (touches > TouchCounter.MAX_IN_WRITE) {
+            throw new IllegalArgumentException("a batch in a cluster renews at most " + TouchCounter.MAX_IN_WRITE
                     + " TTLs; split it: touches=" + touches);
         }
         if (ReadConditions.isCommit(write)) {

@@ -53,7 +53,7 @@ public final class GroupService implements Closeable {
     private final GroupMember member;
     private final Neighbours neighbours;
     private final QuorumDiagnosis quorum;
-    private final FullDisks disks;
+    private final DiskSpaceGuard disks;
     private final Watches watches;
     private final Forwarder forwarder;
     private final Executor readers;
@@ -67,7 +67,7 @@ public final class GroupService implements Closeable {
             String group,
             Neighbours neighbours,
             QuorumDiagnosis quorum,
-            FullDisks disks,
+            DiskSpaceGuard disks,
             NodeResources shared) {
         this.disks = disks;
         this.member = member;
@@ -277,7 +277,7 @@ public final class GroupService implements Closeable {
             return member.fresh().thenCompose(fresh -> localSnapshot(slots)).exceptionallyCompose(this::unavailable);
         }
         boolean isPart = group.isEmpty() && slots < Slots.COUNT;
-        String asked = isPart ? new PartOfGroup(member.group(), Optional.of(slots)).toString() : group;
+        String asked = isPart ? new ForwardedGroupName(member.group(), Optional.of(slots)).toString() : group;
         return leader.isPresent() && !forwarded
                 ? forwarder.snapshot(leader.get().getAddress(), asked, true).exceptionallyCompose(this::unavailable)
                 : unavailable(new NotProposedException("this node does not lead"));

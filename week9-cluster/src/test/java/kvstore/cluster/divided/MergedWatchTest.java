@@ -33,7 +33,8 @@ class MergedWatchTest {
             IntStream.range(0, 3).mapToObj(i -> new DrivenGroup("g" + i)).toList();
 
     @Test
-    @DisplayName("Rules 12 and 13: each change of each group is told once and in order, whatever resets and fails")
+    @DisplayName(
+            "Rules 12 and 13: each change of each shard is delivered once and in order, despite resets and failures")
     void itLooksLikeTheWatchOfOneStore() {
         for (int i = 0; i < Sample.of(500, 20_000); i++) {
             Random choices = new Random(Setting.seed() + i);

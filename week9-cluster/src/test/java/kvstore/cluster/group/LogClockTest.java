@@ -12,7 +12,7 @@ class LogClockTest {
     private final LogClock clock = new LogClock(nanos::get);
 
     @Test
-    @DisplayName("Rule 9: a group's clock goes on from where the log has it")
+    @DisplayName("Rule 9: a group's clock resumes from the time in its log")
     void clockResumesFromTheLog() {
         clock.advanceFrom(7_000, 1);
         pass(300);

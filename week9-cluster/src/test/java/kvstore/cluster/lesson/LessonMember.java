@@ -12,9 +12,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kvstore.consensus.Configuration;
 import kvstore.consensus.Consensus;
+import kvstore.consensus.MemberUnreachableException;
 import kvstore.consensus.NotProposedException;
 import kvstore.consensus.Peer;
-import kvstore.consensus.SilentMemberException;
 import kvstore.raft.Event;
 import kvstore.raft.Log;
 import kvstore.raft.Members;
@@ -206,7 +206,7 @@ final class LessonMember<E, R> implements Consensus<E, R> {
         invited = List.of();
         requireLead();
         if (!haveIt) {
-            throw new SilentMemberException(new TimeoutException("no answer in ticks=" + TIMEOUT_TICKS));
+            throw new MemberUnreachableException(new TimeoutException("no answer in ticks=" + TIMEOUT_TICKS));
         }
     }
 

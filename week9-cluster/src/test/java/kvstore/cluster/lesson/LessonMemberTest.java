@@ -13,9 +13,9 @@ import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.simulated.SimulatedHistory;
 import kvstore.cluster.simulated.SimulatedNode;
 import kvstore.consensus.Configuration;
+import kvstore.consensus.MemberUnreachableException;
 import kvstore.consensus.NotProposedException;
 import kvstore.consensus.Peer;
-import kvstore.consensus.SilentMemberException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -73,7 +73,7 @@ class LessonMemberTest {
     @Test
     void unreachableNewMemberChangesNothing() {
         assertThatThrownBy(() -> leader.change(new Configuration(first.voters(), List.of(STRANGER))))
-                .isInstanceOf(SilentMemberException.class);
+                .isInstanceOf(MemberUnreachableException.class);
 
         write();
         assertThat(leader.configuration()).isSameAs(first);

@@ -39,7 +39,7 @@ class ClusterStoreIT {
     }
 
     @Test
-    @DisplayName("Rule 3: any node tells value, version and time to live")
+    @DisplayName("Rule 3: any node returns the value, version and TTL")
     void anyNodeTellsTheEntry() throws Exception {
         for (String name : List.of("n1", "n2", "n3")) {
             try (ClusterStore store = cluster.client(name)) {
@@ -100,7 +100,7 @@ class ClusterStoreIT {
     }
 
     @Test
-    @DisplayName("Rule 5: a counter of many clients loses nothing, and needs no read to try again")
+    @DisplayName("Rule 5: concurrent increments lose no update, and a retry needs no read")
     @LongTest
     void aCounterLosesNothing() throws Exception {
         int clients = 4;
@@ -140,7 +140,7 @@ class ClusterStoreIT {
     }
 
     @Test
-    @DisplayName("Rule 10: an entry expires although nobody writes")
+    @DisplayName("Rule 10: an entry expires even without writes")
     void anEntryExpiresInAnIdleCluster() throws Exception {
         try (ClusterStore store = cluster.client()) {
             byte[] key = bytes("expires");
@@ -174,7 +174,7 @@ class ClusterStoreIT {
     }
 
     @Test
-    @DisplayName("Rule 7: conditions over several slots are refused in words that help")
+    @DisplayName("Rule 7: conditions on several slots are rejected with advice")
     void conditionsOverSeveralSlotsAreRefused() throws Exception {
         try (ClusterStore store = cluster.client()) {
             Update update = new Update()

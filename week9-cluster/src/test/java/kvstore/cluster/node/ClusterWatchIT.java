@@ -41,7 +41,7 @@ class ClusterWatchIT {
     private Path directory;
 
     @Test
-    @DisplayName("Rule 12: a watch tells puts, deletions and expiry, each once and in order, from any node")
+    @DisplayName("Rule 12: a watch on any node delivers puts, deletes and expirations once and in order")
     void eachChangeIsToldOnce(TestCluster cluster) throws Exception {
         try (ClusterStore store = cluster.client();
                 ClusterStore other = cluster.client(cluster.follower());
@@ -59,7 +59,7 @@ class ClusterWatchIT {
 
     @Test
     @LongTest
-    @DisplayName("Rule 12: the changes of a batch come in one piece, with one version")
+    @DisplayName("Rule 12: the changes of a batch are delivered together, with one version")
     void aBatchComesInOnePiece() throws Exception {
         try (TestCluster cluster = TestCluster.started(1, directory);
                 ClusterStore store = cluster.client();
@@ -79,7 +79,7 @@ class ClusterWatchIT {
 
     @Test
     @LongTest
-    @DisplayName("Rule 12: thousands of clients that watch hear what is meant for them")
+    @DisplayName("Rule 12: thousands of watchers each receive their own events")
     void thousandsMayWatch(TestCluster cluster) throws Exception {
         int count = 10_000;
         try (KvClient store = cluster.client()) {
@@ -117,7 +117,7 @@ class ClusterWatchIT {
 
     @Test
     @LongTest
-    @DisplayName("Rule 14: a watcher that reads nothing stops nobody, and has the current entries when it reads again")
+    @DisplayName("Rule 14: a stalled watcher blocks no one else, and gets the current entries when it resumes")
     void aWatcherThatReadsNothingCatchesUp() throws Exception {
         try (TestCluster cluster = TestCluster.started(1, directory);
                 KvClient store = cluster.client();

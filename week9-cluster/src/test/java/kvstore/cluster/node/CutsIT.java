@@ -116,7 +116,7 @@ class CutsIT {
     }
 
     @Test
-    @DisplayName("Rule 3: a node that is cut off does not say that its data are fresh")
+    @DisplayName("Rule 3: a partitioned node does not report its data as fresh")
     void theAgeOfDataCountsFromTheCut() throws Exception {
         String follower = cluster.follower();
         try (StoreConnection node = StoreConnection.open(cluster.address(follower))) {

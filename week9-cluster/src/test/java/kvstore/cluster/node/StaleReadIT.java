@@ -26,8 +26,7 @@ class StaleReadIT {
     private Path directory;
 
     @Test
-    @DisplayName(
-            "Rule 3: a node that is cut off from the others still answers a read that may be stale, and says how old it is at most")
+    @DisplayName("Rule 3: a partitioned node still serves stale reads, with a bound on their staleness")
     void aNodeAloneAnswersStaleReads() throws Exception {
         try (TestCluster cluster = TestCluster.started(3, directory);
                 ClusterStore store = cluster.client()) {

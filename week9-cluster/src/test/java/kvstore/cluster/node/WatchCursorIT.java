@@ -35,7 +35,7 @@ class WatchCursorIT {
     private Path directory;
 
     @Test
-    @DisplayName("Rule 13: a watch goes on at another node when its own one ends, and misses nothing")
+    @DisplayName("Rule 13: a watch resumes on another node when its node stops, and misses nothing")
     void aWatchSurvivesItsNode() throws Exception {
         try (TestCluster cluster = TestCluster.started(3, directory);
                 ClusterStore store = cluster.client();
@@ -99,7 +99,7 @@ class WatchCursorIT {
     }
 
     @Test
-    @DisplayName("Rule 13: the cursor of a watch that was not read yet leaves nothing out")
+    @DisplayName("Rule 13: resuming from the cursor of an unread watch misses nothing")
     void aCursorIsFromWhatWasRead() throws Exception {
         try (TestCluster cluster = TestCluster.started(1, directory);
                 ClusterStore store = cluster.client()) {

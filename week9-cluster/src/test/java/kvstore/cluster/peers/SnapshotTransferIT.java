@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import kvstore.cluster.group.CopyNotWrittenException;
+import kvstore.cluster.group.SnapshotWriteException;
 import kvstore.cluster.node.FailingDisk;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.v1.GroupStatus;
@@ -37,7 +37,7 @@ class SnapshotTransferIT {
             assertThatIOException()
                     .isThrownBy(() -> SnapshotTransfer.fetch(
                             leader, Login.NONE, "group", target, RealDisk.instance(), new CompletableFuture<>()))
-                    .isNotInstanceOf(CopyNotWrittenException.class)
+                    .isNotInstanceOf(SnapshotWriteException.class)
                     .withMessageContaining("did not send a complete snapshot")
                     .withMessageContaining("Keepalive failed");
         }
@@ -59,7 +59,7 @@ class SnapshotTransferIT {
                             target,
                             full.disk(),
                             new CompletableFuture<>()))
-                    .isInstanceOf(CopyNotWrittenException.class)
+                    .isInstanceOf(SnapshotWriteException.class)
                     .withMessageContaining("will stop");
         }
     }

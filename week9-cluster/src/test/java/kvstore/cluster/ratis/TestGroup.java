@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
-import kvstore.cluster.group.CopyNotWrittenException;
 import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.group.SnapshotWriteException;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.state.StateDirectories;
@@ -102,7 +102,7 @@ public final class TestGroup implements Closeable {
     private void copy(Member from, Path target, CompletableFuture<?> cancelled) throws IOException {
         copies.incrementAndGet();
         if (copiesFindNoRoom) {
-            throw new CopyNotWrittenException(new IOException("No space left on device"));
+            throw new SnapshotWriteException(new IOException("No space left on device"));
         }
         if (copiesHang) {
             cancelled.join();

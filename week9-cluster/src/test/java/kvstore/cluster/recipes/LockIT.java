@@ -48,7 +48,7 @@ class LockIT {
     }
 
     @Test
-    @DisplayName("Rule 15: one has the lock; who waits gets it when it is given free, with a higher token")
+    @DisplayName("Rule 15: one client holds the lock; a waiter acquires it on release, with a higher token")
     void theNextOneGetsTheLock() throws Exception {
         Lock lock = new Lock(store, bytes("lock"));
         Lease first = lock.tryTake(bytes("me"), LONG).orElseThrow();
@@ -66,7 +66,7 @@ class LockIT {
     }
 
     @Test
-    @DisplayName("Rule 15: an owner whose time is over releases nobody else's lock")
+    @DisplayName("Rule 15: an owner whose lock has expired cannot release the next owner's lock")
     void anOldTokenReleasesNothing() throws Exception {
         byte[] name = bytes("released");
         Lock lock = new Lock(store, name);
@@ -82,7 +82,7 @@ class LockIT {
 
     @Test
     @LongTest
-    @DisplayName("Rule 15: a lock that is renewed outlives its time")
+    @DisplayName("Rule 15: a renewed lock outlives its TTL")
     void aLockIsRenewed() throws Exception {
         Duration time = Duration.ofSeconds(6); // leaves 2 s per renewal, enough on a busy machine
         try (Lease lease = new Lock(store, bytes("renewed")).take(bytes("me"), time)) {
@@ -97,7 +97,7 @@ class LockIT {
     }
 
     @Test
-    @DisplayName("Rule 16: a program that cannot renew its lock is told so before another one gets it")
+    @DisplayName("Rule 16: a client that cannot renew its lock is notified before another client acquires it")
     void theLossIsToldFirst() throws Exception {
         Duration time = Duration.ofSeconds(1);
         Lease lost = Lease.tryTake(cutOffAfterOneUpdate(), bytes("cut"), bytes("me"), time)
@@ -111,7 +111,7 @@ class LockIT {
     }
 
     @Test
-    @DisplayName("Rule 16: a lock is lost when the machine has slept for longer than its time")
+    @DisplayName("Rule 16: a lock is lost if the machine sleeps for longer than the TTL")
     void aLockIsLostWhileTheMachineSleeps() throws Exception {
         AtomicReference<Moment> clock = new AtomicReference<>(Moment.now());
         // No renewal completes, so only the fake clock can end the lease, even if the key expires on a busy machine.
@@ -128,7 +128,7 @@ class LockIT {
     }
 
     @Test
-    @DisplayName("Rule 16: a program that has lost its lock can use the rest of the time to stop")
+    @DisplayName("Rule 16: a client that has lost its lock can use the remaining TTL to stop")
     void aLostLockIsNotGivenFreeBeforeItsTime() throws Exception {
         byte[] name = bytes("stopping");
         AtomicBoolean connected = new AtomicBoolean();
@@ -172,7 +172,7 @@ class LockIT {
     }
 
     @Test
-    @DisplayName("Rule 17: what a program does under a lock that it has lost can be refused by the token")
+    @DisplayName("Rule 17: the fencing token rejects writes under a lost lock")
     void anOldTokenIsRefused() throws Exception {
         byte[] name = bytes("{data}lock");
         byte[] data = bytes("{data}");
@@ -192,7 +192,7 @@ class LockIT {
     }
 
     @Test
-    @DisplayName("Rule 18: of several candidates one leads, and everybody finds it")
+    @DisplayName("Rule 18: one of several candidates is elected, and all clients see it")
     void oneCandidateLeads() throws Exception {
         Election election = new Election(store, bytes("office"));
         try (Lease leader = election.lead(bytes("10.0.0.1:8080"), LONG)) {

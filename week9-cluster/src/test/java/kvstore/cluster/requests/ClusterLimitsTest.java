@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import java.util.Collections;
 import java.util.List;
-import kvstore.cluster.group.Touches;
+import kvstore.cluster.group.TouchCounter;
 import kvstore.net.CrossSlotException;
 import kvstore.net.Slots;
 import kvstore.net.v1.Change;
@@ -81,7 +81,7 @@ class ClusterLimitsTest {
                 .setKey(bytes("a"))
                 .build();
         Write write = Write.newBuilder()
-                .addAllChanges(Collections.nCopies(Touches.MAX_IN_WRITE + 1, touch))
+                .addAllChanges(Collections.nCopies(TouchCounter.MAX_IN_WRITE + 1, touch))
                 .build();
 
         assertThatThrownBy(() -> ClusterLimits.check(write)).hasMessageEndingWith("touches=101");

@@ -12,8 +12,7 @@ import org.junit.jupiter.api.Test;
 /** Checks the client histories of a single-threaded simulated group. Rule numbers refer to {@code docs/cluster.md}. */
 class SimulatedHistoryTest {
     @Test
-    @DisplayName(
-            "Rules 2 to 12: one order of changes explains what all clients are told, whatever happens to the nodes")
+    @DisplayName("Rules 2 to 12: all responses to clients are linearizable under node faults")
     void whatClientsAreToldCanBeTrue() throws IOException {
         TestCommand test = TestCommand.of(SimulatedHistoryTest.class).method("whatClientsAreToldCanBeTrue");
 

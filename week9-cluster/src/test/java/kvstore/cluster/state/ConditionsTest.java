@@ -70,7 +70,7 @@ class ConditionsTest {
     }
 
     @Test
-    @DisplayName("Rule 4: a put can ask that the key is absent, present, or has a version or a value")
+    @DisplayName("Rule 4: a put can require that the key is absent, is present, or has a version or a value")
     void eachCondition() throws IOException {
         long version = store.once(0, given(put("a", "1"), absent("a"))).version();
 
@@ -114,7 +114,7 @@ class ConditionsTest {
     }
 
     @Test
-    @DisplayName("Rule 5: a refused write changes nothing, and its answer has the current entry")
+    @DisplayName("Rule 5: a rejected write changes nothing, and its response has the current entry")
     void aRefusalHasTheEntry() throws IOException {
         long version = store.once(0, put("b", "1")).version();
 
@@ -132,7 +132,7 @@ class ConditionsTest {
     }
 
     @Test
-    @DisplayName("Rule 7: a batch is made completely or not at all, and its entries have one version")
+    @DisplayName("Rule 7: a batch is atomic, and its entries have one version")
     void aBatchHasOneVersion() throws IOException {
         store.at(0, given(write(change("a", "1"), change("b", "1"), change("c", "1")), absent("a"), absent("b")));
 
@@ -144,7 +144,7 @@ class ConditionsTest {
     }
 
     @Test
-    @DisplayName("Rule 8: a write that comes again gets its first outcome, refused or not, and is not done again")
+    @DisplayName("Rule 8: a retried write gets its first outcome, even a rejection, and is not applied again")
     void outcomesAreRemembered() throws IOException {
         long client = store.newClient();
         store.at(0, put("a", "1"));
@@ -159,7 +159,7 @@ class ConditionsTest {
     }
 
     @Test
-    @DisplayName("Rule 8: a refused write that comes again has no entry in its answer if that has changed since")
+    @DisplayName("Rule 8: the response to a retried rejected write omits the entry if it has changed since")
     void retriedRejectionReturnsNoOtherEntry() throws IOException {
         long client = store.newClient();
         store.at(0, put("a", "1"));

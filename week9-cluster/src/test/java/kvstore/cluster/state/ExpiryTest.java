@@ -38,7 +38,7 @@ class ExpiryTest {
     }
 
     @Test
-    @DisplayName("Rule 3: a get has the value, the version and the time to live")
+    @DisplayName("Rule 3: a get returns the value, the version and the TTL")
     void aGetHasTheTimeToLive() throws IOException {
         store.at(1_000, put("a", "1", 500));
 
@@ -51,7 +51,7 @@ class ExpiryTest {
     }
 
     @Test
-    @DisplayName("Rule 6: a put without a time to live clears it, and one that keeps it keeps it")
+    @DisplayName("Rule 6: a put clears the TTL, unless it requests to keep it")
     void aPutClearsOrKeeps() throws IOException {
         store.at(0, put("cleared", "1", 100), put("kept", "1", 100));
 
@@ -63,7 +63,7 @@ class ExpiryTest {
     }
 
     @Test
-    @DisplayName("Rule 6: a touch renews the time to live, with the same value and version")
+    @DisplayName("Rule 6: a touch renews the TTL, and keeps the value and version")
     void aTouchRenews() throws IOException {
         store.at(0, put("a", "1", 100));
 
@@ -111,8 +111,7 @@ class ExpiryTest {
     }
 
     @Test
-    @DisplayName(
-            "Rule 10: while entries wait for their deadline, the log has the time, so that another leader knows it")
+    @DisplayName("Rule 10: while TTLs are pending, the log records the time for the next leader")
     void theLogHasTheTime() throws IOException {
         assertThat(store.store().needsTime(60_000)).isFalse();
         store.at(0, put("a", "1", 100_000));

@@ -67,7 +67,7 @@ class GroupStoreTest {
     }
 
     @Test
-    @DisplayName("Rule 14: the changes of one group take the place of older ones of another")
+    @DisplayName("Rule 14: one group's changes evict older changes of another group")
     @LongTest
     void groupsShareTheMemoryForTheirChanges() throws IOException {
         String large = "v".repeat(1 << 20);

@@ -32,8 +32,7 @@ class ReplicasTest {
 
     @Test
     @DisplayName(
-            "Rules 1 to 11: replicas make the same of a log, also if one is closed, opened again and copied; and it is what the"
-                    + " rules say")
+            "Rules 1 to 11: replicas apply a log identically and by the rules, also after a restart or a snapshot transfer")
     void replicasAreEqual() throws IOException {
         try (TestStore steady = TestStore.open(directory.resolve("steady"));
                 TestStore disturbed = TestStore.open(directory.resolve("disturbed"))) {

@@ -15,7 +15,7 @@ import kvstore.bench.report.ShellWords;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Version;
-import kvstore.cli.process.Programs;
+import kvstore.cli.process.PathLookup;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.gym.Failure;
@@ -129,7 +129,7 @@ public final class GymCommand implements Callable<Integer> {
         boolean isHere = Files.isRegularFile(file);
         if (!isHere
                 && (program.contains("/")
-                        || !Programs.has(program, context.environment().variable("PATH")))) {
+                        || !PathLookup.has(program, context.environment().variable("PATH")))) {
             throw new IllegalArgumentException("there is no program '" + program + "'; --bin takes the path of a file");
         }
         if (isHere && !Files.isExecutable(file)) {

@@ -19,7 +19,7 @@ import kvstore.course.learn.command.WeekArguments;
 import kvstore.course.page.ReportFile;
 import kvstore.course.raft.RunPage;
 import kvstore.course.raft.SequenceDiagram;
-import kvstore.lab.bugs.Planting;
+import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.RaftBug;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.raft.Rule;
@@ -138,7 +138,7 @@ public final class RaftCommand extends Subcommand {
             print(planted.name() + ": " + planted.what());
             print("breaks " + List.of(Rule.values()).get(planted.rule() - 1));
             print("");
-            for (String line : new Planting(sources).diff(planted)) {
+            for (String line : new BugInjector(sources).diff(planted)) {
                 print(line);
             }
             print("");

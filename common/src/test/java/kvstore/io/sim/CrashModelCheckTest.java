@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Tests the validation of a post-crash directory: exactly the states that the crash model generates are legal. */
-class RemainsTest {
+class CrashModelCheckTest {
     private static final Path DIRECTORY = Path.of("/data");
 
     private final SimulatedDisk disk = new SimulatedDisk();
@@ -40,7 +40,7 @@ class RemainsTest {
 
         for (int cut = 0; cut <= history.operations().size(); cut++) {
             for (CrashState state : history.statesAfter(cut, 20)) {
-                assertThat(Remains.judge(history, cut, DIRECTORY, contents(state.disk()))
+                assertThat(CrashModelCheck.judge(history, cut, DIRECTORY, contents(state.disk()))
                                 .objections())
                         .as("%s", state)
                         .isEmpty();
@@ -78,7 +78,7 @@ class RemainsTest {
 
     @Test
     void unsyncedDataIsCounted() {
-        Remains remains = judge(Map.of("log", "safeper\0\0!", "table", "table"));
+        CrashModelCheck remains = judge(Map.of("log", "safeper\0\0!", "table", "table"));
 
         assertThat(remains.asWritten()).isEqualTo(3);
         assertThat(remains.lost()).isEqualTo(3);
@@ -89,10 +89,10 @@ class RemainsTest {
         return judge(found).objections().toString();
     }
 
-    private Remains judge(Map<String, String> found) {
+    private CrashModelCheck judge(Map<String, String> found) {
         Map<String, byte[]> bytes = new TreeMap<>();
         found.forEach((name, text) -> bytes.put(name, text.getBytes(UTF_8)));
-        return Remains.judge(disk.history(), disk.operationCount(), DIRECTORY, bytes);
+        return CrashModelCheck.judge(disk.history(), disk.operationCount(), DIRECTORY, bytes);
     }
 
     private static Map<String, byte[]> contents(SimulatedDisk left) throws IOException {

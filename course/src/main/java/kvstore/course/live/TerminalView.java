@@ -18,7 +18,7 @@ import org.jline.utils.NonBlockingReader;
 import org.jspecify.annotations.Nullable;
 
 /** Interactive terminal UI for a session. */
-public final class Watch {
+public final class TerminalView {
     private static final int KEY_MILLIS = 100;
     private static final int LEAST_COLUMNS = 40;
     private static final int LEAST_ROWS = 10;
@@ -39,7 +39,7 @@ public final class Watch {
     private @Nullable StringBuilder typed;
     private String message = "";
 
-    private Watch(LiveViewSession session, Screen.Look look, Terminal terminal) {
+    private TerminalView(LiveViewSession session, Screen.Look look, Terminal terminal) {
         this.session = session;
         this.look = look;
         this.terminal = terminal;
@@ -51,7 +51,7 @@ public final class Watch {
                 .system(true)
                 .encoding(StandardCharsets.UTF_8)
                 .build()) {
-            new Watch(session, look, terminal).run();
+            new TerminalView(session, look, terminal).run();
         }
     }
 

@@ -24,7 +24,7 @@ import kvstore.net.v1.WatchRequest;
  *
  * <p>Thread-safe.
  */
-public final class CallerService implements StoreService {
+public final class CallerIdentityService implements StoreService {
     private final StoreService node;
     private final NodeRights rights;
     private final Caller caller;
@@ -34,7 +34,7 @@ public final class CallerService implements StoreService {
     private final String user;
 
     /** @param clients the number of client IDs allocated, as far as this node knows */
-    public CallerService(StoreService node, NodeRights rights, Caller caller, LongSupplier clients) {
+    public CallerIdentityService(StoreService node, NodeRights rights, Caller caller, LongSupplier clients) {
         this.clients = clients;
         this.user = caller.isUser() ? caller.claim().name() : "";
         this.node = node;

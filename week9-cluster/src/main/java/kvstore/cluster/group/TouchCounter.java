@@ -7,11 +7,11 @@ import kvstore.net.v1.Write;
  * Counts touches, the changes that only renew a TTL. A touch is small in the log, but makes the store rewrite the whole
  * value.
  */
-public final class Touches {
+public final class TouchCounter {
     /** Maximum number of touches in a write, which bounds the bytes that the store rewrites. */
     public static final int MAX_IN_WRITE = 100;
 
-    private Touches() {}
+    private TouchCounter() {}
 
     public static int in(Write write) {
         int touches = 0;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> One thread runs the check; any thread may query.
  */
-public final class FullDisks {
+public final class DiskSpaceGuard {
 
     private final GroupMember member;
     private final Neighbours neighbours;
@@ -31,7 +31,7 @@ public final class FullDisks {
 
     private volatile @Nullable Failure refusal;
 
-    public FullDisks(GroupMember member, Neighbours neighbours, DiskFullState room) {
+    public DiskSpaceGuard(GroupMember member, Neighbours neighbours, DiskFullState room) {
         this.member = member;
         this.neighbours = neighbours;
         this.room = room;

@@ -9,25 +9,26 @@ import kvstore.net.StoreService;
 import kvstore.net.redis.RedisServer;
 
 /** A node's Redis protocol front end. Redis clients do not retry, so it retries their commands during an election. */
-public final class RedisFront implements Closeable {
+public final class RedisFrontend implements Closeable {
 
     private final PatientService patient;
     private final RedisServer server;
 
-    private RedisFront(PatientService patient, RedisServer server) {
+    private RedisFrontend(PatientService patient, RedisServer server) {
         this.patient = patient;
         this.server = server;
     }
 
-    public static RedisFront start(StoreService node, String host, int port, Protection protection) throws IOException {
+    public static RedisFrontend start(StoreService node, String host, int port, Protection protection)
+            throws IOException {
         return start(node, host, port, protection, ClusterTiming.DEFAULT);
     }
 
-    public static RedisFront start(
+    public static RedisFrontend start(
             StoreService node, String host, int port, Protection protection, ClusterTiming timing) throws IOException {
         PatientService patient = new PatientService(node, timing.redisTimeout());
         try {
-            return new RedisFront(patient, RedisServer.start(patient, host, port, protection));
+            return new RedisFrontend(patient, RedisServer.start(patient, host, port, protection));
         } catch (IOException | RuntimeException | Error e) {
             patient.close();
             throw e;

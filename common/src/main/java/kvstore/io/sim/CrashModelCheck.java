@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param lost the number of such bytes that are zero or missing
  * @param other the number of such bytes with other values, which the model also allows
  */
-public record Remains(List<String> objections, long asWritten, long lost, long other) {
+public record CrashModelCheck(List<String> objections, long asWritten, long lost, long other) {
     /**
      * Checks a directory against the model.
      *
@@ -30,7 +30,7 @@ public record Remains(List<String> objections, long asWritten, long lost, long o
      *     later operation may have survived
      * @param found the contents of each file, by name
      */
-    public static Remains judge(DiskHistory history, int certain, Path directory, Map<String, byte[]> found) {
+    public static CrashModelCheck judge(DiskHistory history, int certain, Path directory, Map<String, byte[]> found) {
         return new Judge(history, certain, directory).judge(found);
     }
 
@@ -84,7 +84,7 @@ public record Remains(List<String> objections, long asWritten, long lost, long o
             }
         }
 
-        Remains judge(Map<String, byte[]> found) {
+        CrashModelCheck judge(Map<String, byte[]> found) {
             Set<String> names = new TreeSet<>(found.keySet());
             names.addAll(namesPending.keySet());
             if (durable.isDirectory(directory)) {
@@ -95,7 +95,7 @@ public record Remains(List<String> objections, long asWritten, long lost, long o
                 possible.add(durable.file(directory.resolve(name)));
                 judge(name, found.get(name), possible);
             }
-            return new Remains(List.copyOf(objections), asWritten, lost, other);
+            return new CrashModelCheck(List.copyOf(objections), asWritten, lost, other);
         }
 
         private void judge(String name, byte @Nullable [] bytes, Set<OptionalLong> possible) {

@@ -8,8 +8,8 @@ import kvstore.io.OperatingSystem;
 import org.jspecify.annotations.Nullable;
 
 /** Finds programs as a shell does. */
-public final class Programs {
-    private Programs() {}
+public final class PathLookup {
+    private PathLookup() {}
 
     /**
      * Returns whether a file with that name exists, executable or not.

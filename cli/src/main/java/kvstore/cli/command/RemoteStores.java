@@ -13,8 +13,8 @@ import kvstore.sharded.ServerList;
 import kvstore.sharded.ShardedStore;
 
 /** Connects to the store that {@code --connect} names: a server, a cluster, or a set of sharded servers. */
-final class ServersStore {
-    private ServersStore() {}
+final class RemoteStores {
+    private RemoteStores() {}
 
     /**
      * Connects for reads and writes.
@@ -48,7 +48,7 @@ final class ServersStore {
             if (client.engine().equals(StandbyService.ENGINE)) {
                 note.accept("kv: " + address + " is a standby: reads may be stale");
             }
-            sharing(client).map(ServersStore::hasPart).ifPresent(hasPart);
+            sharing(client).map(RemoteStores::hasPart).ifPresent(hasPart);
             return new ShardedBatches(client);
         } catch (IOException | RuntimeException | Error e) {
             client.close();
@@ -72,7 +72,7 @@ final class ServersStore {
         }
         KvClient client = KvClient.connect(servers, login);
         try {
-            Optional<String> part = sharing(client).map(ServersStore::hasPart);
+            Optional<String> part = sharing(client).map(RemoteStores::hasPart);
             if (part.isPresent()) {
                 throw new IllegalArgumentException(part.get());
             }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-class PlantingTest {
+class BugInjectorTest {
     static Stream<String> names() {
         return Bug.all().stream().map(Bug::name);
     }
@@ -21,7 +21,7 @@ class PlantingTest {
     @ParameterizedTest
     @MethodSource("names")
     void everyBugFitsTheSourcesAsTheyAre(String name) throws IOException {
-        List<String> diff = new Planting(SourceTree.find()).diff(Bug.named(name));
+        List<String> diff = new BugInjector(SourceTree.find()).diff(Bug.named(name));
 
         assertThat(diff).anyMatch(line -> line.startsWith("- ") || line.startsWith("+ "));
     }
@@ -46,7 +46,7 @@ class PlantingTest {
     void plantedEngineIsLoadedBesideTheOriginal() throws IOException {
         PlantedBug bug = PlantedBug.named("tombstone-dropped");
 
-        List<StorageEngine> engines = new Planting(SourceTree.find()).plant(bug);
+        List<StorageEngine> engines = new BugInjector(SourceTree.find()).plant(bug);
 
         assertThat(engines).singleElement().satisfies(engine -> {
             assertThat(engine.name()).isEqualTo("lsm");

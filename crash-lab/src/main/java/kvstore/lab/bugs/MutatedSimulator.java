@@ -4,8 +4,8 @@ import java.util.Map;
 import kvstore.raft.film.Simulator;
 
 /** Loads a second copy of the Raft simulator with modified node classes. */
-public final class ChangedNodes {
-    private ChangedNodes() {}
+public final class MutatedSimulator {
+    private MutatedSimulator() {}
 
     /**
      * Returns a simulator in a separate class loader. The original classes are unaffected.

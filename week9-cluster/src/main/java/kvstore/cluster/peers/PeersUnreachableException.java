@@ -3,14 +3,14 @@ package kvstore.cluster.peers;
 import java.io.IOException;
 
 /** Thrown when required peers are unreachable. A retry may succeed, because they may still be starting. */
-public final class OthersAwayException extends IOException {
+public final class PeersUnreachableException extends IOException {
     private static final long serialVersionUID = 1;
 
-    public OthersAwayException(String message) {
+    public PeersUnreachableException(String message) {
         super(message);
     }
 
-    public OthersAwayException(String message, Throwable cause) {
+    public PeersUnreachableException(String message, Throwable cause) {
         super(message, cause);
     }
 }

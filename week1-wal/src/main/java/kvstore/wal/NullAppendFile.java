@@ -3,7 +3,7 @@ package kvstore.wal;
 import kvstore.io.AppendFile;
 
 /** Null object for the file of a {@link LogWriter} that has only a log number. */
-enum NoFile implements AppendFile {
+enum NullAppendFile implements AppendFile {
     NO_FILE;
 
     @Override

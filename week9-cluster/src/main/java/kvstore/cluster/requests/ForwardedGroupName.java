@@ -8,14 +8,14 @@ import java.util.Optional;
  *
  * @param slots the slot count; empty for the whole group
  */
-public record PartOfGroup(String group, Optional<Integer> slots) {
+public record ForwardedGroupName(String group, Optional<Integer> slots) {
     private static final char BETWEEN = '/';
 
-    public static PartOfGroup parse(String name) {
+    public static ForwardedGroupName parse(String name) {
         int between = name.indexOf(BETWEEN);
         return between < 0
-                ? new PartOfGroup(name, Optional.empty())
-                : new PartOfGroup(
+                ? new ForwardedGroupName(name, Optional.empty())
+                : new ForwardedGroupName(
                         name.substring(0, between), Optional.of(Integer.parseInt(name.substring(between + 1))));
     }
 

@@ -12,10 +12,10 @@ import kvstore.StorageEngine;
  * Injects a bug into engines: patches the sources in memory, compiles them, and loads the engines with the patched
  * classes.
  */
-public final class Planting {
+public final class BugInjector {
     private final SourceTree sources;
 
-    public Planting(SourceTree sources) {
+    public BugInjector(SourceTree sources) {
         this.sources = sources;
     }
 
