@@ -22,6 +22,7 @@
     <module>week9-cluster</module>
     <module>week10-production</module>
     <module>week11-transactions</module>
+    <module>week12-etcd</module>
     <module>embedded</module>
     <module>client</module>
     <module>kafka-streams</module>
@@ -170,6 +171,11 @@
       </dependency>
       <dependency>
         <groupId>kvstore</groupId>
+        <artifactId>week12-etcd</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
         <artifactId>benchmarks</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -196,6 +202,11 @@
       <dependency>
         <groupId>com.google.protobuf</groupId>
         <artifactId>protobuf-java</artifactId>
+        <version>${protobuf.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.protobuf</groupId>
+        <artifactId>protobuf-java-util</artifactId>
         <version>${protobuf.version}</version>
       </dependency>
       <dependency>

@@ -1,5 +1,6 @@
 package kvstore.cli;
 
+import kvstore.cli.etcd.EtcdCommand;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -86,6 +87,7 @@ final class Commands {
         byName.put("users", () -> UsersCommand.with(context));
         byName.put("backup", () -> BackupCommand.with(context));
         byName.put("restore", () -> new RestoreCommand(context));
+        byName.put("etcd", () -> EtcdCommand.with(context));
         byName.put("lock", () -> new LockCommand(context));
         byName.put("elect", () -> new ElectCommand(context));
         byName.put("flush", () -> new FlushCommand(context));

@@ -42,6 +42,9 @@ public interface Consensus<E, R> extends Closeable {
         return false;
     }
 
+    /** Makes the leader send its commit index now instead of with the next entry, because a follower is waiting. */
+    default void announceCommits() {}
+
     /**
      * Returns the Raft read index: the log index that a read must wait for to see all writes acknowledged before this
      * call. Only the leader can provide it, and it fails if the leader may have been replaced.

@@ -74,11 +74,20 @@ public final class RestoreCommand extends Subcommand {
 
     private String intoNew(StoredBackup backup, KeyRange range, Path scratch) throws IOException {
         context.note("kv: restoring " + backup.name());
+        if (prefix != null) {
+            warnOfEtcd(backup);
+        }
         Path data = context.flags().directoryPath();
         try (ContinuedCluster next =
                 ContinuedCluster.begin(data, node.member(), context.flags().storeOptions())) {
             backup.restore(next, range, scratch, context.flags().storeOptions());
             return node.finish(next, data);
+        }
+    }
+
+    private void warnOfEtcd(StoredBackup backup) {
+        if (backup.hasEtcd()) {
+            context.note("kv: the keys of the etcd API are left out; restore them with --data and without --prefix");
         }
     }
 
@@ -93,6 +102,7 @@ public final class RestoreCommand extends Subcommand {
         StoredBackup backup = backups.forCluster(id);
         context.note("kv: restoring " + backup.name()
                 + (backup.cluster().equals(id) ? "" : ", a backup of another cluster (" + backup.cluster() + ")"));
+        warnOfEtcd(backup);
         try (KvClient cluster = KvClient.connect(reached.getAddress(), nodes.login())) {
             MissingEntries.Result done =
                     backup.restore(cluster, range, scratch, context.flags().storeOptions());

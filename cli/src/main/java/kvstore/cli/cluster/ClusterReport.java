@@ -87,6 +87,14 @@ public final class ClusterReport {
                             Locale.ROOT, format, node.name(), node.address(), absence(node), "", "", "", ""));
             lines.add(line.stripTrailing());
         }
+        List<String> etcdUrls = state.nodes().stream()
+                .flatMap(node -> node.status().stream())
+                .map(NodeStatus::getEtcdUrl)
+                .filter(url -> !url.isEmpty())
+                .toList();
+        if (!etcdUrls.isEmpty()) {
+            lines.add("etcd endpoints: " + String.join(",", etcdUrls));
+        }
         Optional<Instant> backup = ClusterWarnings.lastBackup(state);
         if (isWide || backup.isPresent()) {
             lines.add("last backup: "
@@ -217,6 +225,9 @@ public final class ClusterReport {
             NodeStatus status = node.status().orElseThrow();
             fields.put("copies", node.groups().size());
             fields.put("redis_address", status.getRedisAddress());
+            if (!status.getEtcdUrl().isEmpty()) {
+                fields.put("etcd_url", status.getEtcdUrl());
+            }
             fields.put("role", role(first));
             fields.put("leader", NodeName.of(first.getLeader()));
             fields.put("applied", first.getApplied());

@@ -7,7 +7,7 @@ import java.util.List;
 import kvstore.net.Address;
 
 /**
- * The Redis or HTTP ports of a local cluster, at a fixed offset from each node's client port. Unless the user chose the
+ * The Redis, etcd or HTTP ports of a local cluster, at a fixed offset from each node's client port. Unless the user chose the
  * ports, a node whose port is in use runs without that protocol.
  */
 final class ExtraPorts {
@@ -31,6 +31,11 @@ final class ExtraPorts {
     /** @param directory the cluster's directory */
     static ExtraPorts ofHttp(Path directory) {
         return new ExtraPorts(directory, "http", 300);
+    }
+
+    /** Returns the etcd ports, which are used only if they were chosen. */
+    static ExtraPorts ofEtcd(Path directory) {
+        return new ExtraPorts(directory, "etcd", 0);
     }
 
     /** Saves the offset that gives this node the given port. The other nodes use the same offset. */

@@ -27,12 +27,14 @@ public final class LocalCluster implements ClusterNodes {
     private final NodeProcesses processes;
     private final ExtraPorts redisPorts;
     private final ExtraPorts httpPorts;
+    private final ExtraPorts etcdPorts;
 
     public LocalCluster(Path directory, NodeProcesses processes) {
         this.directory = directory;
         this.processes = processes;
         this.redisPorts = ExtraPorts.ofRedis(directory);
         this.httpPorts = ExtraPorts.ofHttp(directory);
+        this.etcdPorts = ExtraPorts.ofEtcd(directory);
     }
 
     /** Returns the nodes, sorted by name. */
@@ -154,6 +156,16 @@ public final class LocalCluster implements ClusterNodes {
         httpPorts.choose(existingNodes().get(0), firstPort);
     }
 
+    /** Like {@link #serveRedisFrom}, for etcd clients. The API must also be enabled in the cluster. */
+    public void serveEtcdFrom(int firstPort) throws IOException {
+        etcdPorts.choose(existingNodes().get(0), firstPort);
+    }
+
+    /** Returns whether the nodes have ports for etcd clients. */
+    public boolean servesEtcd() {
+        return etcdPorts.areChosen();
+    }
+
     /**
      * Starts or resumes the given nodes. Returns when the cluster accepts requests, or when stopped or paused nodes
      * prevent a quorum.
@@ -216,6 +228,9 @@ public final class LocalCluster implements ClusterNodes {
         List<String> arguments = new ArrayList<>(redisPorts.argumentsFor(node));
         if (httpPorts.areChosen() || certificates().exist()) {
             arguments.addAll(httpPorts.argumentsFor(node));
+        }
+        if (etcdPorts.areChosen()) {
+            arguments.addAll(etcdPorts.argumentsFor(node));
         }
         arguments.addAll(certificates().arguments());
         arguments.addAll(electionTimeout().arguments());

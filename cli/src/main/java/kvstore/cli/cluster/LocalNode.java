@@ -1,5 +1,6 @@
 package kvstore.cli.cluster;
 
+import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -99,6 +100,19 @@ public record LocalNode(Path directory, Member self) {
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** Waits until a node that was started with an etcd port has opened it, and returns its URL. */
+    public String awaitEtcdUrl() throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        while (runs() && System.nanoTime() - deadline < 0) {
+            String url = status().map(NodeStatus::getEtcdUrl).orElse("");
+            if (!url.isEmpty()) {
+                return url;
+            }
+            TimeUnit.MILLISECONDS.sleep(20);
+        }
+        throw new IOException(name() + " has not opened its etcd port; see " + log());
     }
 
     /** Returns the file that receives the node's output. */

@@ -23,12 +23,16 @@ public final class NodePorts {
      * @throws IOException if a port is in use
      */
     public static void requireFor(int nodes, int firstPort) throws IOException {
-        IntStream ports = IntStream.range(firstPort, firstPort + nodes)
-                .flatMap(port -> IntStream.of(port, port + LocalCluster.LOG_PORT_DISTANCE));
+        require(IntStream.range(firstPort, firstPort + nodes)
+                .flatMap(port -> IntStream.of(port, port + LocalCluster.LOG_PORT_DISTANCE)), "--port");
+    }
+
+    /** Throws if one of the ports is in use, and names the option that selects them. */
+    public static void require(IntStream ports, String option) throws IOException {
         var taken = ports.filter(port -> !isFree(port)).findFirst();
         if (taken.isPresent()) {
             throw new IOException(
-                    "port " + taken.getAsInt() + " is in use, and the cluster needs it; choose others with --port");
+                    "port " + taken.getAsInt() + " is in use, and the cluster needs it; choose others with " + option);
         }
     }
 }

@@ -12,6 +12,9 @@ public final class Confirmation {
     /** The prompt that follows the warning. */
     public static final String QUESTION = "Continue? [y/N] ";
 
+    /** The consequence of enabling the etcd API. */
+    public static final String ETCD = "With the etcd API, this cluster can no longer run on older releases";
+
     @Option(
             names = {"-y", "--yes"},
             description = "Do not ask for confirmation before an irreversible action.")
@@ -41,6 +44,11 @@ public final class Confirmation {
     public boolean isGivenFor(CommandContext context, SettingsClient settings) throws IOException {
         return settings.hasRaisedFormat()
                 || isGiven(context, "Once it has a user or a limit, this cluster can no longer run on older releases");
+    }
+
+    /** Confirms that the etcd API is enabled, unless it is already. */
+    public boolean isGivenForEtcd(CommandContext context, SettingsClient settings) throws IOException {
+        return settings.hasEtcd() || isGiven(context, ETCD);
     }
 
     /** Returns the warning that precedes the question. */

@@ -1,5 +1,6 @@
 package kvstore.cli.node;
 
+import kvstore.net.Login;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -194,16 +195,21 @@ public final class NodeCommand extends Subcommand {
     private int run(Path directory, PersistentOption kept, Optional<String> certificates, Encryption encryption)
             throws IOException, InterruptedException {
         Future<?> overdue = Systemd.notifyReadyAfter(context, Duration.ofSeconds(Long.getLong(READY_AFTER, 60)));
+        boolean isNewCluster = begin && !ClusterNode.isNode(directory, RealDisk.instance());
         try (Supervision supervision = new Supervision(encryption);
                 ClusterNode node = open(directory, options(), supervision);
+                EtcdPort etcd = new EtcdPort();
                 ShutdownHook ignored = ShutdownHook.closes(
-                        () -> end(node), context.environment().err())) {
+                        () -> end(node, etcd), context.environment().err())) {
             if (certificates.isPresent()) {
                 kept.set(certificates.get());
             } else {
                 kept.forget();
             }
-            begin(node, directory, supervision);
+            if (isNewCluster && ports.etcdPort != null) {
+                EtcdPort.enable(node, Login.of(encryption));
+            }
+            begin(node, directory, supervision, etcd);
             server.warnOfDangers(context, node.listeningHost(), encryption);
             overdue.cancel(false);
             Systemd.notifyReady(context);
@@ -259,7 +265,7 @@ public final class NodeCommand extends Subcommand {
         faults.forEach(fault -> server.warn(context, fault));
     }
 
-    private void begin(ClusterNode node, Path directory, Supervision supervision) throws IOException {
+    private void begin(ClusterNode node, Path directory, Supervision supervision, EtcdPort etcd) throws IOException {
         new ElectionTimeout(directory).save(electionTimeout);
         node.setZone(zone);
         if (experiments) {
@@ -269,17 +275,21 @@ public final class NodeCommand extends Subcommand {
         // Bind before announcing the node, because these ports may be in use.
         Optional<String> redis = ports.serveRedis(directory, node::serveRedis);
         Optional<String> http = ports.serveHttp(directory, port -> supervision.serveHttp(node, port));
+        Optional<String> etcdUrl = ports.serveEtcd(directory, port -> etcd.start(node, supervision, port));
         server.say(context, "node " + NodeName.of(node.status().getNode()) + " listens on " + node.address());
         if (redis.isPresent()) {
             server.say(context, "redis-cli finds it at " + redis.get());
+        }
+        if (etcdUrl.isPresent()) {
+            server.say(context, "etcd clients connect to " + etcdUrl.get());
         }
         if (http.isPresent()) {
             server.say(context, "/metrics, /livez and /readyz are at " + http.get());
         }
     }
 
-    private static void end(ClusterNode node) throws IOException {
-        try (node) {
+    private static void end(ClusterNode node, EtcdPort etcd) throws IOException {
+        try (node; etcd) {
             node.control().handOver();
         }
     }

@@ -13,7 +13,7 @@ import kvstore.production.node.Supervision;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** A node's Redis and HTTP port options, which persist across restarts. */
+/** A node's Redis, etcd and HTTP port options, which persist across restarts. */
 final class NodePortFlags {
     @Option(
             names = "--redis-port",
@@ -37,6 +37,17 @@ final class NodePortFlags {
     @Option(names = "--no-http", description = "Stop serving /metrics, /livez and /readyz.")
     boolean noHttp;
 
+    @Option(
+            names = "--etcd-port",
+            paramLabel = "PORT",
+            description = "Also serve etcd clients on this port, usually 2379; 0 for any free port. With --new, this"
+                    + " enables the etcd API; otherwise see 'kv etcd enable'. Default: the previous setting.")
+    @Nullable
+    Integer etcdPort;
+
+    @Option(names = "--no-etcd", description = "Stop serving etcd clients. Their keys are kept.")
+    boolean noEtcd;
+
     /** Starts a listener and returns its advertised address. */
     interface Server {
         String start(int port) throws IOException;
@@ -44,12 +55,17 @@ final class NodePortFlags {
 
     void check() {
         ServeCommand.checkPort("--redis-port", redisPort == null ? 0 : redisPort);
+        ServeCommand.checkPort("--etcd-port", etcdPort == null ? 0 : etcdPort);
         ServeCommand.checkPort("--http-port", httpPort == null ? 0 : httpPort);
     }
 
     /** Starts the Redis listener if a port is configured, and returns its address. */
     Optional<String> serveRedis(Path directory, Server server) throws IOException {
         return serve(new PersistentOption(directory, "REDIS"), redisPort, noRedis, server);
+    }
+
+    Optional<String> serveEtcd(Path directory, Server server) throws IOException {
+        return serve(new PersistentOption(directory, "ETCD"), etcdPort, noEtcd, server);
     }
 
     Optional<String> serveHttp(Path directory, Server server) throws IOException {

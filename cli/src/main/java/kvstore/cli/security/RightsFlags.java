@@ -26,11 +26,23 @@ final class RightsFlags {
     @Option(names = "--write-all", description = "Allow reading and writing all keys.")
     boolean writeAll;
 
+    @Option(names = "--etcd-read", paramLabel = "PREFIX", description = "Like --read, for the keys of the etcd API.")
+    List<String> etcdReads = List.of();
+
+    @Option(names = "--etcd-write", paramLabel = "PREFIX", description = "Like --write, for the keys of the etcd API.")
+    List<String> etcdWrites = List.of();
+
+    @Option(names = "--etcd-read-all", description = "Allow reading all keys of the etcd API.")
+    boolean etcdReadAll;
+
+    @Option(names = "--etcd-write-all", description = "Allow reading, writing and compacting all keys of the etcd API, as Kubernetes does.")
+    boolean etcdWriteAll;
+
     @Option(names = "--admin", description = "Allow everything, including managing nodes, users and backups.")
     boolean admin;
 
     Rights of(String name) {
-        return new Rights(name, prefixes(reads, readAll), prefixes(writes, writeAll), admin);
+        return new Rights(name, prefixes(reads, readAll), prefixes(writes, writeAll), admin, prefixes(etcdReads, etcdReadAll), prefixes(etcdWrites, etcdWriteAll));
     }
 
     private static List<ByteString> prefixes(List<String> typed, boolean all) {

@@ -59,6 +59,10 @@ final class ServiceFlags {
     @Nullable
     Integer httpPort;
 
+    @Option(names = "--etcd-port", paramLabel = "PORT", description = "The port for etcd clients, once 'kv etcd enable' has been run. Default: none.")
+    @Nullable
+    Integer etcdPort;
+
     @Mixin
     PlaintextGuard plaintext = new PlaintextGuard();
 
@@ -76,6 +80,9 @@ final class ServiceFlags {
         add(options, "--zone", zone);
         addPort(options, "--redis-port", redisPort == null ? clients.port() + REDIS_PORT_DISTANCE : redisPort);
         addPort(options, "--http-port", httpPort == null ? clients.port() + HTTP_PORT_DISTANCE : httpPort);
+        if (etcdPort != null) {
+            addPort(options, "--etcd-port", etcdPort);
+        }
         if (certificates.isEmpty()) {
             plaintext.requireLoopback(flags, clients.host());
             plaintext.requireLoopback(

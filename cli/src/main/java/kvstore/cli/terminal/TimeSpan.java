@@ -32,4 +32,13 @@ public final class TimeSpan {
         }
         return time;
     }
+
+    /** Formats a positive duration in the largest unit that divides it, so that {@link #parse} accepts the result. */
+    public static String format(Duration time) {
+        Map.Entry<String, Duration> unit = UNITS.entrySet().stream()
+                .filter(candidate -> time.toMillis() % candidate.getValue().toMillis() == 0)
+                .max(Map.Entry.comparingByValue())
+                .orElseThrow();
+        return time.dividedBy(unit.getValue()) + unit.getKey();
+    }
 }

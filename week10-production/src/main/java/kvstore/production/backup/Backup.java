@@ -34,15 +34,17 @@ import kvstore.io.Disk;
  * @param cluster the id of the cluster that was backed up
  * @param software the software version of the cluster's nodes
  * @param groups the shards, starting with the cluster's first Raft group
+ * @param hasEtcd whether the cluster has the etcd API. The format is then 2, with the same lines, so that an older
+ *     release refuses the backup instead of restoring it without those keys
  */
-record Backup(UUID cluster, String software, List<Group> groups) {
-    private static final int FORMAT_VERSION = 1;
+record Backup(UUID cluster, String software, List<Group> groups, boolean hasEtcd) {
+    private static final int FORMAT_VERSION = 2;
     private static final int MAX_BYTES = 256 << 20;
     private static final Pattern FORMAT = Pattern.compile("kvstore backup format ([0-9]{1,9})\n.*", Pattern.DOTALL);
     private static final String UUID_FORM = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
     private static final String NUMBER = "([0-9]{1,18})";
     private static final Pattern FORM = Pattern.compile(
-            "kvstore backup format 1\ncluster (" + UUID_FORM + ")\nsoftware (\\S*)\n(.*)", Pattern.DOTALL);
+            "kvstore backup format [12]\ncluster (" + UUID_FORM + ")\nsoftware (\\S*)\n(.*)", Pattern.DOTALL);
     private static final Pattern GROUP =
             Pattern.compile("group (" + UUID_FORM + ") ([0-9]{1,5}) ([0-9]{1,5}) " + NUMBER + " " + NUMBER + " (\\S+)");
     private static final Pattern FILE = Pattern.compile("file ([A-Za-z0-9_.-]+) " + NUMBER + " ([0-9a-f]{64})");
@@ -50,6 +52,7 @@ record Backup(UUID cluster, String software, List<Group> groups) {
     /**
      * The checkpoint of one shard.
      *
+     * @param revision the shard's revision, plus that of the etcd API; it orders the backups of a cluster
      * @param clockMillis the shard's clock at the checkpoint
      * @param node the id of the source node
      */
@@ -71,6 +74,10 @@ record Backup(UUID cluster, String software, List<Group> groups) {
         boolean isTable() {
             return FileNames.tableNumber(name).isPresent();
         }
+    }
+
+    Backup(UUID cluster, String software, List<Group> groups) {
+        this(cluster, software, groups, false);
     }
 
     Stream<StoredFile> files() {
@@ -96,7 +103,7 @@ record Backup(UUID cluster, String software, List<Group> groups) {
 
     byte[] encode() {
         StringBuilder lines = new StringBuilder(
-                "kvstore backup format " + FORMAT_VERSION + "\ncluster " + cluster + "\nsoftware " + software + "\n");
+                "kvstore backup format " + (hasEtcd ? FORMAT_VERSION : 1) + "\ncluster " + cluster + "\nsoftware " + software + "\n");
         for (Group group : groups) {
             lines.append("group ")
                     .append(group.id)
@@ -133,7 +140,7 @@ record Backup(UUID cluster, String software, List<Group> groups) {
                     path, "backup format", Integer.parseInt(format.group(1)), FORMAT_VERSION);
         }
         Matcher parts = CheckedText.parts(path, text, FORM, "a backup manifest");
-        return new Backup(UUID.fromString(parts.group(1)), parts.group(2), groups(path, parts.group(3)));
+        return new Backup(UUID.fromString(parts.group(1)), parts.group(2), groups(path, parts.group(3)), text.startsWith("kvstore backup format " + FORMAT_VERSION));
     }
 
     private static List<Group> groups(Path path, String lines) throws CorruptionException {

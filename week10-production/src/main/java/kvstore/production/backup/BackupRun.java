@@ -57,6 +57,7 @@ public final class BackupRun {
     private final Map<String, Backup.Group> earlier = new HashMap<>();
 
     private long entries;
+    private boolean hasEtcd;
 
     private BackupRun(String addresses, Login login, BackupTarget backups, StoreOptions options) {
         this.login = login;
@@ -113,8 +114,8 @@ public final class BackupRun {
             Backup backup;
             Optional<String> name;
             do {
-                backup = new Backup(
-                        cluster, any.getSoftware(), copyAll(any.getGroups(0).getGroup(), files));
+                List<Backup.Group> groups = copyAll(any.getGroups(0).getGroup(), files);
+                backup = new Backup(cluster, any.getSoftware(), groups, hasEtcd);
                 remember(backup.groups()); // a retry transfers only the files that were pruned meanwhile
                 name = backups.add(backup, files);
             } while (name.isEmpty());
@@ -266,6 +267,7 @@ public final class BackupRun {
         try (OpenedGroup opened =
                 OpenedGroup.open(stored, files::find, files.path().resolve("opened"), options)) {
             Progress progress = opened.store().progress();
+            hasEtcd |= opened.store().extension().isActive();
             OwnedSlots slots = opened.store().slots();
             boolean small =
                     isScanned(stored.stream().mapToLong(Backup.StoredFile::size).sum());
@@ -273,7 +275,7 @@ public final class BackupRun {
                     group,
                     slots.getFirstSlot(),
                     slots.getSlots(),
-                    progress.getRevision(),
+                    progress.getRevision() + opened.store().extension().revision(),
                     progress.getClockMillis(),
                     node,
                     stored);

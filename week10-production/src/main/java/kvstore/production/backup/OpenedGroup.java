@@ -52,10 +52,10 @@ final class OpenedGroup implements Closeable {
 
     /** Scans the shard and returns the number of keys. */
     long count() throws IOException {
+        long entries = store.extension().count();
         if (store.slotCount() == 0) {
-            return 0;
+            return entries;
         }
-        long entries = 0;
         try (GroupSnapshot all = store.snapshot();
                 GroupCursor cursor = all.scan(KeyRange.all())) {
             while (cursor.next()) {

@@ -69,6 +69,11 @@ public final class StoredBackup {
         return backup.cluster();
     }
 
+    /** Returns whether the backup has keys of the etcd API, which only a complete restore into a new cluster restores. */
+    public boolean hasEtcd() {
+        return backup.hasEtcd();
+    }
+
     /** The number of keys and the total file size of a verified backup. */
     public record Checked(long entries, long bytes) {}
 

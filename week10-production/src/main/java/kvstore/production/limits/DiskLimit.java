@@ -42,7 +42,7 @@ public enum DiskLimit {
                 .filter(limit -> limit.word.equals(word))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "there is no limit '" + word + "', only disk-warn and disk-refuse"));
+                        "there is no limit '" + word + "', only disk-warn, disk-refuse and etcd-history"));
     }
 
     public String word() {

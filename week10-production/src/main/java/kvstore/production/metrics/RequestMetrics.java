@@ -38,8 +38,12 @@ public final class RequestMetrics {
     private final LongAdder committed = new LongAdder();
     private final LongAdder conflicts = new LongAdder();
 
-    /** @param other all other requests, including failed ones */
-    record OfProtocol(Durations gets, Durations writes, Durations scans, Durations other) {}
+    /**
+     * The latency histograms of one protocol.
+     *
+     * @param other all other requests, including failed ones
+     */
+    public record OfProtocol(Durations gets, Durations writes, Durations scans, Durations other) {}
 
     /** Initializes every failure counter to zero: Prometheus sees no increase in a counter that first appears at 1. */
     public RequestMetrics() {
@@ -48,11 +52,13 @@ public final class RequestMetrics {
 
     /** Wraps a service so that its requests are measured. */
     public StoreService around(StoreService service, String protocol) {
-        return new Measured(
-                service,
-                protocols.computeIfAbsent(
-                        protocol,
-                        first -> new OfProtocol(new Durations(), new Durations(), new Durations(), new Durations())));
+        return new Measured(service, of(protocol));
+    }
+
+    /** Returns the latency histograms of a protocol. */
+    public OfProtocol of(String protocol) {
+        return protocols.computeIfAbsent(
+                protocol, first -> new OfProtocol(new Durations(), new Durations(), new Durations(), new Durations()));
     }
 
     Map<String, OfProtocol> protocols() {
@@ -81,7 +87,11 @@ public final class RequestMetrics {
     }
 
     private void count(Failure failure) {
-        Objects.requireNonNull(failures.getOrDefault(failure.getReason(), failures.get(Reason.FAILED)))
+        countFailure(failure.getReason());
+    }
+
+    public void countFailure(Reason reason) {
+        Objects.requireNonNull(failures.getOrDefault(reason, failures.get(Reason.FAILED)))
                 .increment();
     }
 

@@ -1,5 +1,6 @@
 package kvstore.production.node;
 
+import kvstore.production.users.Rights;
 import io.grpc.ServerInterceptor;
 import java.io.Closeable;
 import java.io.IOException;
@@ -79,6 +80,16 @@ public final class Supervision implements Closeable {
                 return users.observers();
             }
         });
+    }
+
+    /** As {@link UserGuard#rightsOf}, for a server that authorizes its requests itself. */
+    public Rights rightsOf(Caller caller) throws RefusedException {
+        return users.rightsOf(caller);
+    }
+
+    /** Returns the metrics, for a server that measures its requests itself. */
+    public RequestMetrics requests() {
+        return requests;
     }
 
     /**

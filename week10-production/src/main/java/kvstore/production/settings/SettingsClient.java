@@ -43,6 +43,16 @@ public final class SettingsClient {
         return all().containsKey(Settings.FORMAT);
     }
 
+    /** Returns whether the etcd API is enabled. */
+    public boolean hasEtcd() throws IOException {
+        return Settings.formatOf(all()) >= Settings.WITH_EXTENSION;
+    }
+
+    /** Enables the etcd API, which raises the cluster's format. Waits briefly until every reachable node knows. */
+    public void enableEtcd() throws IOException {
+        awaitAllNodes(patiently(node::enableExtension).getIndex());
+    }
+
     /** Updates a setting by compare-and-set, then waits briefly until every reachable node has applied the change. */
     public void change(String name, Change change) throws IOException {
         SettingsReply known = patiently(node::settings);

@@ -22,11 +22,25 @@ import kvstore.net.v1.Request;
  * @param reads the key prefixes with read-only access; an empty prefix matches all keys
  * @param writes the key prefixes with read and write access
  * @param isAdmin whether the user has full access, including cluster administration
+ * @param etcdReads like {@code reads}, for the separate key space of the etcd API
+ * @param etcdWrites like {@code writes}, for that key space
  */
-public record Rights(String name, List<ByteString> reads, List<ByteString> writes, boolean isAdmin) {
+public record Rights(String name, List<ByteString> reads, List<ByteString> writes, boolean isAdmin, List<ByteString> etcdReads, List<ByteString> etcdWrites) {
     public Rights {
         reads = List.copyOf(reads);
         writes = List.copyOf(writes);
+        etcdReads = List.copyOf(etcdReads);
+        etcdWrites = List.copyOf(etcdWrites);
+    }
+
+    /** Creates rights without access to the keys of the etcd API. */
+    public Rights(String name, List<ByteString> reads, List<ByteString> writes, boolean isAdmin) {
+        this(name, reads, writes, isAdmin, List.of(), List.of());
+    }
+
+    /** Returns rights whose {@link #reads} and {@link #writes} are those for the keys of the etcd API. */
+    public Rights forEtcd() {
+        return new Rights(name, etcdReads, etcdWrites, isAdmin);
     }
 
     /** Returns administrator rights. */
@@ -116,6 +130,11 @@ public record Rights(String name, List<ByteString> reads, List<ByteString> write
         // exercise ends
     }
 
+    /** Returns whether the user may change every key in a range. */
+    public boolean mayWrite(KeyRange range) {
+        return isAdmin || writes.stream().anyMatch(prefix -> covers(prefix, range));
+    }
+
     void checkAdmin() throws RefusedException {
         if (!isAdmin) {
             throw denied(name + " is not an administrator; log in with certs/admin, or as a user with --admin");
@@ -169,9 +188,15 @@ public record Rights(String name, List<ByteString> reads, List<ByteString> write
         if (isAdmin) {
             return "may do everything";
         }
+        boolean hasEtcd = !etcdReads.isEmpty() || !etcdWrites.isEmpty();
+        String ofEtcd = hasEtcd ? "through the etcd API " + forEtcd().describeKeys() : "";
         if (readable().isEmpty()) {
-            return "may only log in, and see metrics";
+            return hasEtcd ? ofEtcd : "may only log in, and see metrics";
         }
+        return describeKeys() + (hasEtcd ? "; " + ofEtcd : "");
+    }
+
+    private String describeKeys() {
         return (writes.isEmpty() ? "" : "may read and write " + keysOf(writes))
                 + (writes.isEmpty() || reads.isEmpty() ? "" : "; ")
                 + (reads.isEmpty() ? "" : "may read " + keysOf(reads));

@@ -82,7 +82,7 @@ public record User(Rights rights, List<ByteString> passwords) {
     static User parse(String name, ByteString value) throws IOException {
         UserSetting stored = UserSetting.parseFrom(value);
         return new User(
-                new Rights(name, stored.getReadsList(), stored.getWritesList(), stored.getAdmin()),
+                new Rights(name, stored.getReadsList(), stored.getWritesList(), stored.getAdmin(), stored.getEtcdReadsList(), stored.getEtcdWritesList()),
                 stored.getPasswordsList());
     }
 
@@ -92,6 +92,8 @@ public record User(Rights rights, List<ByteString> passwords) {
                 .addAllPasswords(passwords)
                 .addAllReads(rights.reads())
                 .addAllWrites(rights.writes())
+                .addAllEtcdReads(rights.etcdReads())
+                .addAllEtcdWrites(rights.etcdWrites())
                 .setAdmin(rights.isAdmin())
                 .build()
                 .toByteString();

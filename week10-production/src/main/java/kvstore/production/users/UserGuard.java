@@ -80,7 +80,7 @@ public final class UserGuard implements Guard {
      * @throws RefusedException if the caller is not authenticated; or as unavailable, if this node may not have applied
      *     a revocation yet
      */
-    Rights rightsOf(Caller caller) throws RefusedException {
+    public Rights rightsOf(Caller caller) throws RefusedException {
         Rights rights = knownRightsOf(caller);
         if (caller.isUser() && !areCurrent.getAsBoolean()) {
             throw new RefusedException(

@@ -19,7 +19,7 @@ public final class BasicLogin {
     }
 
     /** Combines the connection's claim with the header, which may be absent. */
-    static Claim claim(Claim ofConnection, @Nullable String header) {
+    public static Claim claim(Claim ofConnection, @Nullable String header) {
         if (header == null || ofConnection instanceof Claim.Unchecked || ofConnection instanceof Claim.Invalid) {
             return ofConnection;
         }

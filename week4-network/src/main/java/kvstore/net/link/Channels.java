@@ -1,5 +1,6 @@
 package kvstore.net.link;
 
+import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
@@ -41,6 +42,16 @@ public final class Channels {
         return toPeer(address, login, Timeouts.CONNECT_TO_NODE)
                 .directExecutor()
                 .intercept(interceptors)
+                .build();
+    }
+
+    /** Returns a channel to another product's server, whose certificates do not follow this project's rules. */
+    public static ManagedChannel toOtherProduct(Address address, ChannelCredentials credentials) {
+        return NettyChannelBuilder.forAddress(address.host(), address.port(), credentials)
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Timeouts.CONNECT.toMillis())
+                .maxInboundMessageSize(MessageSizes.MAX_MESSAGE_BYTES)
+                .proxyDetector(target -> null)
+                .disableServiceConfigLookUp()
                 .build();
     }
 

@@ -25,15 +25,24 @@ final class HealthCheckLimits extends ServerStreamTracer.Factory {
     private static final ServerStreamTracer NO_LIMIT = new ServerStreamTracer() {};
 
     private final Function<Attributes, @Nullable Channel> connections;
+    private final String methods;
+    private final int maxBytes;
 
     /** @param connections returns the connection of a call, or {@code null} if it is closed */
     HealthCheckLimits(Function<Attributes, @Nullable Channel> connections) {
+        this(connections, Guard.HEALTH, MAX_BYTES);
+    }
+
+    /** Applies the same limits to other unauthenticated calls, whose method names have the given prefix. */
+    HealthCheckLimits(Function<Attributes, @Nullable Channel> connections, String methods, int maxBytes) {
         this.connections = connections;
+        this.methods = methods;
+        this.maxBytes = maxBytes;
     }
 
     @Override
     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-        return method.startsWith(Guard.HEALTH) ? new Check() : NO_LIMIT;
+        return method.startsWith(methods) ? new Check() : NO_LIMIT;
     }
 
     /** The tracer of one health check. Runs on the connection's network thread. */
@@ -66,7 +75,7 @@ final class HealthCheckLimits extends ServerStreamTracer.Factory {
         @Override
         public void inboundWireSize(long more) {
             bytes += more;
-            if (bytes > MAX_BYTES) {
+            if (bytes > maxBytes) {
                 closeConnection();
             }
         }

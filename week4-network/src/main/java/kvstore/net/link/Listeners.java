@@ -1,5 +1,6 @@
 package kvstore.net.link;
 
+import java.time.Duration;
 import com.sun.net.httpserver.HttpServer;
 import io.grpc.ServerBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -71,7 +72,7 @@ public final class Listeners {
                 .childHandler(new ChannelInitializer<SocketChannel>() {
                     @Override
                     protected void initChannel(SocketChannel channel) {
-                        pingWhenSilent(channel);
+                        pingWhenSilent(channel, Timeouts.PING_REDIS_CLIENT);
                         TlsAcceptor.addTo(channel, encryption);
                         accepted.accept(channel);
                     }
@@ -92,8 +93,8 @@ public final class Listeners {
     /**
      * Configures TCP keepalive. The options are set per channel so that systems that lack them do not flood the log.
      */
-    private static void pingWhenSilent(SocketChannel channel) {
-        int seconds = (int) Timeouts.PING_REDIS_CLIENT.toSeconds();
+    static void pingWhenSilent(Channel channel, Duration idle) {
+        int seconds = (int) idle.toSeconds();
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), seconds);
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), seconds / REDIS_PINGS);
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), REDIS_PINGS);

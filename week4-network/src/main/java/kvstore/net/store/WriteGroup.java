@@ -151,7 +151,8 @@ final class WriteGroup {
         }
         long bytes = 0;
         for (Change change : write.getChangesList()) {
-            if (change.getKind() == Change.Kind.UNRECOGNIZED || change.getKind() == Change.Kind.SETTING) {
+            Change.Kind kind = change.getKind();
+            if (kind != Change.Kind.PUT && kind != Change.Kind.DELETE && kind != Change.Kind.TOUCH) {
                 throw new UnsupportedOperationException(
                         "this server can only put, delete and touch: kind=" + change.getKindValue());
             }

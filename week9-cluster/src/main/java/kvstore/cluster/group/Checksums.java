@@ -1,5 +1,6 @@
 package kvstore.cluster.group;
 
+import kvstore.cluster.state.ExtensionState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
@@ -33,14 +34,14 @@ final class Checksums {
         Snapshot data = store.everything();
         WORK.execute(() -> {
             try (data) {
-                last = of(data, index);
+                last = of(data, store.extension(), index);
             } catch (IOException | IllegalStateException e) {
                 LOG.warn("no checksum of the data as of entry {}: {}", index, e.getMessage());
             }
         });
     }
 
-    private static Checksum of(Snapshot data, long index) throws IOException {
+    private static Checksum of(Snapshot data, ExtensionState extension, long index) throws IOException {
         CRC32C checksum = new CRC32C();
         ByteBuffer lengths = ByteBuffer.allocate(2 * Integer.BYTES);
         long entries = 0;
@@ -56,7 +57,7 @@ final class Checksums {
                         lengths.clear().putInt(key.length).putInt(value.length).flip());
                 checksum.update(key);
                 checksum.update(value);
-                entries += key[0] == 0 ? 0 : 1; // 0 marks a metadata record
+                entries += key[0] == 1 || extension.isLiveKey(key, value) ? 1 : 0; // 1 marks a user key
             }
         }
         return Checksum.newBuilder()

@@ -1,5 +1,6 @@
 package kvstore.cluster.group;
 
+import kvstore.cluster.state.ExtensionState;
 import com.google.protobuf.ByteString;
 import java.io.Closeable;
 import java.io.IOException;
@@ -248,6 +249,21 @@ public final class GroupMember implements Closeable {
     /** Returns the size of the writes queued for proposal. */
     public long waitingBytes() {
         return proposals.waitingBytes();
+    }
+
+    /** Sets the listener that runs on the apply thread after each change of the store. It must return quickly. */
+    public void whenAdvanced(Runnable listener) {
+        machine.whenAdvanced(listener);
+    }
+
+    /** As {@link Consensus#announceCommits}. */
+    public void announceCommits() {
+        log.announceCommits();
+    }
+
+    /** Returns the state of the extension in the current store. */
+    public ExtensionState extension() {
+        return machine.store().extension();
     }
 
     /** Sets the listener that runs soon after each placement change. It must return quickly. */

@@ -41,6 +41,9 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     /** Notified of each applied placement. */
     private volatile Runnable placed = () -> {};
 
+    /** Notified of each applied entry and installed snapshot. */
+    private volatile Runnable advanced = () -> {};
+
     /** Whether the last entry had a placement. */
     private boolean hasPlaced;
 
@@ -65,6 +68,7 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
         passed.clear();
         durable = position;
         applied.advance(position.index());
+        advanced.run();
         return position;
     }
 
@@ -98,6 +102,10 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
 
     Checksums checksums() {
         return checksums;
+    }
+
+    void whenAdvanced(Runnable listener) {
+        advanced = listener;
     }
 
     void whenPlaced(Runnable listener) {
@@ -146,6 +154,7 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     @Override
     public void advance(long index) {
         applied.advance(index);
+        advanced.run();
         if (hasPlaced) {
             hasPlaced = false;
             placed.run();

@@ -100,6 +100,10 @@ public final class Membership {
             return;
         }
         int format = Settings.formatOf(member.settings());
+        if (format >= Settings.WITH_EXTENSION && request.getLogVersion() < Settings.EXTENSION_LOG_VERSION) {
+            throw new IllegalArgumentException(
+                    "this cluster uses the etcd API, which the release of the new node does not support; upgrade it first");
+        }
         if (format >= Settings.WITH_TRANSACTIONS && request.getLogVersion() < Settings.TRANSACTIONS_LOG_VERSION) {
             throw new IllegalArgumentException(
                     "this cluster uses transactions, which the release of the new node does not support; upgrade it first");

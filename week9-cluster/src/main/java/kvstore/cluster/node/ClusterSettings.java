@@ -1,5 +1,6 @@
 package kvstore.cluster.node;
 
+import kvstore.cluster.state.Extension;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -24,8 +25,8 @@ import kvstore.net.v1.Write;
 /**
  * Reads and changes a cluster's {@link Settings} for an operator.
  *
- * <p>An older release cannot read a log with settings or transactions. The first of each is therefore written only after
- * every member has reported support. Each node then raises its directory's format, so that an older release refuses to
+ * <p>An older release cannot read a log with settings, transactions or etcd commands. The first of each is therefore
+ * written only after every member has reported support. Each node then raises its directory's format, so that an older release refuses to
  * start with a clear error.
  *
  * <p><b>Threads.</b> Thread-safe; the methods block.
@@ -35,11 +36,10 @@ final class ClusterSettings {
     private static final int MAX_BYTES = 2 << 20;
     private static final Pattern NAME = Pattern.compile("[a-z]+/[!-~]{1,200}");
 
-    /** The only request that changes the format directly. */
-    private static final ChangeSettingRequest ENABLE_TRANSACTIONS = ChangeSettingRequest.newBuilder()
-            .setName(Settings.FORMAT)
-            .setValue(Settings.formatValue(Settings.WITH_TRANSACTIONS))
-            .build();
+    /** The only requests that change the format directly. */
+    private static final ChangeSettingRequest ENABLE_TRANSACTIONS = raising(Settings.WITH_TRANSACTIONS);
+
+    static final ChangeSettingRequest ENABLE_EXTENSION = raising(Settings.WITH_EXTENSION);
 
     private final HostedGroup first;
     private final GroupMember member;
@@ -55,6 +55,13 @@ final class ClusterSettings {
         this.identity = identity;
         this.directory = directory;
         this.disk = disk;
+    }
+
+    private static ChangeSettingRequest raising(int format) {
+        return ChangeSettingRequest.newBuilder()
+                .setName(Settings.FORMAT)
+                .setValue(Settings.formatValue(format))
+                .build();
     }
 
     SettingsReply get(GetSettingsRequest request) throws IOException {
@@ -131,7 +138,12 @@ final class ClusterSettings {
 
     /** Validates a request on the leader, and returns its write. */
     private Write writeFor(ChangeSettingRequest request) throws IOException {
-        if (request.toBuilder().clearForwarded().build().equals(ENABLE_TRANSACTIONS)) {
+        ChangeSettingRequest original = request.toBuilder().clearForwarded().build();
+        if (original.equals(ENABLE_EXTENSION)) {
+            requireExtensionSupport();
+            return Settings.raiseFormat(Settings.WITH_EXTENSION);
+        }
+        if (original.equals(ENABLE_TRANSACTIONS)) {
             if (!allowTransactions()) {
                 requireTransactionSupport();
             }
@@ -147,6 +159,18 @@ final class ClusterSettings {
             throw new IllegalArgumentException(
                     "nothing was changed: older releases do not support users or limits, and "
                             + node.get().describe());
+        }
+    }
+
+    private void requireExtensionSupport() throws IOException {
+        if (Settings.formatOf(member.settings()) >= Settings.WITH_EXTENSION) {
+            return;
+        }
+        var unused = Extension.load(); // without it, applying the new format would stop this node
+        Optional<Unsupported> node = findMemberBelow(Settings.EXTENSION_LOG_VERSION);
+        if (node.isPresent()) {
+            throw new IllegalArgumentException("nothing was changed: all nodes must support the etcd API, and "
+                    + node.get().describe());
         }
     }
 
@@ -192,7 +216,7 @@ final class ClusterSettings {
 
     /** Raises the directory's format to that of the log. Call periodically. */
     synchronized void markDirectory() throws IOException {
-        int format = Math.min(Settings.formatOf(member.settings()), Settings.WITH_TRANSACTIONS);
+        int format = Math.min(Settings.formatOf(member.settings()), Settings.WITH_EXTENSION);
         if (identity.format() < format) {
             identity.withFormat(format).write(directory, disk);
             identity = identity.withFormat(format);

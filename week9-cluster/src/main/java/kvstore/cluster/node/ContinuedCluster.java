@@ -1,5 +1,6 @@
 package kvstore.cluster.node;
 
+import kvstore.KeyValueStore;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -42,6 +43,7 @@ public final class ContinuedCluster implements Closeable {
     private final UUID group;
     private final RestoredData data;
     private final Closeable lock;
+    private boolean hasExtension;
     private boolean finished;
 
     private ContinuedCluster(Path directory, Member self, Disk disk, UUID group, RestoredData data, Closeable lock) {
@@ -127,10 +129,28 @@ public final class ContinuedCluster implements Closeable {
         disk.delete(directory.resolve(MARKER_PREFIX + group));
     }
 
-    /** Adds the settings of a group of the earlier cluster, and its keys in a range. */
+    /**
+     * Adds the settings of a group of the earlier cluster, and its keys in a range. The keys of the etcd API are added
+     * only with the range of all keys.
+     */
     public void add(GroupStore earlier, KeyRange range) throws IOException {
         data.addSettings(earlier);
         data.add(earlier, range, earlier.slots());
+        if (range.equals(KeyRange.all())) {
+            data.addExtension(earlier);
+            hasExtension |= earlier.extension().isActive();
+        }
+    }
+
+    /** Returns whether data of the etcd API have been added. */
+    public boolean hasExtension() {
+        return hasExtension;
+    }
+
+    /** As {@link RestoredData#enableExtension}. */
+    public KeyValueStore enableExtension() {
+        hasExtension = true;
+        return data.enableExtension();
     }
 
     /**

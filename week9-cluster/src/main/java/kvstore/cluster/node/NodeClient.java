@@ -139,6 +139,21 @@ public final class NodeClient extends PeerClient {
         return settings(GetSettingsRequest.getDefaultInstance());
     }
 
+    /**
+     * Raises the cluster's format for the etcd API, unless that has been done.
+     *
+     * @throws IllegalArgumentException if a member is unreachable or runs an older release
+     */
+    public SettingsReply enableExtension() throws IOException {
+        for (NodeStatus status : statuses()) { // the leader checks too, but only if it is not an older node itself
+            if (status.getLogVersion() < Settings.EXTENSION_LOG_VERSION) {
+                throw new IllegalArgumentException("nothing was changed: all nodes must support the etcd API, and node "
+                        + NodeName.of(status.getNode()) + " runs an older release; upgrade it first");
+            }
+        }
+        return changeSetting(ClusterSettings.ENABLE_EXTENSION);
+    }
+
     /** Notifies all nodes that a backup has just been made. Unreachable and older nodes are skipped. */
     public void noteBackup() throws IOException {
         for (NodeStatus status : statuses()) {

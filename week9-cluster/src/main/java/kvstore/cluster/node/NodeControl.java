@@ -1,5 +1,6 @@
 package kvstore.cluster.node;
 
+import kvstore.cluster.requests.ExtensionHost;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.time.Duration;
@@ -29,6 +30,7 @@ public final class NodeControl {
     private final HostedGroups groups;
     private final StatusReport status;
     private final DiskFullState room;
+    private final ExtensionHost extension;
     private final Map<String, IntSupplier> servers = new ConcurrentHashMap<>();
 
     /**
@@ -43,9 +45,21 @@ public final class NodeControl {
         this.groups = groups;
         this.status = status;
         this.room = room;
+        this.extension = groups.first().service().extensionHost();
     }
 
-    void counts(String protocol, IntSupplier connections) {
+    /** Returns the interface for the server of the etcd API. */
+    public ExtensionHost extension() {
+        return extension;
+    }
+
+    /** Sets the URL for etcd clients that the node reports in its status. */
+    public void servesEtcdAt(String url) {
+        status.servesEtcdAt(url);
+    }
+
+    /** Adds a server's connections to {@link #connections}. */
+    public void counts(String protocol, IntSupplier connections) {
         servers.put(protocol, connections);
     }
 

@@ -36,6 +36,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     private final LastBackup lastBackup;
     private final Instant started = Instant.now();
     private volatile String redisAddress = "";
+    private volatile String etcdUrl = "";
     private volatile boolean joining;
     private volatile String zone = "";
     private volatile Consumer<NodeStatus.Builder> more = status -> {};
@@ -67,6 +68,10 @@ final class StatusReport implements Supplier<NodeStatus> {
 
     void servesRedisAt(String address) {
         redisAddress = address;
+    }
+
+    void servesEtcdAt(String url) {
+        etcdUrl = url;
     }
 
     void add(Consumer<NodeStatus.Builder> said) {
@@ -104,7 +109,8 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setDiskBytes(diskUse.bytes())
                 .setSoftware(SoftwareVersion.VERSION)
                 .setRedisAddress(redisAddress)
-                .setLogVersion(Settings.TRANSACTIONS_LOG_VERSION)
+                .setEtcdUrl(etcdUrl)
+.setLogVersion(Settings.EXTENSION_LOG_VERSION)
                 .setZone(zone)
                 .setRests(joining || leadership.rests() || room.isFull())
                 .setLastBackupSeconds(lastBackup.seconds())

@@ -1,5 +1,6 @@
 package kvstore.cluster.peers;
 
+import kvstore.net.ConnectionLostException;
 import io.grpc.ClientInterceptor;
 import java.io.Closeable;
 import java.util.Map;
@@ -76,8 +77,9 @@ public final class Forwarder implements Closeable {
     public static Reply unanswered(Request request, Throwable failure, String why) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        boolean repeatable =
-                !request.hasWrite() || request.getWrite().getClient() != 0 || cause instanceof NotProposedException;
+        boolean notSent = cause instanceof NotProposedException
+                || (cause instanceof ConnectionLostException lost && !lost.sent());
+        boolean repeatable = !request.hasWrite() || request.getWrite().getClient() != 0 || notSent;
         Failure told = repeatable
                 ? Failures.of(Reason.UNAVAILABLE, why)
                 : Failures.of(

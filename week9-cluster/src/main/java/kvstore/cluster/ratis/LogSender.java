@@ -65,6 +65,7 @@ final class LogSender extends LogAppenderBase {
 
     private volatile @Nullable Connection connection;
     private volatile AppendWindow window = new AppendWindow(System::nanoTime);
+    private long sentCommitIndex = RaftLog.INVALID_LOG_INDEX;
     private boolean away;
     private String lastFailure = "";
 
@@ -119,9 +120,11 @@ final class LogSender extends LogAppenderBase {
 
     @Override
     public void run() throws InterruptedException, IOException {
+        order.running().add(this);
         try {
             while (isRunning()) {
                 rest();
+                sentCommitIndex = getRaftLog().getLastCommittedIndex();
                 try {
                     if (shouldSendAppendEntries() || isBehindOnCommits()) {
                         send();
@@ -134,6 +137,7 @@ final class LogSender extends LogAppenderBase {
                 getLeaderState().checkHealth(getFollower());
             }
         } finally {
+            order.running().remove(this);
             order.left(this);
             transport.catchingUp().remove(this);
             disconnect();
@@ -146,7 +150,7 @@ final class LogSender extends LogAppenderBase {
             return;
         }
         awaitNews();
-        if (hasAppendEntries() && mayWait()) {
+        if (hasAppendEntries() && mayWait() && !isAnnouncementDue()) {
             TimeUnit.MILLISECONDS.sleep(GATHERING_MILLIS);
         }
     }
@@ -157,7 +161,7 @@ final class LogSender extends LogAppenderBase {
      */
     private void awaitNews() throws InterruptedException {
         long began = System.nanoTime();
-        while (!hasAppendEntries() && isRunning()) {
+        while (!hasAppendEntries() && isRunning() && !isAnnouncementDue()) {
             long untilNotice = COMMIT_NOTICE_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
             long untilHeartbeat = getHeartbeatWaitTimeMs();
             long wait = isBehindOnCommits() ? Math.min(untilNotice, untilHeartbeat) : untilHeartbeat;
@@ -183,6 +187,11 @@ final class LogSender extends LogAppenderBase {
 
     private boolean votes() {
         return getServer().getRaftConf().getPeer(getFollowerId()) != null;
+    }
+
+    /** True once for each announcement, so that a follower that cannot advance is not flooded with heartbeats. */
+    private boolean isAnnouncementDue() {
+        return order.isAnnouncementDue(sentCommitIndex);
     }
 
     private boolean isBehindOnCommits() {

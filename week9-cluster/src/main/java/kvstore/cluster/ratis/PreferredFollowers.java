@@ -1,5 +1,7 @@
 package kvstore.cluster.ratis;
 
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
 
@@ -12,6 +14,25 @@ import java.util.Set;
  */
 final class PreferredFollowers {
     private final Set<LogSender> first = new LinkedHashSet<>();
+    private final Set<LogSender> running = ConcurrentHashMap.newKeySet();
+    private final AtomicLong announced = new AtomicLong(-1);
+
+    /** Returns the senders that are running. Each adds and removes itself. */
+    Set<LogSender> running() {
+        return running;
+    }
+
+    /** Makes all senders bring their followers up to a commit index without the usual delays. */
+    void announce(long commitIndex) {
+        if (announced.getAndAccumulate(commitIndex, Math::max) < commitIndex) {
+            running.forEach(LogSender::notifyLogAppender);
+        }
+    }
+
+    /** Returns whether a follower with this commit index has yet to learn of an announced one. */
+    boolean isAnnouncementDue(long followerCommitIndex) {
+        return followerCommitIndex < announced.get();
+    }
 
     /**
      * Returns whether a follower is preferred. It becomes preferred if a place is vacant.

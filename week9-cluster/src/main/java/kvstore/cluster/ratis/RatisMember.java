@@ -157,9 +157,16 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
 
     @Override
     public boolean pipelinesEntries() {
-        return ((Transport) server.getServerRpc())
-                .orderOf(division.getMemberId().getGroupId())
-                .areDistant();
+        return followers().areDistant();
+    }
+
+    @Override
+    public void announceCommits() {
+        followers().announce(committed());
+    }
+
+    private PreferredFollowers followers() {
+        return ((Transport) server.getServerRpc()).orderOf(division.getMemberId().getGroupId());
     }
 
     @Override

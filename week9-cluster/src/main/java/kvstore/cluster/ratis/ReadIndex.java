@@ -1,5 +1,6 @@
 package kvstore.cluster.ratis;
 
+import kvstore.cluster.group.RequestCoalescer;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.HashSet;

@@ -18,6 +18,10 @@ final class Acknowledgement {
 
     static Reply of(Request request, Outcome outcome) {
         Reply.Builder reply = Reply.newBuilder().setId(request.getId());
+        Found result = outcome.current();
+        if (outcome.kind() == Outcome.Kind.DONE && result != null) { // the outcome of an extension's command
+            return reply.setFound(result).setLogIndex(outcome.version()).build();
+        }
         return switch (outcome.kind()) {
             case DONE, OUTDATED ->
                 reply.setWritten(Written.newBuilder().setVersion(outcome.version()))

@@ -1,5 +1,6 @@
 package kvstore.cluster.requests;
 
+import kvstore.cluster.state.ExtensionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -62,6 +63,8 @@ public final class CallerIdentityService implements StoreService {
             if (!user.isEmpty() && request.getWrite().getClient() > clients.getAsLong()) {
                 answer.accept(Failures.reply(
                         request.getId(), Failures.of(Reason.UNAVAILABLE, "this node does not know the client's ID")));
+            } else if (ExtensionState.isCommand(request.getWrite()) && !caller.isNode()) {
+                answer.accept(Failures.reply(request.getId(), Failures.of(ClusterLimits.notAKey())));
             } else {
                 checked.add(signed(withinRights(request)));
             }

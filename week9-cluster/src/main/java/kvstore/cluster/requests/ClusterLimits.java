@@ -1,5 +1,6 @@
 package kvstore.cluster.requests;
 
+import kvstore.cluster.state.ExtensionState;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,9 @@ public final class ClusterLimits {
 
     /** Rejects a write that exceeds a limit, with a message that names the limit. */
     static void check(Write write) {
+        if (ExtensionState.isCommand(write) && write.getSerializedSize() <= MAX_WRITE_BYTES) {
+            return; // the extension validates its commands
+        }
         write.getConditionsList().forEach(ClusterLimits::check);
         write.getChangesList().forEach(ClusterLimits::check);
         // The node adds the caller and user fields, so they do not count toward the client's size limit.
@@ -82,10 +86,18 @@ public final class ClusterLimits {
             throw new IllegalArgumentException(
                     "a setting cannot be written as a key; change it with 'kv users' or 'kv cluster set'");
         }
+        if (change.getKind() == Change.Kind.EXTENSION) {
+            throw notAKey();
+        }
         if (change.getKind() == Change.Kind.UNRECOGNIZED) {
             throw new UnsupportedOperationException(
                     "this node is older than the client and does not know such a change");
         }
+    }
+
+    /** Returns the error for a client that sends an extension's command. */
+    static IllegalArgumentException notAKey() {
+        return new IllegalArgumentException("an etcd request cannot be written as a key; send it to the etcd port");
     }
 
     private static void checkKey(ByteString key) {

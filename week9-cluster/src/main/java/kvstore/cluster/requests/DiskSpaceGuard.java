@@ -41,9 +41,19 @@ public final class DiskSpaceGuard {
     @Nullable
     Failure refusalOf(Write write) {
         Failure now = refusal;
-        return now != null && write.getChangesList().stream().anyMatch(change -> change.getKind() == Change.Kind.PUT)
+        return now != null && write.getChangesList().stream().anyMatch(DiskSpaceGuard::addsData)
                 ? now
                 : null;
+    }
+
+    private static boolean addsData(Change change) {
+        return change.getKind() == Change.Kind.PUT || change.getAddsData();
+    }
+
+    /** Returns whether puts are rejected because too few nodes have free space. */
+    boolean isFull() {
+        Failure now = refusal;
+        return now != null && now.getReason() == Reason.DISK_FULL;
     }
 
     /** Reevaluates the state of the disks. Call periodically. */

@@ -196,14 +196,20 @@ public final class GroupService implements Closeable {
     /** Needs no fsync, because every acknowledged write is already durable on a quorum. */
     private void sync(Request request, Consumer<Reply> answer) {
         if (member.leads()) {
-            answer(
-                    request,
-                    member.fresh(),
-                    fresh -> Reply.newBuilder().setId(request.getId()).build(),
-                    answer);
+            answer(request, member.fresh(), fresh -> synced(request), answer);
         } else {
             passOn(request, answer);
         }
+    }
+
+    /** A follower gets the read index, so that it can serve a linearizable read from its own replica. */
+    private Reply synced(Request request) {
+        Reply.Builder reply = Reply.newBuilder().setId(request.getId());
+        if (request.getForwarded()) {
+            reply.setLogIndex(Math.max(0, member.applied()));
+            member.announceCommits();
+        }
+        return reply.build();
     }
 
     private void passOn(Request request, Consumer<Reply> answer) {
@@ -213,13 +219,14 @@ public final class GroupService implements Closeable {
             return;
         }
         Request marked =
-                request.toBuilder().setGroup(groupAsked()).setForwarded(true).build();
+                request.toBuilder().setGroup(groupAsked(request)).setForwarded(true).build();
         forwarder.passOn(leader.get().getAddress(), marked, this::why, answer);
     }
 
-    /** Names the first group only in a sharded cluster, where the leader must not route the key to another shard. */
-    private String groupAsked() {
-        return group.isEmpty() && member.placement().getVersion() > 0 ? member.group() : group;
+    /** Names the first group only if the leader might otherwise route the request to another shard. */
+    private String groupAsked(Request request) {
+        boolean isRouted = member.placement().getVersion() > 0 || !request.getGroup().isEmpty();
+        return group.isEmpty() && isRouted ? member.group() : group;
     }
 
     private <T extends @Nullable Object> void answer(
@@ -324,6 +331,11 @@ public final class GroupService implements Closeable {
         RefusedException refused = new RefusedException(Reason.UNAVAILABLE, why());
         refused.initCause(cause);
         return CompletableFuture.failedFuture(refused);
+    }
+
+    /** Returns the interface for the server of the extension. Meant for the cluster's first group. */
+    public ExtensionHost extensionHost() {
+        return new ExtensionHost(member, this, forwarder, disks);
     }
 
     @Override

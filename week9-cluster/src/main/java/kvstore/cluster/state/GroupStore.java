@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Format.</b> A store of the {@code leveled} engine. Keys with prefix 1 are user data ({@link StoredEntry}). Keys
  * with prefix 0 are metadata: {@code p}, the {@link Progress}; {@code c} with an eight-byte ID, a {@link Client};
  * {@code t}, the {@link ExpiryIndex}; {@code s} and {@code g}, the {@link SlotOwnership}; {@code o}, the
- * {@link Settings}.
+ * {@link Settings}. Keys with prefix 2 belong to the {@link Extension}.
  *
  * <p><b>Durability.</b> The store has no WAL, because the Raft log serves as one. After a restart, unflushed entries
  * are replayed from {@link #progress}.
@@ -76,6 +76,7 @@ public final class GroupStore implements Closeable {
     private final PendingEntries entries;
     private final WriteApplier writes;
     private final RecentChanges changes;
+    private final ExtensionState extension;
     private volatile Position position;
 
     private GroupStore(
@@ -90,6 +91,8 @@ public final class GroupStore implements Closeable {
         this.writes = new WriteApplier(division, clients, entries);
         this.changes = RecentChanges.sharingMemory(progress.getRevision());
         this.position = new Position(progress, store.lastOperation());
+        this.extension = new ExtensionState(store);
+        extension.follow(settings);
     }
 
     /** The result of applying a log entry: the outcome of each write, and the first client ID that it allocated. */
@@ -186,11 +189,14 @@ public final class GroupStore implements Closeable {
         long clock = clockAt(before, entry);
         batch.clear();
         entries.begin(clock, before.getRevision(), WriteApplier.needEntries(entry), !isDividedBy(entry));
+        extension.begin(clock);
         List<Outcome> outcomes = new ArrayList<>(entry.getWritesCount());
         for (Write write : entry.getWritesList()) {
             if (Settings.areIn(write)) {
                 settings.apply(write, batch);
                 outcomes.add(Outcome.done(0));
+            } else if (ExtensionState.isCommand(write)) {
+                outcomes.add(extension.apply(write, index));
             } else {
                 outcomes.add(writes.apply(write));
             }
@@ -199,13 +205,16 @@ public final class GroupStore implements Closeable {
             clients.add(before.getClients() + i, clock);
         }
         clients.save(clock, batch);
+        extension.addTo(batch);
         boolean placed = entry.hasPlacement() && division.isNext(entry.getPlacement());
         if (placed) {
             division.save(entry.getPlacement(), batch);
         }
         Progress after = writeBatch(term, index, before.getClients() + entry.getNewClients());
         entries.end();
+        extension.end();
         settings.use();
+        extension.follow(settings);
         if (placed) {
             division.use(entry.getPlacement());
         }
@@ -247,6 +256,11 @@ public final class GroupStore implements Closeable {
         return settings.all();
     }
 
+    /** Returns the extension, which is active only in the cluster's first group. */
+    public ExtensionState extension() {
+        return extension;
+    }
+
     /** Returns the shard placement; version 0 if the data is not sharded. */
     public Placement placement() {
         return division.placement();
@@ -285,6 +299,9 @@ public final class GroupStore implements Closeable {
         WriteBatch begun = new WriteBatch();
         SlotOwnership.begin(group, begun);
         settings().keySet().forEach(name -> begun.delete(Settings.record(name)));
+        if (extension.isActive()) {
+            begun.deleteRange(ExtensionState.KEYS); // it stays in the first group
+        }
         store.write(begun.put(PROGRESS, first.toByteArray()));
     }
 
@@ -390,7 +407,8 @@ public final class GroupStore implements Closeable {
      */
     public boolean needsTime(long clockMillis) {
         boolean wouldBeLate = clockMillis - position.progress.getClockMillis() >= MAX_LATE_MILLIS;
-        return deadlines.isDue(clockMillis) || (wouldBeLate && deadlines.nextMillis() != ExpiryIndex.NONE);
+        long dueMillis = Math.min(deadlines.nextMillis(), extension.dueMillis());
+        return dueMillis < clockMillis || (wouldBeLate && dueMillis != ExpiryIndex.NONE);
     }
 
     /** Returns a snapshot of the whole store, including metadata records. */

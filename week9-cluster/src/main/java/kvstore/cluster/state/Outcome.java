@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *     failed
  * @param refusedCondition the 1-based position of the first failed condition; 0 if the write was not rejected
  * @param current the state of the key whose condition failed; {@code null} if the write was not rejected or the key has
- *     changed since
+ *     changed since. For the command of an {@link Extension}, its result; the version is then the log index
  */
 public record Outcome(
         Kind kind,

@@ -62,6 +62,20 @@ public final class RestoredData implements Closeable {
         group.settings().forEach((name, value) -> batch.put(Settings.record(name), value.toByteArray()));
     }
 
+    /** Adds the live data of the {@link Extension}, if the group has any. */
+    public void addExtension(GroupStore group) throws IOException {
+        revision.raiseAbove(group.extension().revision());
+        entries += group.extension().restoreInto(store, revision.get());
+    }
+
+    /** Enables the {@link Extension}, and returns the store so that the caller can write its initial records. */
+    public KeyValueStore enableExtension() {
+        batch.put(
+                Settings.record(Settings.FORMAT),
+                Settings.formatValue(Settings.WITH_EXTENSION).toByteArray());
+        return store;
+    }
+
     /**
      * Adds the keys in a range from a group of the earlier cluster, with their remaining TTLs.
      *

@@ -36,6 +36,12 @@ public final class Settings {
     /** The log version that a node reports in its status if it also supports transactions. */
     public static final int TRANSACTIONS_LOG_VERSION = 4;
 
+    /** The value of {@link #FORMAT} when the first group also runs the {@link Extension}. */
+    public static final int WITH_EXTENSION = 4;
+
+    /** The log version that a node reports in its status if it also supports the extension. */
+    public static final int EXTENSION_LOG_VERSION = 5;
+
     private static final ByteString RECORD = ByteString.copyFrom(new byte[] {0, 'o'});
 
     private volatile Map<String, ByteString> all;
@@ -43,8 +49,11 @@ public final class Settings {
     /** The settings including changes not yet written to the store. */
     private Map<String, ByteString> pending;
 
+    private volatile int format;
+
     private Settings(Map<String, ByteString> all) {
         this.all = all;
+        this.format = formatOf(all);
         this.pending = all;
     }
 
@@ -138,8 +147,16 @@ public final class Settings {
     }
 
     /** Publishes the pending changes. Call after the batch has been written. */
+    @SuppressWarnings("ReferenceEquality") // each change creates a new map; this runs for every log entry
     void use() {
-        all = pending;
+        if (all != pending) {
+            format = formatOf(pending);
+            all = pending;
+        }
+    }
+
+    int format() {
+        return format;
     }
 
     /** Returns all settings. Each change produces a new map instance. */

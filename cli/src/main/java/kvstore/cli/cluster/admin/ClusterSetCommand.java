@@ -1,5 +1,9 @@
 package kvstore.cli.cluster.admin;
 
+import java.time.Duration;
+import kvstore.etcd.server.HistoryRetention;
+import java.util.LinkedHashMap;
+import kvstore.cli.terminal.TimeSpan;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.Locale;
@@ -25,17 +29,21 @@ import picocli.CommandLine.Parameters;
             "disk-refuse, a leader transfers leadership to a node with enough space; if too",
             "few nodes have enough, deletes are the only writes accepted.",
             "",
+            "The etcd API compacts history that is older than etcd-history; 'off' keeps it.",
+            "",
             "Example: kv cluster set disk-refuse 3%%"
         })
 final class ClusterSetCommand extends Subcommand {
-    @Parameters(index = "0", arity = "0..1", paramLabel = "LIMIT", description = "disk-warn or disk-refuse.")
+    private static final String ETCD_HISTORY = "etcd-history";
+
+    @Parameters(index = "0", arity = "0..1", paramLabel = "LIMIT", description = "disk-warn, disk-refuse or etcd-history.")
     String name = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = "A percentage such as 3%%, a size such as 2GB, or default.")
+            description = "A percentage such as 3%%, a size such as 2GB, a time such as 12h, or default.")
     String value = "";
 
     @Mixin
@@ -48,26 +56,42 @@ final class ClusterSetCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (name.isEmpty()) {
-            return ClusterCommand.nodes(context).ask(node -> show(new SettingsClient(node), DiskLimit.values()));
+            return ClusterCommand.nodes(context).ask(node -> show(new SettingsClient(node)));
         }
-        DiskLimit limit = DiskLimit.named(name);
-        ByteString wanted = limit.toSetting(value);
+        boolean isHistory = name.equals(ETCD_HISTORY);
+        String setting = isHistory ? HistoryRetention.SETTING : DiskLimit.named(name).setting();
+        ByteString wanted = isHistory ? retention() : DiskLimit.named(name).toSetting(value);
         return ClusterCommand.nodes(context).ask(node -> {
             SettingsClient settings = new SettingsClient(node);
             if (!wanted.isEmpty() && !confirmation.isGivenFor(context, settings)) {
                 return ExitStatus.USAGE;
             }
-            settings.change(limit.setting(), before -> wanted);
-            return show(settings, limit);
+            settings.change(setting, before -> wanted);
+            return show(settings);
         });
     }
 
-    private int show(SettingsClient settings, DiskLimit... limits) throws IOException {
+    private ByteString retention() {
+        return value.equals(DiskLimit.USUAL)
+                ? ByteString.EMPTY
+                : HistoryRetention.toSetting(value.equals("off") ? Duration.ZERO : TimeSpan.parse(ETCD_HISTORY, value));
+    }
+
+    /** Shows the named limit, or all that apply. */
+    private int show(SettingsClient settings) throws IOException {
         Map<String, ByteString> all = settings.all();
-        for (DiskLimit limit : limits) {
-            context.out()
-                    .println(String.format(
-                            Locale.ROOT, "%-12s %s", limit.word(), Escaping.visible(limit.describe(all))));
+        Map<String, String> limits = new LinkedHashMap<>();
+        for (DiskLimit limit : DiskLimit.values()) {
+            limits.put(limit.word(), limit.describe(all));
+        }
+        if (!name.isEmpty() || settings.hasEtcd()) {
+            Duration retention = HistoryRetention.in(all);
+            limits.put(ETCD_HISTORY, retention.isZero() ? "off" : TimeSpan.format(retention));
+        }
+        for (Map.Entry<String, String> limit : limits.entrySet()) {
+            if (name.isEmpty() || name.equals(limit.getKey())) {
+                context.out().println(String.format(Locale.ROOT, "%-12s %s", limit.getKey(), Escaping.visible(limit.getValue())));
+            }
         }
         return ExitStatus.DONE;
     }

@@ -1,5 +1,11 @@
 package kvstore.cli.cluster.admin;
 
+import kvstore.cli.cluster.NodePorts;
+import java.util.ArrayList;
+import java.util.stream.IntStream;
+import picocli.CommandLine.Mixin;
+import kvstore.production.settings.SettingsClient;
+import kvstore.cli.command.Confirmation;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -70,6 +76,17 @@ final class ClusterStartCommand extends Subcommand {
     Integer firstHttpPort;
 
     @Option(
+            names = "--etcd-port",
+            paramLabel = "FIRST",
+            description = "Enable the etcd API. The first node serves it on this port, usually 2379, and the other"
+                    + " nodes on the following ports.")
+    @Nullable
+    Integer firstEtcdPort;
+
+    @Mixin
+    Confirmation confirmation = new Confirmation();
+
+    @Option(
             names = "--secure",
             description =
                     "Create certificates in the directory certs, next to the nodes, and require TLS from now" + " on.")
@@ -88,6 +105,9 @@ final class ClusterStartCommand extends Subcommand {
         LocalCluster cluster = ClusterCommand.of(context);
         List<LocalNode> known = cluster.nodes();
         checkElectionTimeout(known);
+        if (firstEtcdPort != null && !mayServeEtcd(cluster, known, checkedFirst("--etcd-port", firstEtcdPort))) {
+            return ExitStatus.USAGE;
+        }
         if (known.isEmpty()) {
             cluster.createAtFreePorts(checkedSize(), checkedPort());
         } else {
@@ -99,6 +119,9 @@ final class ClusterStartCommand extends Subcommand {
         if (firstHttpPort != null) {
             cluster.serveHttpFrom(checkedFirst("--http-port", firstHttpPort));
         }
+        if (firstEtcdPort != null) {
+            cluster.serveEtcdFrom(firstEtcdPort);
+        }
         cluster.electionTimeout().save(electionTimeout);
         if (secure && !cluster.certificates().exist()) {
             requireStopped(known);
@@ -107,6 +130,7 @@ final class ClusterStartCommand extends Subcommand {
         List<LocalNode> nodes = cluster.nodes();
         context.noteDone("Starting " + nodes.size() + (nodes.size() == 1 ? " node" : " nodes") + " …");
         cluster.start(nodes);
+        List<String> etcdUrls = cluster.servesEtcd() ? enableEtcd(cluster) : List.of();
         String addresses = nodes.stream().map(LocalNode::address).collect(Collectors.joining(", "));
         Style style = context.flags().style();
         context.out().println(style.clusterReady(nodes.size(), addresses));
@@ -117,7 +141,40 @@ final class ClusterStartCommand extends Subcommand {
         context.out()
                 .println(style.hint("Try: " + kv + " --connect " + nodes.get(0).address() + further + "      " + kv
                         + " cluster status"));
+        if (!etcdUrls.isEmpty()) {
+            context.out().println(style.hint("etcd endpoints: " + String.join(",", etcdUrls)));
+        }
         return ExitStatus.DONE;
+    }
+
+    /** Checks the etcd ports, and asks before the format of an existing cluster is raised. Changes nothing. */
+    private boolean mayServeEtcd(LocalCluster cluster, List<LocalNode> known, int port) throws IOException {
+        if (!known.isEmpty() && known.get(0).status().filter(status -> status.getEtcdUrl().endsWith(":" + port)).isPresent()) {
+            return true;
+        }
+        for (LocalNode node : known) {
+            if (node.pid().isPresent()) {
+                throw new IllegalArgumentException("the nodes open their etcd ports when they start; run 'kv cluster stop' first");
+            }
+        }
+        NodePorts.require(IntStream.range(port, port + (known.isEmpty() ? checkedSize() : known.size())), "--etcd-port");
+        return known.isEmpty() || cluster.servesEtcd() || confirmation.isGiven(context, Confirmation.ETCD);
+    }
+
+    /** Enables the API unless that has been done, and returns the nodes' URLs. A node opens its etcd port last. */
+    private static List<String> enableEtcd(LocalCluster cluster) throws IOException, InterruptedException {
+        cluster.ask(node -> {
+            SettingsClient settings = new SettingsClient(node);
+            if (!settings.hasEtcd()) {
+                settings.enableEtcd();
+            }
+            return true;
+        });
+        List<String> urls = new ArrayList<>();
+        for (LocalNode node : cluster.nodes()) {
+            urls.add(node.awaitEtcdUrl());
+        }
+        return urls;
     }
 
     /** Checks that the given size and port match the existing cluster. */

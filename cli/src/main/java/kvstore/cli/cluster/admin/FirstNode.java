@@ -44,12 +44,18 @@ public final class FirstNode {
 
     /** Completes the node's directory, and returns a message that explains how to start the node. */
     public String finish(ContinuedCluster cluster, Path data) throws IOException {
+        boolean hasEtcd = cluster.hasExtension();
         long entries = cluster.finish();
+        return EntryCount.format(entries) + " in " + data + "; " + nextStep(data, hasEtcd);
+    }
+
+    /** Makes a node that other machines can reach require a decision about TLS, and returns how to start it. */
+    public String nextStep(Path data, boolean hasEtcd) throws IOException {
         boolean isExposed = !Address.parse(member().getAddress()).isOnlyHere();
         if (isExposed) {
             PersistentOption.certificatesOf(data).set(PersistentOption.UNDECIDED);
         }
-        return EntryCount.format(entries) + " in " + data + "; 'kv node --data " + data
+        return "'kv node --data " + data + (hasEtcd ? " --etcd-port 2379" : "")
                 + (isExposed ? " --certs DIR" : "") + "' starts the new cluster, and other nodes can join it";
     }
 }

@@ -1,4 +1,4 @@
-package kvstore.cluster.ratis;
+package kvstore.cluster.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

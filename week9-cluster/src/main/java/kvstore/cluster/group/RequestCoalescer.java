@@ -1,4 +1,4 @@
-package kvstore.cluster.ratis;
+package kvstore.cluster.group;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -11,16 +11,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Thread-safe.
  */
-final class RequestCoalescer<T> {
+public final class RequestCoalescer<T> {
     private final Supplier<CompletableFuture<T>> question;
     private @Nullable CompletableFuture<T> next;
     private boolean inFlight;
 
-    RequestCoalescer(Supplier<CompletableFuture<T>> question) {
+    public RequestCoalescer(Supplier<CompletableFuture<T>> question) {
         this.question = question;
     }
 
-    CompletableFuture<T> join() {
+    /** Returns the result of a request that starts after this call. */
+    public CompletableFuture<T> join() {
         CompletableFuture<T> joined;
         boolean ask;
         synchronized (this) {

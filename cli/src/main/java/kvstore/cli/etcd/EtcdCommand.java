@@ -1,0 +1,152 @@
+package kvstore.cli.etcd;
+
+import picocli.CommandLine;
+import kvstore.cluster.node.ContinuedCluster;
+import kvstore.etcd.migration.EtcdImport;
+import java.io.IOException;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Mixin;
+import kvstore.cluster.v1.NodeStatus;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import java.util.Optional;
+import picocli.CommandLine.Parameters;
+import java.nio.file.Path;
+import kvstore.io.RealDisk;
+import kvstore.production.settings.SettingsClient;
+import kvstore.etcd.migration.SourceEtcd;
+import kvstore.cli.cluster.admin.ClusterCommand;
+import kvstore.cli.cluster.admin.FirstNode;
+import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.CommandGroup;
+import kvstore.cli.command.Confirmation;
+import kvstore.cli.command.ProgressDisplay;
+import kvstore.cli.command.Subcommand;
+import kvstore.cli.terminal.ExitStatus;
+import picocli.CommandLine.Command;
+
+/** {@code kv etcd enable|import}. */
+@Command(
+        name = "etcd",
+        description = "Enables etcd's API in a cluster, or imports a running etcd.",
+        footer = {
+            "",
+            "A new cluster needs only an option. etcdctl, Kubernetes and other etcd clients",
+            "then connect to that port and the following ones.",
+            "",
+            "Example: kv cluster start --etcd-port 2379"
+        })
+public final class EtcdCommand extends CommandGroup {
+    private EtcdCommand() {
+        super("etcd needs a subcommand: kv etcd enable, or kv etcd import URL --data DIR");
+    }
+
+    public static CommandLine with(CommandContext context) {
+        return new CommandLine(new EtcdCommand())
+                .addSubcommand("enable", new Enable(context))
+                .addSubcommand("import", new Import(context));
+    }
+
+    @Command(
+            name = "enable",
+            description = "Enables the etcd API in an existing cluster. All nodes must be running.",
+            footer = {
+                "",
+                "This raises the cluster's format. Nodes serve the API if they were started",
+                "with --etcd-port.",
+                "",
+                "Example: kv etcd enable --connect 10.0.0.1:7401"
+            })
+    static final class Enable extends Subcommand {
+        @Mixin
+        Confirmation confirmation = new Confirmation();
+
+        Enable(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        public Integer call() throws IOException, InterruptedException {
+            return ClusterCommand.nodes(context).ask(node -> {
+                SettingsClient settings = new SettingsClient(node);
+                if (!confirmation.isGivenForEtcd(context, settings)) {
+                    return ExitStatus.USAGE;
+                }
+                settings.enableEtcd();
+                List<String> urls = node.statuses().stream()
+                        .map(NodeStatus::getEtcdUrl)
+                        .filter(url -> !url.isEmpty())
+                        .sorted()
+                        .toList();
+                context.printDone("The etcd API is enabled"
+                        + (urls.isEmpty() ? "; restart the nodes with --etcd-port to serve it" : " at " + String.join(",", urls)));
+                return ExitStatus.DONE;
+            });
+        }
+    }
+
+    @Command(
+            name = "import",
+            description = "Copies a running etcd into the first node of a new cluster, and verifies the copy.",
+            footer = {
+                "",
+                "Keys keep their revisions and leases. Stop etcd's clients first. etcd is only",
+                "read. If it has users, set ETCDCTL_USER to name:password.",
+                "",
+                "Example: kv etcd import http://10.0.0.9:2379 --data n1 --address 10.0.0.1:7401"
+            })
+    static final class Import extends Subcommand {
+        @Parameters(paramLabel = "URL", description = "One endpoint of etcd, such as http://10.0.0.9:2379.")
+        String endpoint = "";
+
+        @Option(names = "--cacert", paramLabel = "FILE", description = "The CA certificate that signed etcd's.")
+        @Nullable
+        Path caCertificate;
+
+        @Option(names = "--cert", paramLabel = "FILE", description = "A client certificate for etcd.")
+        @Nullable
+        Path certificate;
+
+        @Option(names = "--key", paramLabel = "FILE", description = "The private key of that certificate.")
+        @Nullable
+        Path key;
+
+        @Mixin
+        FirstNode node = new FirstNode();
+
+        Import(CommandContext context) {
+            super(context);
+        }
+
+        @Override
+        public Integer call() throws IOException {
+            if (context.flags().data == null) {
+                throw new IllegalArgumentException("the import creates the first node of a new cluster; add --data with a new directory");
+            }
+            SourceEtcd.Options options = new SourceEtcd.Options(
+                    endpoint,
+                    Optional.ofNullable(caCertificate),
+                    Optional.ofNullable(certificate),
+                    Optional.ofNullable(key),
+                    Optional.ofNullable(context.environment().variable("ETCDCTL_USER")));
+            Path data = context.flags().directoryPath();
+            try (SourceEtcd source = SourceEtcd.connect(options, RealDisk.instance());
+                    ContinuedCluster cluster = ContinuedCluster.begin(data, node.member(), context.flags().storeOptions())) {
+                EtcdImport.Result result;
+                try (ProgressDisplay bar = new ProgressDisplay(context, "import", "reads")) {
+                    result = EtcdImport.run(source, cluster, bar::of);
+                }
+                var unused = cluster.finish();
+                context.printDone(String.format(
+                        Locale.ROOT,
+                        "Imported and verified revision %d (keys: %,d, leases: %,d); %s",
+                        result.revision(),
+                        result.keys(),
+                        result.leases(),
+                        node.nextStep(data, true)));
+            }
+            return ExitStatus.DONE;
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package kvstore.cli.node;
+
+import java.io.Closeable;
+import kvstore.cluster.node.ClusterNode;
+import kvstore.etcd.server.EtcdServer;
+import java.io.IOException;
+import kvstore.net.Login;
+import kvstore.cluster.node.NodeClient;
+import org.jspecify.annotations.Nullable;
+import kvstore.production.settings.SettingsClient;
+import kvstore.production.node.Supervision;
+/** The etcd server of {@code kv node}, if it has one. Thread-safe, because a shutdown hook may close it. */
+final class EtcdPort implements Closeable {
+    private @Nullable EtcdServer server;
+
+    /** Starts the server and returns its URL. */
+    synchronized String start(ClusterNode node, Supervision supervision, int port) throws IOException {
+        server = EtcdServer.start(node, supervision, port);
+        return server.url();
+    }
+
+    /**
+     * Enables the API in a cluster that this node has just created, by calling the node like any administrator.
+     *
+     * @param login the node's own
+     */
+    static void enable(ClusterNode node, Login login) throws IOException {
+        try (NodeClient self = new NodeClient(node.address(), login)) {
+            new SettingsClient(self).enableEtcd();
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        if (server != null) {
+            server.close();
+            server = null;
+        }
+    }
+}

@@ -1,0 +1,126 @@
+package kvstore.etcd.migration;
+
+import kvstore.etcd.mvcc.Budget;
+import kvstore.etcd.mvcc.BulkLoader;
+import kvstore.cluster.node.ContinuedCluster;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.v3.Event;
+import java.io.IOException;
+import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.v3.KeyValue;
+import kvstore.KeyValueStore;
+import kvstore.etcd.v3.LeaseStatus;
+import java.util.List;
+import java.util.Optional;
+import kvstore.etcd.v3.RangeResponse;
+import kvstore.codec.Printable;
+
+/**
+ * Copies a running etcd at one revision, and verifies the copy with a second read. Keys keep their revisions, versions
+ * and leases, so clients such as Kubernetes can continue with the resource versions that they know.
+ *
+ * <p>The import fails if a client writes to etcd meanwhile. Leases keep expiring although the clients are stopped; the
+ * keys of those leases are imported, and expire when the new cluster starts.
+ */
+public final class EtcdImport {
+    private static final int SHOWN_KEY_BYTES = 100;
+
+    private final SourceEtcd source;
+    private final KeyValueStore target;
+    private final Progress progress;
+    private long done;
+
+    /** Receives the progress, in which each key counts twice: once copied and once verified. */
+    @FunctionalInterface
+    public interface Progress {
+        void at(long done, long total);
+    }
+
+    /**
+     * What was imported.
+     *
+     * @param revision etcd's last revision; the new cluster starts at the next one
+     */
+    public record Result(long keys, long leases, long revision) {}
+
+    private EtcdImport(SourceEtcd source, KeyValueStore target, Progress progress) {
+        this.source = source;
+        this.target = target;
+        this.progress = progress;
+    }
+
+    /** Imports into a new cluster, which the caller finishes afterwards. */
+    public static Result run(SourceEtcd source, ContinuedCluster cluster, Progress progress) throws IOException {
+        return new EtcdImport(source, cluster.enableExtension(), progress).run();
+    }
+
+    private Result run() throws IOException {
+        RangeResponse start = source.count();
+        long revision = start.getHeader().getRevision();
+        BulkLoader loader = new BulkLoader(target);
+        source.readAll(revision, page -> {
+            for (KeyValue pair : page) {
+                add(pair, loader);
+            }
+            advance(page, start);
+        });
+        loader.flush();
+        source.readAll(revision, page -> {
+            verify(page);
+            advance(page, start);
+        });
+        long last = source.count().getHeader().getRevision();
+        if (last > revision) {
+            source.readEvents(revision, last, this::requireExpiry);
+        }
+        long leases = 0;
+        for (LeaseStatus lease : source.leases()) {
+            loader.addLease(lease.getID(), source.grantedTtl(lease.getID()));
+            leases++;
+        }
+        long keys = loader.finish(last + 1);
+        if (keys != start.getCount() || done != 2 * keys) {
+            throw new IOException("etcd counts " + start.getCount() + " keys, but returned " + keys + "; nothing was imported");
+        }
+        return new Result(keys, leases, last);
+    }
+
+    private void advance(List<KeyValue> page, RangeResponse start) {
+        done += page.size();
+        progress.at(done, 2 * start.getCount());
+    }
+
+    private static void add(KeyValue pair, BulkLoader loader) throws IOException {
+        try {
+            loader.add(pair);
+        } catch (EtcdException e) {
+            throw new IOException(
+                    "the key " + describe(pair) + " is longer than 32 KiB, or its lease has more keys than one revision"
+                            + " can delete; see the limits in docs/etcd.md",
+                    e);
+        }
+    }
+
+    private void verify(List<KeyValue> page) throws IOException {
+        KeySpace copy = new KeySpace(target, Budget.UNLIMITED);
+        for (KeyValue expected : page) {
+            if (!copy.latest(expected.getKey()).equals(Optional.of(expected))) {
+                throw new IOException("the copy of the key " + describe(expected)
+                        + " differs from etcd's; nothing was imported, so check the disk and try again");
+            }
+        }
+    }
+
+    private void requireExpiry(Event event) throws IOException {
+        long lease = event.getPrevKv().getLease();
+        if (event.getType() != Event.EventType.DELETE || lease == 0 || source.grantedTtl(lease) > 0) {
+            throw new IOException("the key " + describe(event.getKv())
+                    + " was changed during the import, so nothing was imported; stop all clients of etcd, and try again");
+        }
+    }
+
+    private static String describe(KeyValue pair) {
+        byte[] key = pair.getKey().toByteArray();
+        return "'" + Printable.of(key, 0, Math.min(key.length, SHOWN_KEY_BYTES)) + "'";
+    }
+}

@@ -1,0 +1,43 @@
+package kvstore.etcd.mvcc;
+
+import kvstore.cluster.state.Extension;
+import java.io.IOException;
+import kvstore.KeyValueStore;
+import kvstore.etcd.v1.KeyVersion;
+import kvstore.etcd.v1.LeaseRecord;
+import kvstore.Reader;
+import java.util.ServiceLoader;
+/** Plugs the etcd key space into a cluster's first Raft group. */
+public final class EtcdExtension implements Extension {
+    /** Called by {@link ServiceLoader}. */
+    public EtcdExtension() {}
+
+    @Override
+    public Machine open(Reader store) throws IOException {
+        return new EtcdMachine(store);
+    }
+
+    @Override
+    public boolean isLiveKey(byte[] key, byte[] value) throws IOException {
+        return key[1] == StoredKeys.HEAD && KeySpace.isLive(KeyVersion.parseFrom(value));
+    }
+
+    /**
+     * The new cluster is compacted at its first revision. Every watch of the earlier cluster is therefore canceled, and
+     * caches such as Kubernetes' reload instead of keeping writes that the restore has undone.
+     */
+    @Override
+    public long restore(Reader source, KeyValueStore target, long revision) throws IOException {
+        KeySpace keys = new KeySpace(source, Budget.UNLIMITED);
+        BulkLoader loader = new BulkLoader(target);
+        keys.records().scan(StoredKeys.first(StoredKeys.LEASE), StoredKeys.end(StoredKeys.LEASE), (key, lease) -> {
+            loader.addLease(StoredKeys.number(key, 0), LeaseRecord.parseFrom(lease).getTtlSeconds());
+            return true;
+        });
+        keys.forEach(KeySpan.ALL, KeySpace.LATEST, (key, version) -> {
+            loader.add(keys.keyValue(key, version, keys.value(version)));
+            return true;
+        });
+        return loader.finish(revision);
+    }
+}

@@ -1,0 +1,124 @@
+package kvstore.etcd.mvcc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import kvstore.etcd.v1.Command;
+import kvstore.etcd.v1.CommandResult;
+import kvstore.cluster.state.Extension;
+import java.io.IOException;
+import kvstore.etcd.v1.KeySpaceState;
+import com.google.protobuf.Message;
+import kvstore.Reader;
+import io.grpc.Status;
+import kvstore.WriteBatch;
+/**
+ * Applies the etcd commands of the Raft log. A command sees the earlier commands of its log entry, and one that fails
+ * is rolled back. No command throws: an exception here would stop every replica, and again at each restart.
+ */
+final class EtcdMachine implements Extension.Machine {
+    private static final ByteString DEFERRED = CommandResult.newBuilder().setDeferred(true).build().toByteString();
+
+    private final ApplyBudget budget = new ApplyBudget();
+    private final KeySpace keys;
+    private final Records records;
+    private final LeaseCommands leases;
+    private final GarbageCollector garbage;
+
+    private KeySpaceState written;
+    private long clockMillis;
+    private volatile long revision;
+    private volatile long dueMillis;
+
+    EtcdMachine(Reader store) throws IOException {
+        this.keys = new KeySpace(store, budget);
+        this.records = keys.records();
+        this.leases = new LeaseCommands(keys);
+        this.garbage = new GarbageCollector(keys);
+        this.written = keys.state();
+        end();
+    }
+
+    @Override
+    public void begin(long nowMillis) throws IOException {
+        clockMillis = nowMillis;
+        budget.beginEntry();
+        leases.advance(clockMillis, this::isEntryFull);
+        garbage.advance(clockMillis);
+    }
+
+    private boolean isEntryFull() {
+        return budget.isEntryFull(records.writtenBytes());
+    }
+
+    @Override
+    public ByteString apply(ByteString command) throws IOException {
+        if (isEntryFull()) {
+            return DEFERRED;
+        }
+        budget.beginCommand();
+        records.savepoint();
+        CommandResult.Builder result = CommandResult.newBuilder();
+        try {
+            result.setResponse(execute(parse(command)).toByteString());
+        } catch (EtcdException e) {
+            records.rollBack(); // the state needs no rollback, because a command changes it last
+            result.setErrorCode(e.status().getCode().value()).setErrorText(e.getMessage());
+        }
+        return result.build().toByteString();
+    }
+
+    private static Command parse(ByteString bytes) {
+        try {
+            CodedInputStream input = bytes.newCodedInput();
+            input.enableAliasing(true);
+            Command command = Command.parseFrom(input);
+            RequestValidator.check(command);
+            return command;
+        } catch (IOException e) {
+            throw new EtcdException(Status.Code.INVALID_ARGUMENT, "the request is malformed: " + e.getMessage());
+        }
+    }
+
+    private Message execute(Command command) throws IOException {
+        RevisionWriter writer = new RevisionWriter(keys);
+        Operations operations = new Operations(keys, writer);
+        Message response = switch (command.getRequestCase()) {
+            case PUT -> operations.put(command.getPut());
+            case DELETE_RANGE -> operations.deleteRange(command.getDeleteRange());
+            case TXN -> operations.txn(command.getTxn());
+            case COMPACT -> garbage.compact(command.getCompact().getRevision(), clockMillis);
+            case GRANT -> leases.grant(command.getGrant());
+            case REVOKE -> leases.revoke(command);
+            case KEEP_ALIVE -> leases.keepAlive(command.getKeepAlive());
+            case TIME_TO_LIVE -> leases.timeToLive(command);
+            case REQUEST_NOT_SET -> throw new AssertionError("rejected by RequestValidator");
+        };
+        writer.commit();
+        return response;
+    }
+
+    @Override
+    public void addTo(WriteBatch batch) {
+        if (!keys.state().equals(written)) {
+            written = keys.state();
+            batch.put(StoredKeys.state(), written.toByteArray());
+        }
+        records.moveTo(batch);
+    }
+
+    @Override
+    public void end() {
+        revision = keys.revision();
+        dueMillis = Math.min(leases.dueMillis(), garbage.dueMillis());
+    }
+
+    @Override
+    public long revision() {
+        return revision;
+    }
+
+    @Override
+    public long dueMillis() {
+        return dueMillis;
+    }
+}

@@ -1,0 +1,164 @@
+package kvstore.etcd.mvcc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.CodedInputStream;
+import java.io.IOException;
+import kvstore.etcd.v1.KeyChange;
+import kvstore.etcd.v1.KeySpaceState;
+import kvstore.etcd.v3.KeyValue;
+import kvstore.etcd.v1.KeyVersion;
+import java.util.Optional;
+import kvstore.Reader;
+import kvstore.etcd.v3.ResponseHeader;
+import com.google.protobuf.UnsafeByteOperations;
+/**
+ * Reads the multi-version key space. Each key has a head, which describes its latest version. Each change has the value
+ * and the key's previous version, so the versions of a key form a chain from the newest to the oldest.
+ *
+ * <p>Not thread-safe.
+ */
+public final class KeySpace {
+    /** The revision at which every change is visible, including those of a transaction in progress. */
+    static final long LATEST = Long.MAX_VALUE;
+
+    private static final KeySpaceState EMPTY =
+            KeySpaceState.newBuilder().setRevision(1).setCompactRevision(-1).build();
+
+    private final Records records;
+    private KeySpaceState state;
+
+    /** Receives the keys of a span. It must not change any. */
+    @FunctionalInterface
+    interface KeyVisitor {
+        /** Returns whether the iteration should continue. */
+        boolean visit(ByteString key, KeyVersion version) throws IOException;
+    }
+
+    /** @param store a snapshot, or a store that no other thread changes */
+    public KeySpace(Reader store, Budget budget) throws IOException {
+        this.records = new Records(store, budget);
+        byte[] stored = store.get(StoredKeys.state());
+        this.state = stored == null ? EMPTY : KeySpaceState.parseFrom(stored);
+    }
+
+    Records records() {
+        return records;
+    }
+
+    KeySpaceState state() {
+        return state;
+    }
+
+    void setState(KeySpaceState next) {
+        state = next;
+    }
+
+    /** Returns the revision of the last request that changed a key. */
+    public long revision() {
+        return state.getRevision();
+    }
+
+    /** Returns the oldest revision that can be read. */
+    public long compactRevision() {
+        return state.getCompactRevision();
+    }
+
+    /** Rejects a revision that cannot be read. 0 and negative numbers stand for the current revision. */
+    void checkReadable(long revision) {
+        if (revision > revision()) {
+            throw EtcdError.FUTURE_REVISION.exception();
+        }
+        if (revision > 0 && revision < compactRevision()) {
+            throw EtcdError.COMPACTED.exception();
+        }
+    }
+
+    /** Returns whether a version is a put, as opposed to a tombstone or no version at all. */
+    static boolean isLive(KeyVersion version) {
+        return version.getVersion() > 0;
+    }
+
+    /** Returns the latest version of a key, or the default instance if it has none. */
+    KeyVersion head(ByteString key) throws IOException {
+        byte[] stored = records.get(StoredKeys.head(key));
+        return stored == null ? KeyVersion.getDefaultInstance() : KeyVersion.parseFrom(stored);
+    }
+
+    /** Returns the change that created a version. */
+    KeyChange change(KeyVersion version) throws IOException {
+        byte[] stored = records.get(StoredKeys.change(version));
+        if (stored == null) {
+            throw new IOException("the etcd key space lacks change " + version.getPosition() + " of revision "
+                    + version.getModRevision() + "; run 'kv cluster check', and replace this node");
+        }
+        return parseChange(stored);
+    }
+
+    /** Parses a change without copying its key and value. */
+    static KeyChange parseChange(byte[] stored) throws IOException {
+        CodedInputStream input = UnsafeByteOperations.unsafeWrap(stored).newCodedInput();
+        input.enableAliasing(true);
+        return KeyChange.parseFrom(input);
+    }
+
+    /**
+     * Returns the newest version of a key at a revision, which may be a tombstone or the default instance.
+     *
+     * @param newer any version of the key that is not older than the wanted one
+     */
+    KeyVersion versionAt(KeyVersion newer, long revision) throws IOException {
+        // exercise week12/version-at
+        KeyVersion version = newer;
+        while (version.getModRevision() > revision) {
+            version = change(version).getPrevious();
+        }
+        return version;
+        // exercise ends
+    }
+
+    /** Visits the keys of a span that exist at a revision, in order. Reads no value unless a key has changed since. */
+    void forEach(KeySpan span, long revision, KeyVisitor visitor) throws IOException {
+        if (span.isSingleKey()) {
+            visit(span.key(), head(span.key()), revision, visitor);
+        } else if (!span.isEmpty()) {
+            records.scan(
+                    StoredKeys.head(span.key()),
+                    span.isUnbounded() ? StoredKeys.end(StoredKeys.HEAD) : StoredKeys.head(span.end()),
+                    (key, head) -> visit(StoredKeys.userKey(key, 0), KeyVersion.parseFrom(head), revision, visitor));
+        }
+    }
+
+    private boolean visit(ByteString key, KeyVersion head, long revision, KeyVisitor visitor) throws IOException {
+        KeyVersion version = versionAt(head, revision);
+        return !isLive(version) || visitor.visit(key, version);
+    }
+
+    /** Returns the latest value of a key, if it exists. */
+    public Optional<KeyValue> latest(ByteString key) throws IOException {
+        KeyVersion head = head(key);
+        return isLive(head) ? Optional.of(keyValue(key, head, value(head))) : Optional.empty();
+    }
+
+    /** Reads the value of a live version. */
+    ByteString value(KeyVersion version) throws IOException {
+        return version.getValueBytes() == 0 ? ByteString.EMPTY : change(version).getValue();
+    }
+
+    /** Builds a key-value pair for a response, and charges it to the budget. */
+    KeyValue keyValue(ByteString key, KeyVersion version, ByteString value) {
+        records.budget().hold((long) Budget.OBJECT_BYTES + key.size() + value.size());
+        return KeyValue.newBuilder()
+                .setKey(key)
+                .setValue(value)
+                .setCreateRevision(version.getCreateRevision())
+                .setModRevision(version.getModRevision())
+                .setVersion(version.getVersion())
+                .setLease(version.getLease())
+                .build();
+    }
+
+    /** Returns the header of a response at a revision. The server adds the IDs of the cluster and the member. */
+    public static ResponseHeader header(long revision) {
+        return ResponseHeader.newBuilder().setRevision(revision).build();
+    }
+}

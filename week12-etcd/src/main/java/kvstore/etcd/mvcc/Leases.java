@@ -1,0 +1,139 @@
+package kvstore.etcd.mvcc;
+
+import java.util.ArrayList;
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import kvstore.KeyRange;
+import kvstore.etcd.v1.KeyVersion;
+import kvstore.etcd.v3.LeaseLeasesResponse;
+import kvstore.etcd.v1.LeaseRecord;
+import kvstore.etcd.v3.LeaseStatus;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+/**
+ * The records of leases, their attached keys and their deadlines. A lease never holds more than one revision can
+ * delete, so revoking it cannot fail.
+ */
+public final class Leases {
+    /** The lease ID of a key that has no lease. */
+    static final long NONE = 0;
+
+    private static final byte[] EMPTY = new byte[0];
+
+    private final KeySpace keys;
+    private final Records records;
+
+    public Leases(KeySpace keys) {
+        this.keys = keys;
+        this.records = keys.records();
+    }
+
+    @Nullable
+    LeaseRecord find(long id) throws IOException {
+        byte[] stored = records.get(StoredKeys.lease(id));
+        return stored == null ? null : LeaseRecord.parseFrom(stored);
+    }
+
+    LeaseRecord require(long id) throws IOException {
+        LeaseRecord lease = find(id);
+        if (lease == null) {
+            throw EtcdError.LEASE_NOT_FOUND.exception();
+        }
+        return lease;
+    }
+
+    /** Creates or renews a lease, so that it expires one TTL after the given time. Returns its record. */
+    LeaseRecord renew(long id, long ttlSeconds, long clockMillis) throws IOException {
+        LeaseRecord before = find(id);
+        if (before != null) {
+            records.delete(StoredKeys.deadline(before.getDeadlineMillis(), id));
+        }
+        long ttl = Math.max(ttlSeconds, EtcdLimits.MIN_TTL_SECONDS);
+        LeaseRecord lease = (before == null ? LeaseRecord.newBuilder() : before.toBuilder())
+                .setTtlSeconds(ttl)
+                .setDeadlineMillis(clockMillis + TimeUnit.SECONDS.toMillis(ttl))
+                .build();
+        records.put(StoredKeys.lease(id), lease.toByteArray());
+        records.put(StoredKeys.deadline(lease.getDeadlineMillis(), id), EMPTY);
+        return lease;
+    }
+
+    /** Attaches a new version to its lease, if it has one. */
+    void attach(ByteString key, KeyVersion version) throws IOException {
+        if (version.getLease() != NONE) {
+            count(key, version, 1);
+            records.put(StoredKeys.attachment(version.getLease(), key), EMPTY);
+        }
+    }
+
+    /** Detaches a replaced version from its lease, if it has one. */
+    void detach(ByteString key, KeyVersion version) throws IOException {
+        if (version.getLease() != NONE) {
+            count(key, version, -1);
+            records.delete(StoredKeys.attachment(version.getLease(), key));
+        }
+    }
+
+    private void count(ByteString key, KeyVersion version, int sign) throws IOException {
+        LeaseRecord.Builder lease = require(version.getLease()).toBuilder();
+        lease.setKeys(lease.getKeys() + sign)
+                .setKeyBytes(lease.getKeyBytes() + (long) sign * key.size())
+                .setValueBytes(lease.getValueBytes() + (long) sign * version.getValueBytes());
+        EtcdLimits.checkRevision(lease.getKeys(), lease.getKeyBytes(), lease.getValueBytes());
+        records.put(StoredKeys.lease(version.getLease()), lease.build().toByteArray());
+    }
+
+    /** Returns the keys of a lease, in order. */
+    List<ByteString> keysOf(long id) throws IOException {
+        List<ByteString> attached = new ArrayList<>();
+        byte[] prefix = StoredKeys.attachment(id, ByteString.EMPTY);
+        records.scan(
+                prefix,
+                Objects.requireNonNull(KeyRange.prefix(prefix).to()),
+                (key, empty) -> attached.add(StoredKeys.userKey(key, 1)));
+        return attached;
+    }
+
+    /** Deletes a lease, and the keys that {@link #keysOf} has returned for it in one revision. */
+    void revoke(long id, List<ByteString> attached) throws IOException {
+        LeaseRecord lease = require(id);
+        RevisionWriter writer = new RevisionWriter(keys);
+        for (ByteString key : attached) {
+            writer.delete(key, keys.head(key));
+        }
+        writer.commit();
+        records.delete(StoredKeys.lease(id));
+        records.delete(StoredKeys.deadline(lease.getDeadlineMillis(), id));
+    }
+
+    /** An entry of the expiry index. */
+    record Deadline(long millis, long lease) {}
+
+    /**
+     * Returns the deadlines that have passed, up to a limit, followed by the next one. Ignores pending changes.
+     *
+     * @param fromMillis a lower bound of all deadlines, which lets the scan skip the tombstones of earlier ones
+     */
+    List<Deadline> deadlines(long fromMillis, long clockMillis, int limit) throws IOException {
+        List<Deadline> deadlines = new ArrayList<>();
+        // Not charged: whether a replica scans at all depends on a hint in its memory, and budgets must agree.
+        records.unmetered().scan(StoredKeys.deadline(fromMillis, 0), StoredKeys.end(StoredKeys.DEADLINE), (key, empty) -> {
+            deadlines.add(new Deadline(StoredKeys.number(key, 0), StoredKeys.number(key, 1)));
+            return deadlines.size() <= limit && StoredKeys.number(key, 0) < clockMillis;
+        });
+        return deadlines;
+    }
+
+    /** Returns the IDs of all leases. */
+    public LeaseLeasesResponse list() throws IOException {
+        LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder().setHeader(KeySpace.header(keys.revision()));
+        records.scan(StoredKeys.first(StoredKeys.LEASE), StoredKeys.end(StoredKeys.LEASE), (key, lease) -> {
+            records.budget().hold(Budget.OBJECT_BYTES / 2);
+            response.addLeases(LeaseStatus.newBuilder().setID(StoredKeys.number(key, 0)));
+            return true;
+        });
+        return response.build();
+    }
+}

@@ -1,0 +1,146 @@
+package kvstore.etcd.mvcc;
+
+import java.util.ArrayList;
+import com.google.protobuf.ByteString;
+import java.util.Comparator;
+import java.io.IOException;
+import kvstore.etcd.v1.KeyVersion;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.util.PriorityQueue;
+import kvstore.etcd.v3.RangeRequest;
+import kvstore.etcd.v3.RangeResponse;
+import kvstore.etcd.v3.RangeRequest.SortOrder;
+import kvstore.etcd.v3.RangeRequest.SortTarget;
+
+/**
+ * Evaluates one {@code Range} request. It scans the heads, keeps at most {@code limit} candidates, and reads the values
+ * of only those.
+ */
+public final class RangeQuery {
+    private final KeySpace keys;
+    private final RangeRequest request;
+    private final KeySpan span;
+    private final long limit;
+    private final boolean isInKeyOrder;
+
+    /** The candidates if they arrive in the requested order. */
+    private final List<Candidate> page = new ArrayList<>();
+
+    /** The candidates otherwise, with the last in the requested order on top. */
+    private final PriorityQueue<Candidate> best;
+
+    private long count;
+    private boolean more;
+
+    /** @param value empty unless the result is sorted by value */
+    private record Candidate(ByteString key, KeyVersion version, ByteString value) {
+        long bytes() {
+            return (long) Budget.OBJECT_BYTES + key.size() + value.size();
+        }
+    }
+
+    private RangeQuery(KeySpace keys, RangeRequest request) {
+        this.keys = keys;
+        this.request = request;
+        this.span = new KeySpan(request.getKey(), request.getRangeEnd());
+        this.limit = request.getLimit() > 0 ? request.getLimit() : Long.MAX_VALUE;
+        this.isInKeyOrder = request.getSortTarget() == SortTarget.KEY && request.getSortOrder() != SortOrder.DESCEND;
+        this.best = new PriorityQueue<>(1, isInKeyOrder ? null : order(request).reversed());
+    }
+
+    /** Evaluates a request outside a transaction. */
+    public static RangeResponse run(KeySpace keys, RangeRequest request, CountCache counts) throws IOException {
+        keys.checkReadable(request.getRevision());
+        long revision = request.getRevision() > 0 ? request.getRevision() : keys.revision();
+        RangeQuery query = new RangeQuery(keys, request);
+        boolean isPage = query.isInKeyOrder && request.getLimit() > 0 && !query.hasFilter();
+        Long known = isPage ? counts.get(query.span, revision) : null;
+        RangeResponse response = query.run(revision, known, keys.revision());
+        if (isPage && response.getMore()) {
+            ByteString last = response.getKvs(response.getKvsCount() - 1).getKey();
+            counts.put(query.span.after(last), revision, response.getCount() - response.getKvsCount());
+        }
+        return response;
+    }
+
+    /** Evaluates a request in a transaction, whose own changes it sees unless it names a revision. */
+    static RangeResponse run(KeySpace keys, RangeRequest request, long currentRevision) throws IOException {
+        long revision = request.getRevision() > 0 ? request.getRevision() : KeySpace.LATEST;
+        return new RangeQuery(keys, request).run(revision, null, currentRevision);
+    }
+
+    private RangeResponse run(long revision, @Nullable Long knownCount, long currentRevision) throws IOException {
+        keys.forEach(span, revision, (key, version) -> {
+            count++;
+            if (!request.getCountOnly() && passesFilters(version)) {
+                offer(key, version);
+            }
+            return knownCount == null || !more;
+        });
+        if (!isInKeyOrder) {
+            page.addAll(best);
+            page.sort(order(request));
+        }
+        RangeResponse.Builder response = RangeResponse.newBuilder()
+                .setHeader(KeySpace.header(currentRevision))
+                .setCount(knownCount == null ? count : knownCount)
+                .setMore(more);
+        for (Candidate candidate : page) {
+            keys.records().budget().hold(-candidate.bytes());
+            response.addKvs(keys.keyValue(candidate.key, candidate.version, valueOf(candidate)));
+        }
+        return response.build();
+    }
+
+    private ByteString valueOf(Candidate candidate) throws IOException {
+        if (request.getKeysOnly()) {
+            return ByteString.EMPTY;
+        }
+        return request.getSortTarget() == SortTarget.VALUE ? candidate.value : keys.value(candidate.version);
+    }
+
+    private void offer(ByteString key, KeyVersion version) throws IOException {
+        if (page.size() == limit) {
+            more = true;
+            return;
+        }
+        boolean needsValue = request.getSortTarget() == SortTarget.VALUE;
+        Candidate candidate = new Candidate(key, version, needsValue ? keys.value(version) : ByteString.EMPTY);
+        keys.records().budget().hold(candidate.bytes());
+        (isInKeyOrder ? page : best).add(candidate);
+        if (best.size() > limit) {
+            more = true;
+            keys.records().budget().hold(-best.remove().bytes());
+        }
+    }
+
+    private boolean hasFilter() {
+        return request.getMinModRevision() != 0
+                || request.getMaxModRevision() != 0
+                || request.getMinCreateRevision() != 0
+                || request.getMaxCreateRevision() != 0;
+    }
+
+    private boolean passesFilters(KeyVersion version) {
+        return isWithin(version.getModRevision(), request.getMinModRevision(), request.getMaxModRevision())
+                && isWithin(version.getCreateRevision(), request.getMinCreateRevision(), request.getMaxCreateRevision());
+    }
+
+    private static boolean isWithin(long revision, long min, long max) {
+        return revision >= min && (max == 0 || revision <= max);
+    }
+
+    /** Breaks ties by key, so that every node returns the same result. */
+    private static Comparator<Candidate> order(RangeRequest request) {
+        Comparator<Candidate> byKey = Comparator.comparing(Candidate::key, KeySpan.KEY_ORDER);
+        Comparator<Candidate> ascending = switch (request.getSortTarget()) {
+            case VERSION -> Comparator.comparingLong(candidate -> candidate.version.getVersion());
+            case CREATE -> Comparator.comparingLong(candidate -> candidate.version.getCreateRevision());
+            case MOD -> Comparator.comparingLong(candidate -> candidate.version.getModRevision());
+            case VALUE -> Comparator.comparing(Candidate::value, KeySpan.KEY_ORDER);
+            case KEY, UNRECOGNIZED -> byKey;
+        };
+        return (request.getSortOrder() == SortOrder.DESCEND ? ascending.reversed() : ascending).thenComparing(byKey);
+    }
+}

@@ -1,0 +1,93 @@
+package kvstore.etcd.server;
+
+import kvstore.net.Audit;
+import kvstore.etcd.v3.AuthenticateRequest;
+import kvstore.net.link.BasicLogin;
+import kvstore.net.Caller;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import kvstore.net.Claim;
+import kvstore.net.link.Encryption;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import io.grpc.Metadata;
+import kvstore.net.RefusedException;
+import kvstore.production.users.Rights;
+import io.grpc.Status;
+import kvstore.production.node.Supervision;
+import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.v1.Failure.Reason;
+
+/**
+ * Authenticates callers as users of the cluster, by client certificate or by token. Their permissions are looked up for
+ * every request, so a revocation takes effect at once.
+ *
+ * <p>A token is the user's HTTP Basic credentials. Every node therefore accepts it without shared state, and it is
+ * valid exactly as long as the password.
+ */
+final class Access {
+    private static final String BASIC = "Basic ";
+    private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
+    static final Metadata.Key<String> AUTHORIZATION = Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+
+    private final Supervision users;
+    private final Encryption encryption;
+
+    Access(Supervision users) {
+        this.users = users;
+        this.encryption = users.protection().encryption();
+    }
+
+    /**
+     * Identifies the sender of a call.
+     *
+     * @param isOpen whether the method needs no credentials, in which case a token is ignored
+     */
+    Caller caller(Channel connection, Metadata headers, boolean isOpen) {
+        Caller caller = GrpcHttpPort.caller(connection, encryption, null);
+        if (caller.claim() instanceof Claim.Invalid invalid) {
+            Audit.refusal(caller, "etcd", invalid.reason());
+            throw new EtcdException(Status.Code.UNAUTHENTICATED, "etcdserver: " + invalid.reason());
+        }
+        String token = headers.containsKey(TOKEN) ? headers.get(TOKEN) : headers.get(AUTHORIZATION);
+        if (isOpen || token == null || token.isEmpty() || !isEnabledFor(caller)) {
+            return caller;
+        }
+        if (!token.startsWith(BASIC)) {
+            throw EtcdError.INVALID_TOKEN.exception(); // perhaps from etcd; the client authenticates again
+        }
+        return GrpcHttpPort.caller(connection, encryption, token);
+    }
+
+    static boolean isEnabledFor(Caller caller) {
+        return !caller.claim().equals(Claim.UNCHECKED);
+    }
+
+    /** Returns the caller's current rights to the etcd key space. */
+    Rights rightsOf(Caller caller) {
+        try {
+            return users.rightsOf(caller).forEtcd();
+        } catch (RefusedException e) {
+            if (e.reason() == Reason.UNAVAILABLE) {
+                throw new EtcdException(Status.Code.UNAVAILABLE, "etcdserver: " + e.getMessage());
+            }
+            Audit.refusal(caller, "etcd", String.valueOf(e.getMessage()));
+            if (caller.claim() instanceof Claim.Certificate) {
+                throw EtcdError.PERMISSION_DENIED.exception();
+            }
+            throw (caller.claim() instanceof Claim.Anonymous ? EtcdError.USER_EMPTY : EtcdError.INVALID_TOKEN).exception();
+        }
+    }
+
+    /** Checks a password, and returns the token. */
+    String authenticate(Caller caller, AuthenticateRequest request) {
+        if (!isEnabledFor(caller)) {
+            throw EtcdError.AUTHENTICATION_DISABLED.exception();
+        }
+        try {
+            var unused = rightsOf(caller.withPassword(request.getName(), request.getPassword()));
+            return BasicLogin.header(request.getName(), request.getPassword());
+        } catch (EtcdException e) {
+            throw e.is(EtcdError.INVALID_TOKEN) ? EtcdError.AUTHENTICATION_FAILED.exception() : e;
+        }
+    }
+}

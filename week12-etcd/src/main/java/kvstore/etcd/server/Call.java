@@ -1,0 +1,185 @@
+package kvstore.etcd.server;
+
+import kvstore.etcd.mvcc.Budget;
+import kvstore.net.link.Callbacks;
+import kvstore.net.Caller;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import kvstore.etcd.mvcc.EtcdError;
+import java.util.concurrent.Future;
+import kvstore.etcd.mvcc.KeySpan;
+import com.google.protobuf.Message;
+import io.grpc.Metadata;
+import org.jspecify.annotations.Nullable;
+import java.util.concurrent.RejectedExecutionException;
+import kvstore.etcd.watch.Responder;
+import io.grpc.ServerCall;
+import io.grpc.Status;
+import java.util.concurrent.TimeUnit;
+import kvstore.net.link.GrpcHttpPort;
+
+/**
+ * One call of a client, over gRPC or the JSON gateway: its caller, its memory and its responses.
+ *
+ * <p><b>Threads.</b> As for {@link Responder}; {@link #permissions} and {@link #ended} are thread-safe too.
+ */
+final class Call<R extends Message> implements Responder<R> {
+    private final ServerCall<?, R> transport;
+    private final Dispatcher dispatcher;
+    private final Channel connection;
+    private final Caller caller;
+    private final CallMemory.Reservation memory;
+    private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    private boolean hasSentHeaders;
+
+    /** Receives the events of a call, on its thread. An exception fails the call. */
+    interface Handler<Q> {
+        default void onRequest(Q request) {}
+
+        /** The client will send no more requests. */
+        default void onHalfClose() {}
+
+        /** The call has started, or the client has caught up with the responses. */
+        default void onReady() {}
+
+        /** Runs about once a second, for streaming calls. */
+        default void onTick() {}
+    }
+
+    Call(ServerCall<?, R> transport, Dispatcher dispatcher, Caller caller, CallMemory memory) {
+        this.transport = transport;
+        this.dispatcher = dispatcher;
+        this.connection = connectionOf(transport);
+        this.caller = caller;
+        this.memory = memory.open(() -> {
+            var unused = connection.close();
+        });
+    }
+
+    static Channel connectionOf(ServerCall<?, ?> transport) {
+        Channel connection = transport.getAttributes().get(GrpcHttpPort.CONNECTION);
+        if (connection == null) {
+            throw EtcdError.CANCELED.exception();
+        }
+        return connection;
+    }
+
+    Caller caller() {
+        return caller;
+    }
+
+    Permissions permissions() {
+        return new Permissions(dispatcher.access().rightsOf(caller));
+    }
+
+    /** Completes, on the call's thread, when the call is finished or canceled. */
+    CompletableFuture<@Nullable Void> ended() {
+        return ended;
+    }
+
+    @Override
+    public void checkRead(KeySpan span) {
+        permissions().checkRead(span);
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        try {
+            connection.eventLoop().execute(() -> run(task));
+        } catch (RejectedExecutionException stopped) {
+            memory.close(); // the server has stopped, and has closed the connection
+        }
+    }
+
+    /** Runs a task unless the call has ended, and fails the call if the task throws. */
+    void run(Runnable task) {
+        if (!ended.isDone()) {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                fail(e);
+            }
+        }
+    }
+
+    /** Passes the value of a future to an action on the call's thread, or fails the call. */
+    <T extends @Nullable Object> void when(CompletableFuture<T> future, Consumer<T> action) {
+        Callbacks.whenDone(future, (value, failure) -> execute(() -> {
+            if (failure == null) {
+                action.accept(value);
+            } else {
+                fail(failure);
+            }
+        }));
+    }
+
+    /** Runs a task every second until the call ends. */
+    void everySecond(Runnable task) {
+        Future<?> timer = connection.eventLoop().scheduleWithFixedDelay(() -> run(task), 1, 1, TimeUnit.SECONDS);
+        Callbacks.whenDone(ended, (none, failure) -> timer.cancel(false));
+    }
+
+    @Override
+    public boolean isReady() {
+        return transport.isReady();
+    }
+
+    @Override
+    public void requestNext() {
+        transport.request(1);
+    }
+
+    /** Sends the response headers. Clients of a stream may wait for them before they send a request. */
+    void sendHeaders() {
+        if (!hasSentHeaders) {
+            hasSentHeaders = true;
+            transport.sendHeaders(new Metadata());
+        }
+    }
+
+    @Override
+    public void send(R response) {
+        sendHeaders();
+        transport.sendMessage(dispatcher.identity().stamp(response));
+        memory.awaitClient();
+    }
+
+    /** Ends the call successfully. */
+    void finish() {
+        close(Status.OK);
+    }
+
+    @Override
+    public void fail(Throwable failure) {
+        if (!ended.isDone()) {
+            close(dispatcher.report(failure));
+        }
+    }
+
+    private void close(Status status) {
+        transport.close(status, new Metadata());
+        ended.complete(null);
+    }
+
+    /** Call when the transport has written the last response, or has dropped the call. */
+    void onTransportClosed() {
+        ended.complete(null);
+        memory.close();
+    }
+
+    @Override
+    public Budget budget() {
+        return memory;
+    }
+
+    /** Replaces the call's memory by that of its response. Never fails, because a write has been applied by then. */
+    void holdOnly(long responseBytes) {
+        memory.resize(responseBytes);
+    }
+
+    @Override
+    public void releaseMemory() {
+        memory.release();
+    }
+}

@@ -1,0 +1,246 @@
+package kvstore.etcd.server;
+
+import java.util.function.BooleanSupplier;
+import kvstore.net.link.Callbacks;
+import kvstore.net.Caller;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import kvstore.etcd.v3.DeleteRangeRequest;
+import kvstore.net.Durations;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import java.util.function.Function;
+import io.grpc.HandlerRegistry;
+import java.util.HashMap;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.Map;
+import com.google.protobuf.Message;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import org.jspecify.annotations.Nullable;
+import kvstore.etcd.v3.PutRequest;
+import kvstore.etcd.v3.RangeRequest;
+import kvstore.io.Reasons;
+import java.util.concurrent.RejectedExecutionException;
+import io.grpc.ServerCall;
+import io.grpc.ServerMethodDefinition;
+import java.util.Set;
+import io.grpc.Status;
+import kvstore.production.node.Supervision;
+import kvstore.etcd.v3.TxnRequest;
+import kvstore.net.v1.Failure.Reason;
+import kvstore.production.metrics.RequestMetrics;
+
+/**
+ * The table of the supported methods. It does for each call what all of them share: authentication, the leader check,
+ * memory accounting, metrics and error mapping.
+ */
+final class Dispatcher extends HandlerRegistry {
+    /** The methods that need no credentials. Some clients list the members before they authenticate. */
+    static final List<String> OPEN_METHODS = List.of("etcdserverpb.Auth/", "etcdserverpb.Cluster/MemberList");
+
+    private static final Logger LOG = LoggerFactory.getLogger(Dispatcher.class);
+
+    static final Metadata.Key<String> REQUIRE_LEADER = Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
+
+    /** The approximate heap size of a call in flight. */
+    private static final int CALL_BYTES = 2 << 10;
+
+    private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+    private final Set<Call<?>> streams = ConcurrentHashMap.newKeySet();
+    private final Access access;
+    private final Identity identity;
+    private final CallMemory memory;
+    private final RequestMetrics metrics;
+    private final RequestMetrics.OfProtocol latencies;
+    private final BooleanSupplier knowsLeader;
+    private final BooleanSupplier isInContact;
+
+    /** A method with one request and one response. It may also throw. */
+    @FunctionalInterface
+    interface Unary<Q, R extends Message> {
+        CompletableFuture<R> call(Q request, Call<R> call);
+    }
+
+    /** @param isInContact whether this node has been up to date within the last few seconds */
+    Dispatcher(Supervision supervision, Identity identity, CallMemory memory, BooleanSupplier knowsLeader, BooleanSupplier isInContact) {
+        this.access = new Access(supervision);
+        this.identity = identity;
+        this.memory = memory;
+        this.metrics = supervision.requests();
+        this.latencies = metrics.of("etcd");
+        this.knowsLeader = knowsLeader;
+        this.isInContact = isInContact;
+    }
+
+    Access access() {
+        return access;
+    }
+
+    Identity identity() {
+        return identity;
+    }
+
+    static boolean isOpen(String method) {
+        return OPEN_METHODS.stream().anyMatch(method::startsWith);
+    }
+
+    @Override
+    public ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
+        ServerMethodDefinition<?, ?> method = methods.get(name);
+        return method == null ? UnsupportedMethods.definition(name) : method;
+    }
+
+    <Q extends Message, R extends Message> void unary(MethodDescriptor<Q, R> method, Unary<Q, R> service) {
+        add(method, call -> new UnaryHandler<>(call, service));
+    }
+
+    private final class UnaryHandler<Q extends Message, R extends Message> implements Call.Handler<Q> {
+        private final Call<R> call;
+        private final Unary<Q, R> service;
+        private boolean hasRequest;
+
+        UnaryHandler(Call<R> call, Unary<Q, R> service) {
+            this.call = call;
+            this.service = service;
+        }
+
+        @Override
+        public void onRequest(Q request) {
+            hasRequest = true;
+            long begun = System.nanoTime();
+            call.budget().hold(CALL_BYTES + 2L * request.getSerializedSize()); // a copy is in the log entry
+            call.when(service.call(request, call), response -> {
+                call.holdOnly(response.getSerializedSize());
+                call.send(response);
+                call.finish();
+                latencyOf(request).addSince(begun);
+            });
+        }
+
+        @Override
+        public void onHalfClose() {
+            if (!hasRequest) {
+                throw new EtcdException(Status.Code.INVALID_ARGUMENT, "the call has no request");
+            }
+        }
+    }
+
+    /** Ends a call before it has read a request. */
+    static <Q> ServerCall.Listener<Q> reject(ServerCall<Q, ?> transport, Status status) {
+        transport.close(status, new Metadata());
+        return new ServerCall.Listener<>() {};
+    }
+
+    private Durations latencyOf(Message request) {
+        if (request instanceof RangeRequest range) {
+            return range.getRangeEnd().isEmpty() ? latencies.gets() : latencies.scans();
+        }
+        boolean isWrite = request instanceof PutRequest || request instanceof DeleteRangeRequest || request instanceof TxnRequest;
+        return isWrite ? latencies.writes() : latencies.other();
+    }
+
+    /** Adds a method. The handler of a client stream requests its messages itself. */
+    <Q, R extends Message> void add(MethodDescriptor<Q, R> method, Function<Call<R>, Call.Handler<Q>> service) {
+        boolean isOpen = isOpen(method.getFullMethodName());
+        methods.put(method.getFullMethodName(), ServerMethodDefinition.create(method, (transport, headers) -> {
+            try {
+                return start(transport, headers, isOpen, service);
+            } catch (EtcdException e) {
+                return reject(transport, report(e));
+            }
+        }));
+    }
+
+    private <Q, R extends Message> ServerCall.Listener<Q> start(
+            ServerCall<Q, R> transport, Metadata headers, boolean isOpen, Function<Call<R>, Call.Handler<Q>> service) {
+        Caller caller = access.caller(Call.connectionOf(transport), headers, isOpen);
+        if (!isOpen) {
+            var unused = access.rightsOf(caller); // before a request is read, so that strangers cannot use memory
+        }
+        boolean requiresLeader = "true".equals(headers.get(REQUIRE_LEADER));
+        if (requiresLeader && !knowsLeader.getAsBoolean()) {
+            throw EtcdError.NO_LEADER.exception();
+        }
+        Call<R> call = new Call<>(transport, this, caller, memory);
+        Call.Handler<Q> handler = service.apply(call);
+        MethodDescriptor.MethodType type = transport.getMethodDescriptor().getType();
+        if (!type.serverSendsOneMessage()) {
+            startStream(call, handler, requiresLeader);
+        }
+        if (type.clientSendsOneMessage()) {
+            call.requestNext();
+        }
+        return listener(call, handler);
+    }
+
+    /** A stream that requires a leader ends on a partitioned node, so that its client moves to another one. */
+    private void startStream(Call<?> call, Call.Handler<?> handler, boolean requiresLeader) {
+        streams.add(call);
+        Callbacks.whenDone(call.ended(), (none, failure) -> streams.remove(call));
+        call.sendHeaders();
+        call.execute(handler::onReady);
+        call.everySecond(() -> {
+            if (requiresLeader && !isInContact.getAsBoolean()) {
+                throw EtcdError.NO_LEADER.exception();
+            }
+            handler.onTick();
+        });
+    }
+
+    private static <Q> ServerCall.Listener<Q> listener(Call<?> call, Call.Handler<Q> handler) {
+        return new ServerCall.Listener<>() {
+            @Override
+            public void onMessage(Q request) {
+                call.run(() -> handler.onRequest(request));
+            }
+
+            @Override
+            public void onHalfClose() {
+                call.run(handler::onHalfClose);
+            }
+
+            @Override
+            public void onReady() {
+                call.run(handler::onReady);
+            }
+
+            @Override
+            public void onComplete() {
+                call.onTransportClosed();
+            }
+
+            @Override
+            public void onCancel() {
+                call.onTransportClosed();
+            }
+        };
+    }
+
+    /** Counts a failure, and returns the status for the client. */
+    Status report(Throwable failure) {
+        Throwable cause = Backend.causeOf(failure);
+        if (cause instanceof RejectedExecutionException) {
+            cause = EtcdError.STOPPED.exception();
+        }
+        if (!(cause instanceof EtcdException rejected)) {
+            LOG.warn("an etcd request failed", cause);
+            metrics.countFailure(Reason.FAILED);
+            return Status.UNAVAILABLE.withDescription("etcdserver: " + Reasons.of(cause));
+        }
+        metrics.countFailure(switch (rejected.status().getCode()) {
+            case UNAVAILABLE -> Reason.UNAVAILABLE;
+            case RESOURCE_EXHAUSTED -> rejected.is(EtcdError.NO_SPACE) ? Reason.DISK_FULL : Reason.UNAVAILABLE;
+            case PERMISSION_DENIED, UNAUTHENTICATED -> Reason.DENIED;
+            default -> Reason.INVALID;
+        });
+        return rejected.status();
+    }
+
+    /** Ends all streams, so that their clients move to another node without waiting for this one to stop. */
+    void endStreams() {
+        streams.forEach(call -> call.execute(() -> call.fail(EtcdError.STOPPED.exception())));
+    }
+}

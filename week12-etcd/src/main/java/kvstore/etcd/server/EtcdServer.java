@@ -1,0 +1,135 @@
+package kvstore.etcd.server;
+
+import kvstore.net.Address;
+import kvstore.etcd.mvcc.Budget;
+import java.io.Closeable;
+import kvstore.cluster.node.ClusterNode;
+import kvstore.etcd.v1.Command;
+import kvstore.etcd.v3.CompactionRequest;
+import kvstore.etcd.v3.CompactionResponse;
+import java.util.concurrent.CompletionException;
+import kvstore.net.link.Encryption;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.mvcc.EtcdLimits;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import kvstore.cluster.requests.ExtensionHost;
+import kvstore.cluster.peers.Housekeeping;
+import java.io.IOException;
+import kvstore.etcd.mvcc.KeySpace;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import java.util.OptionalLong;
+import java.util.concurrent.RejectedExecutionException;
+import kvstore.production.settings.SettingsClient;
+import kvstore.production.node.Supervision;
+import kvstore.etcd.watch.WatchHub;
+import kvstore.net.link.Workers;
+import kvstore.cluster.node.NodeControl;
+import kvstore.net.link.GrpcHttpPort;
+
+/**
+ * Serves etcd's v3 API on one port of a cluster node, over gRPC and as JSON over HTTP. It uses the node's certificates,
+ * users and metrics. Requests fail until the API is {@linkplain SettingsClient#enableEtcd enabled} in the cluster.
+ *
+ * <p><b>Lifecycle.</b> Close the server before the node.
+ */
+public final class EtcdServer implements Closeable {
+    private static final Logger LOG = LoggerFactory.getLogger(EtcdServer.class);
+
+    /** As in etcd, a request slightly over the limit is read, so that it gets etcd's error instead of gRPC's. */
+    private static final int MAX_MESSAGE_BYTES = EtcdLimits.MAX_REQUEST_BYTES + (512 << 10);
+
+    private final NodeControl node;
+    private final Backend backend;
+    private final Dispatcher dispatcher;
+    private final GrpcHttpPort port;
+    private final String url;
+    private final ExecutorService watching = Executors.newSingleThreadExecutor(Workers.named("kv-etcd-watch"));
+    private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
+    private final HistoryRetention retention = new HistoryRetention();
+
+    private EtcdServer(ClusterNode clusterNode, Supervision supervision, int portNumber, long heapBytes) throws IOException {
+        this.node = clusterNode.control();
+        ExtensionHost host = node.extension();
+        Identity identity = new Identity(clusterNode.status(), host::term);
+        CallMemory memory = new CallMemory(heapBytes / 4, System::nanoTime);
+        this.backend = new Backend(host);
+        WatchHub hub = new WatchHub(backend, this::dispatchWatches, heapBytes / 8);
+        this.dispatcher = new Dispatcher(supervision, identity, memory, () -> host.leader().isPresent(), node::hasRecentSettings);
+        new KvService(backend).addTo(dispatcher);
+        new WatchService(backend, hub).addTo(dispatcher);
+        new LeaseService(backend).addTo(dispatcher);
+        new CoordinationService(backend, hub).addTo(dispatcher);
+        new AdminService(clusterNode, backend, identity).addTo(dispatcher);
+        host.whenAdvanced(hub::advanced);
+
+        Encryption encryption = supervision.protection().encryption();
+        this.port = new GrpcHttpPort(
+                clusterNode.listeningHost(),
+                portNumber,
+                encryption,
+                new GrpcHttpPort.Protocol(
+                        "etcd",
+                        dispatcher,
+                        MAX_MESSAGE_BYTES,
+                        Dispatcher.OPEN_METHODS,
+                        connection -> JsonGateway.serve(connection, dispatcher, memory, node::notReady)));
+        this.url = (encryption.certificates().isPresent() ? "https://" : "http://")
+                + new Address(Address.parse(clusterNode.address()).host(), port.port());
+        node.servesEtcdAt(url);
+        node.counts("etcd", port::connections);
+        housekeeping.repeat("cannot compact the history of the etcd API", this::compactOldHistory);
+    }
+
+    /**
+     * Starts serving.
+     *
+     * @param supervision the one with which the node was started
+     * @param port 0 for any free port
+     */
+    public static EtcdServer start(ClusterNode node, Supervision supervision, int port) throws IOException {
+        return new EtcdServer(node, supervision, port, Runtime.getRuntime().maxMemory());
+    }
+
+    /** Returns the URL for clients, such as {@code http://127.0.0.1:2379}. */
+    public String url() {
+        return url;
+    }
+
+    /** Runs on the apply thread, which an exception would stop. */
+    private void dispatchWatches(Runnable task) {
+        try {
+            watching.execute(task);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("the etcd server has stopped", e);
+        }
+    }
+
+    private void compactOldHistory() throws IOException {
+        OptionalLong revision = retention.poll(System.nanoTime(), backend.revision(), HistoryRetention.in(node.settings()));
+        if (revision.isEmpty() || revision.getAsLong() <= backend.read(Budget.UNLIMITED, KeySpace::compactRevision)) {
+            return;
+        }
+        CompactionRequest.Builder request = CompactionRequest.newBuilder().setRevision(revision.getAsLong());
+        try {
+            backend.write(Command.newBuilder().setCompact(request), CompactionResponse.parser()).join();
+        } catch (CompletionException e) {
+            boolean wasDoneByAnother = e.getCause() instanceof EtcdException rejected && rejected.is(EtcdError.COMPACTED);
+            if (!wasDoneByAnother) {
+                throw new IOException(Backend.causeOf(e).getMessage(), e);
+            }
+        }
+    }
+
+    /** Ends all streams, waits briefly for the other calls, and closes the port. Idempotent. */
+    @Override
+    public synchronized void close() {
+        housekeeping.close();
+        dispatcher.endStreams();
+        port.close();
+        Workers.close(watching);
+        backend.close();
+    }
+}

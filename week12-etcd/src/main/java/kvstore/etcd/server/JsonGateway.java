@@ -1,0 +1,250 @@
+package kvstore.etcd.server;
+
+import kvstore.etcd.v3.AuthGrpc;
+import java.io.ByteArrayOutputStream;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import kvstore.etcd.v3.ClusterGrpc;
+import kvstore.etcd.v3.ElectionGrpc;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.mvcc.EtcdLimits;
+import kvstore.etcd.v3.KVGrpc;
+import kvstore.etcd.v3.LeaseGrpc;
+import kvstore.etcd.v3.LockGrpc;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import kvstore.etcd.v3.MaintenanceGrpc;
+import java.util.Map;
+import java.util.regex.Matcher;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
+import java.nio.charset.StandardCharsets;
+import io.grpc.Status;
+import java.util.function.Supplier;
+import kvstore.etcd.v3.WatchGrpc;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpMethod;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpObject;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpRequest;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerExpectContinueHandler;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerKeepAliveHandler;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
+import com.google.gson.JsonObject;
+import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateEvent;
+import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateHandler;
+import kvstore.net.link.GrpcHttpPort;
+
+/**
+ * Serves one HTTP/1.1 connection of the JSON gateway: {@code /version}, {@code /health}, and a POST path for each gRPC
+ * method. Requests are served one at a time.
+ *
+ * <p><b>Threads.</b> Confined to the connection's network thread.
+ */
+@SuppressWarnings("FutureReturnValueIgnored") // a write fails only if the client is gone
+final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
+    private static final Logger LOG = LoggerFactory.getLogger(JsonGateway.class);
+
+    /** Twice the largest request, which allows for Base64 and field names. */
+    private static final int MAX_BODY_BYTES = 2 * EtcdLimits.MAX_REQUEST_BYTES;
+
+    private static final int IDLE_SECONDS = 300;
+    private static final Pattern API_PATH = Pattern.compile("/v3(?:beta|alpha)?/(?:kv/(?=lease/))?(.*)");
+
+    private static final Map<String, MethodDescriptor<?, ?>> PATHS = Map.ofEntries(
+            Map.entry("kv/range", KVGrpc.getRangeMethod()),
+            Map.entry("kv/put", KVGrpc.getPutMethod()),
+            Map.entry("kv/deleterange", KVGrpc.getDeleteRangeMethod()),
+            Map.entry("kv/txn", KVGrpc.getTxnMethod()),
+            Map.entry("kv/compaction", KVGrpc.getCompactMethod()),
+            Map.entry("watch", WatchGrpc.getWatchMethod()),
+            Map.entry("lease/grant", LeaseGrpc.getLeaseGrantMethod()),
+            Map.entry("lease/revoke", LeaseGrpc.getLeaseRevokeMethod()),
+            Map.entry("lease/keepalive", LeaseGrpc.getLeaseKeepAliveMethod()),
+            Map.entry("lease/timetolive", LeaseGrpc.getLeaseTimeToLiveMethod()),
+            Map.entry("lease/leases", LeaseGrpc.getLeaseLeasesMethod()),
+            Map.entry("lock/lock", LockGrpc.getLockMethod()),
+            Map.entry("lock/unlock", LockGrpc.getUnlockMethod()),
+            Map.entry("election/campaign", ElectionGrpc.getCampaignMethod()),
+            Map.entry("election/proclaim", ElectionGrpc.getProclaimMethod()),
+            Map.entry("election/leader", ElectionGrpc.getLeaderMethod()),
+            Map.entry("election/observe", ElectionGrpc.getObserveMethod()),
+            Map.entry("election/resign", ElectionGrpc.getResignMethod()),
+            Map.entry("cluster/member/list", ClusterGrpc.getMemberListMethod()),
+            Map.entry("maintenance/alarm", MaintenanceGrpc.getAlarmMethod()),
+            Map.entry("maintenance/status", MaintenanceGrpc.getStatusMethod()),
+            Map.entry("maintenance/defragment", MaintenanceGrpc.getDefragmentMethod()),
+            Map.entry("auth/status", AuthGrpc.getAuthStatusMethod()),
+            Map.entry("auth/authenticate", AuthGrpc.getAuthenticateMethod()));
+
+    private final Channel connection;
+    private final Dispatcher dispatcher;
+    private final Supplier<Optional<String>> notReady;
+    private final CallMemory.Reservation bodyMemory;
+
+    private @Nullable HttpCall<?, ?> call;
+
+    /** The body received so far; {@code null} if it is complete, or is being discarded. */
+    private @Nullable ByteArrayOutputStream body;
+
+    private int maxBodyBytes;
+
+    private JsonGateway(Channel connection, Dispatcher dispatcher, CallMemory memory, Supplier<Optional<String>> notReady) {
+        this.connection = connection;
+        this.dispatcher = dispatcher;
+        this.notReady = notReady;
+        this.bodyMemory = memory.open(() -> connection.close());
+    }
+
+    /** @param notReady returns why the node is unhealthy, if it is */
+    static void serve(Channel connection, Dispatcher dispatcher, CallMemory memory, Supplier<Optional<String>> notReady) {
+        connection.pipeline().addLast(
+                new IdleStateHandler(0, 0, IDLE_SECONDS),
+                new HttpServerCodec(),
+                new HttpServerKeepAliveHandler(),
+                new HttpServerExpectContinueHandler(),
+                new JsonGateway(connection, dispatcher, memory, notReady));
+    }
+
+    @Override
+    protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
+        boolean isPipelined = message instanceof HttpRequest && (call != null || !connection.isWritable());
+        if (isPipelined) {
+            connection.close(); // its responses could pile up without bound
+        } else if (message.decoderResult().isFailure()) {
+            reject(Status.INVALID_ARGUMENT.withDescription("this port serves etcd's API over gRPC and HTTP/1.1"));
+        } else if (message instanceof HttpRequest request) {
+            start(request);
+        } else if (message instanceof HttpContent content) {
+            receive(content);
+        }
+    }
+
+    private void reject(Status status) {
+        FullHttpResponse response = HttpCall.error(status);
+        HttpUtil.setKeepAlive(response, false);
+        connection.writeAndFlush(response);
+    }
+
+    private void start(HttpRequest request) {
+        String path = request.uri().split("\\?", 2)[0];
+        Matcher api = API_PATH.matcher(path);
+        MethodDescriptor<?, ?> method = api.matches() ? PATHS.get(api.group(1)) : null;
+        if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
+            // Otherwise any web page could write to a cluster on the machine of its visitor.
+            reject(Status.PERMISSION_DENIED.withDescription("requests from web pages are not accepted"));
+        } else if (path.equals("/version") || path.equals("/health")) {
+            connection.writeAndFlush(path.equals("/version") ? version() : health());
+        } else if (method == null) {
+            connection.writeAndFlush(HttpCall.error(api.matches()
+                    ? UnsupportedMethods.status(path)
+                    : Status.NOT_FOUND.withDescription("this port serves /version, /health and POST /v3/…")));
+        } else if (!request.method().equals(HttpMethod.POST)) {
+            connection.writeAndFlush(HttpCall.error(Status.INVALID_ARGUMENT.withDescription("this path needs POST")));
+        } else {
+            boolean isOpen = Dispatcher.isOpen(method.getFullMethodName());
+            maxBodyBytes = isOpen ? GrpcHttpPort.MAX_OPEN_REQUEST_BYTES : MAX_BODY_BYTES;
+            body = new ByteArrayOutputStream();
+            start(dispatcher.lookupMethod(method.getFullMethodName(), null), request);
+        }
+    }
+
+    private <Q, R> void start(ServerMethodDefinition<Q, R> method, HttpRequest request) {
+        Metadata headers = new Metadata();
+        String token = request.headers().get(HttpHeaderNames.AUTHORIZATION);
+        if (token != null) {
+            headers.put(Access.AUTHORIZATION, token);
+        }
+        if ("true".equals(request.headers().get("grpc-metadata-hasleader"))) {
+            headers.put(Dispatcher.REQUIRE_LEADER, "true");
+        }
+        HttpCall<Q, R> started = new HttpCall<>(connection, method.getMethodDescriptor(), this::finished);
+        call = started;
+        started.start(method.getServerCallHandler(), headers);
+    }
+
+    private void finished() {
+        call = null;
+        body = null;
+        bodyMemory.release();
+    }
+
+    private void receive(HttpContent content) {
+        HttpCall<?, ?> current = call;
+        ByteArrayOutputStream received = body;
+        if (current == null || received == null) {
+            return;
+        }
+        try {
+            byte[] bytes = new byte[content.content().readableBytes()];
+            content.content().readBytes(bytes);
+            if (received.size() + bytes.length > maxBodyBytes) {
+                throw EtcdError.TOO_LARGE.exception();
+            }
+            bodyMemory.hold(2L * bytes.length); // the buffer grows by doubling
+            bodyMemory.awaitClient();
+            received.writeBytes(bytes);
+            if (content instanceof LastHttpContent) {
+                body = null;
+                bodyMemory.release();
+                current.onBody(received.toString(StandardCharsets.UTF_8));
+            }
+        } catch (EtcdException e) {
+            current.close(dispatcher.report(e), new Metadata());
+        }
+    }
+
+    private static FullHttpResponse version() {
+        JsonObject version = new JsonObject();
+        version.addProperty("etcdserver", AdminService.VERSION);
+        version.addProperty("etcdcluster", AdminService.VERSION);
+        return HttpCall.response(HttpResponseStatus.OK, HttpCall.bytes(version.toString()));
+    }
+
+    /** Gives no details, because the caller is not authenticated. */
+    private FullHttpResponse health() {
+        boolean isHealthy = notReady.get().isEmpty();
+        return HttpCall.response(
+                isHealthy ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
+                HttpCall.bytes("{\"health\":\"" + isHealthy + "\"}"));
+    }
+
+    @Override
+    public void channelWritabilityChanged(ChannelHandlerContext context) {
+        HttpCall<?, ?> current = call;
+        if (current != null && connection.isWritable()) {
+            context.executor().execute(current::onWritable); // not within the write that caused the change
+        }
+    }
+
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (event instanceof IdleStateEvent && (call == null || body != null)) {
+            connection.close();
+        }
+    }
+
+    @Override
+    public void channelInactive(ChannelHandlerContext context) {
+        bodyMemory.close();
+        if (call != null) {
+            call.onDisconnected();
+        }
+    }
+
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        LOG.debug("an HTTP client of the etcd API disconnected", cause);
+        connection.close();
+    }
+}

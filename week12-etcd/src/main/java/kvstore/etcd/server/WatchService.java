@@ -1,0 +1,52 @@
+package kvstore.etcd.server;
+
+import kvstore.net.link.Callbacks;
+import kvstore.etcd.v3.WatchGrpc;
+import kvstore.etcd.watch.WatchHub;
+import kvstore.etcd.v3.WatchRequest;
+import kvstore.etcd.v3.WatchResponse;
+import kvstore.etcd.watch.WatchStream;
+/** The {@code Watch} service. */
+final class WatchService {
+    /** The interval of progress notifications, which is also what kubeadm configures for etcd. */
+    private static final int PROGRESS_SECONDS = 5;
+
+    private final Backend backend;
+    private final WatchHub hub;
+
+    WatchService(Backend backend, WatchHub hub) {
+        this.backend = backend;
+        this.hub = hub;
+    }
+
+    void addTo(Dispatcher methods) {
+        methods.add(WatchGrpc.getWatchMethod(), this::start);
+    }
+
+    private Call.Handler<WatchRequest> start(Call<WatchResponse> call) {
+        WatchStream stream = new WatchStream(hub, backend, backend.scans(), call);
+        Callbacks.whenDone(call.ended(), (none, failure) -> stream.close());
+        return new Call.Handler<>() {
+            private int ticks;
+
+            /** A watch from "now" must not report a write that its client has already made through this node. */
+            @Override
+            public void onRequest(WatchRequest request) {
+                call.when(backend.awaitReadable(false), ready -> stream.onRequest(request));
+            }
+
+            @Override
+            public void onReady() {
+                stream.pump();
+            }
+
+            @Override
+            public void onTick() {
+                stream.pump();
+                if (++ticks % PROGRESS_SECONDS == 0) {
+                    stream.notifyIdleWatches();
+                }
+            }
+        };
+    }
+}

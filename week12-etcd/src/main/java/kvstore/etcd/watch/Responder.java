@@ -1,0 +1,32 @@
+package kvstore.etcd.watch;
+
+import kvstore.etcd.mvcc.Budget;
+import kvstore.etcd.mvcc.EtcdException;
+import java.util.concurrent.Executor;
+import kvstore.etcd.mvcc.KeySpan;
+/**
+ * The server's side of a streaming call.
+ *
+ * <p><b>Threads.</b> {@link #execute} and {@link #budget} are thread-safe. The other methods, and all callbacks of the
+ * call, run on the thread of {@code execute}.
+ */
+public interface Responder<R> extends Executor {
+    /** Returns whether the client has read nearly all earlier responses. */
+    boolean isReady();
+
+    void send(R response);
+
+    /** Lets the transport deliver one more request. */
+    void requestNext();
+
+    /** Ends the call with an error. */
+    void fail(Throwable failure);
+
+    /** Returns the budget for responses, which holds their memory until {@link #releaseMemory}. */
+    Budget budget();
+
+    void releaseMemory();
+
+    /** Throws an {@link EtcdException} unless the caller may read a span now. */
+    void checkRead(KeySpan span);
+}

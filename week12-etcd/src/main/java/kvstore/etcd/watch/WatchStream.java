@@ -1,0 +1,310 @@
+package kvstore.etcd.watch;
+
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import com.google.protobuf.ByteString;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.v3.Event;
+import java.util.concurrent.Executor;
+import java.util.HashMap;
+import kvstore.etcd.mvcc.History;
+import java.io.IOException;
+import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.KeySpan;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Queue;
+import io.grpc.Status;
+import kvstore.etcd.v3.WatchCreateRequest;
+import kvstore.etcd.v3.WatchRequest;
+import kvstore.etcd.v3.WatchResponse;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import kvstore.etcd.watch.WatchHub.Subscription;
+
+/**
+ * Serves the watches of one client stream. It sends only while the client is ready, and serves the watches that have
+ * events in turn, one page each.
+ *
+ * <p><b>Threads.</b> Confined to the thread of its {@link Responder}.
+ */
+public final class WatchStream {
+    /** The watch ID of a response that concerns the whole stream, or a watch that was never created. */
+    private static final long NO_ID = -1;
+
+    /** Limits one turn on the network thread, which other connections share. */
+    private static final int MAX_PAGES_PER_TURN = 256;
+
+    private final WatchHub hub;
+    private final Replica replica;
+    private final Executor readers;
+    private final Responder<WatchResponse> client;
+    private final Map<Long, Watcher> watchers = new HashMap<>();
+    private final Map<Watcher, Subscription> subscriptions = new HashMap<>();
+
+    /** The watches that may have events. The hub's thread adds to it. */
+    private final Queue<Watcher> due = new ConcurrentLinkedQueue<>();
+
+    private final AtomicBoolean isScheduled = new AtomicBoolean();
+    private final Runnable wakeUp = this::schedule;
+
+    private long nextId;
+    private boolean needsRequest = true;
+    private boolean isReading;
+    private boolean isClosed;
+
+    /** The lowest revision that the response to a pending progress request may have; 0 if none is pending. */
+    private long progressWanted;
+
+    /** The outcome of a read from the store: events, or the revision before which they were compacted. */
+    private record Fetched(History.@Nullable Page page, long compactRevision) {}
+
+    /** @param readers threads that may block on the disk */
+    public WatchStream(WatchHub hub, Replica replica, Executor readers, Responder<WatchResponse> client) {
+        this.hub = hub;
+        this.replica = replica;
+        this.readers = readers;
+        this.client = client;
+    }
+
+    public void onRequest(WatchRequest request) {
+        switch (request.getRequestUnionCase()) {
+            case CREATE_REQUEST -> create(request.getCreateRequest());
+            case CANCEL_REQUEST -> {
+                Watcher watcher = watchers.get(request.getCancelRequest().getWatchId());
+                if (watcher != null) {
+                    cancel(watcher, 0, "");
+                }
+            }
+            case PROGRESS_REQUEST -> progressWanted = replica.revision();
+            case REQUESTUNION_NOT_SET -> {}
+        }
+        needsRequest = true;
+        schedule();
+    }
+
+    private void create(WatchCreateRequest request) {
+        ByteString key = request.getKey().isEmpty() ? KeySpan.ALL.key() : request.getKey();
+        KeySpan span = new KeySpan(key, request.getRangeEnd());
+        long current = replica.revision();
+        try {
+            client.checkRead(span);
+            check(span, request);
+            Watcher watcher = new Watcher(idFor(request), span, request);
+            long start = request.getStartRevision() == 0 ? current + 1 : request.getStartRevision();
+            watcher.needsStartCheck = start <= current;
+            subscriptions.put(watcher, hub.subscribe(span, start, () -> {
+                due.add(watcher);
+                schedule();
+            }));
+            watchers.put(watcher.id, watcher);
+            client.send(watcher.response(current).setCreated(true).build());
+        } catch (EtcdException e) {
+            client.send(WatchResponse.newBuilder()
+                    .setHeader(KeySpace.header(current))
+                    .setWatchId(NO_ID)
+                    .setCreated(true)
+                    .setCanceled(true)
+                    .setCancelReason(e.getMessage())
+                    .build());
+        }
+    }
+
+    private void check(KeySpan span, WatchCreateRequest request) {
+        if (span.isEmpty()) {
+            throw new EtcdException(Status.Code.INVALID_ARGUMENT, "mvcc: watcher range is empty");
+        }
+        if (request.getStartRevision() < 0) {
+            throw EtcdError.COMPACTED.exception();
+        }
+        if (request.getWatchId() != 0 && watchers.containsKey(request.getWatchId())) {
+            throw new EtcdException(Status.Code.INVALID_ARGUMENT, "mvcc: duplicate watch ID provided on the WatchStream");
+        }
+    }
+
+    private long idFor(WatchCreateRequest request) {
+        if (request.getWatchId() != 0) {
+            return request.getWatchId();
+        }
+        while (watchers.containsKey(nextId)) {
+            nextId++;
+        }
+        return nextId++;
+    }
+
+    private void cancel(Watcher watcher, long compactRevision, String reason) {
+        watchers.remove(watcher.id);
+        hub.unsubscribe(Objects.requireNonNull(subscriptions.remove(watcher)));
+        due.remove(watcher);
+        client.send(watcher.response(replica.revision())
+                .setCanceled(true)
+                .setCompactRevision(compactRevision)
+                .setCancelReason(reason)
+                .build());
+    }
+
+    private void schedule() {
+        if (!isScheduled.getAndSet(true)) {
+            client.execute(() -> {
+                isScheduled.set(false);
+                pump();
+            });
+        }
+    }
+
+    /** Sends what is due. Call at the start, when the client becomes ready, and every second in case memory was short. */
+    public void pump() {
+        for (int pages = 0; !isClosed && !isReading && client.isReady(); pages++) {
+            client.releaseMemory();
+            if (needsRequest) {
+                needsRequest = false;
+                client.requestNext();
+            }
+            if (pages == MAX_PAGES_PER_TURN) {
+                schedule();
+                return;
+            }
+            Watcher watcher = due.poll();
+            if (watcher == null) {
+                reportProgress();
+                return;
+            }
+            if (!serve(watcher)) {
+                return;
+            }
+        }
+    }
+
+    /** Sends or starts to read a watch's next page. Returns false if memory is short. */
+    private boolean serve(Watcher watcher) {
+        Subscription subscription = subscriptions.get(watcher);
+        if (subscription == null) {
+            return true;
+        }
+        History.Page page = watcher.needsStartCheck ? null : hub.cached(subscription);
+        if (page == null) {
+            fetch(watcher, hub.next(subscription));
+            return true;
+        }
+        try {
+            client.budget().hold(page.events().stream().mapToLong(Event::getSerializedSize).sum());
+            deliver(watcher, page);
+            return true;
+        } catch (EtcdException e) {
+            return failed(watcher, e);
+        }
+    }
+
+    private void fetch(Watcher watcher, long from) {
+        isReading = true;
+        boolean isFirst = watcher.needsStartCheck;
+        readers.execute(() -> {
+            try {
+                Fetched fetched = replica.read(client.budget(), keys -> {
+                    boolean isCompacted = isFirst ? from < keys.compactRevision() : !History.isComplete(keys, from);
+                    return new Fetched(
+                            isCompacted ? null : History.read(keys, watcher.span, from, watcher.withPrevious),
+                            keys.compactRevision());
+                });
+                afterRead(watcher, () -> fetched(watcher, fetched));
+            } catch (EtcdException e) {
+                afterRead(watcher, () -> failed(watcher, e));
+            } catch (IOException | RuntimeException e) {
+                client.execute(() -> client.fail(e));
+            }
+        });
+    }
+
+    /** @param step returns whether to continue with the next watch */
+    private void afterRead(Watcher watcher, BooleanSupplier step) {
+        client.execute(() -> {
+            isReading = false;
+            if (!subscriptions.containsKey(watcher) || step.getAsBoolean()) {
+                pump();
+            }
+        });
+    }
+
+    private boolean fetched(Watcher watcher, Fetched fetched) {
+        watcher.needsStartCheck = false;
+        if (fetched.page == null) {
+            cancel(watcher, fetched.compactRevision, "");
+        } else {
+            deliver(watcher, fetched.page);
+        }
+        return true;
+    }
+
+    private boolean failed(Watcher watcher, EtcdException failure) {
+        client.releaseMemory();
+        if (failure.is(EtcdError.TOO_MANY_REQUESTS)) {
+            due.add(watcher);
+            return false;
+        }
+        cancel(watcher, 0, String.valueOf(failure.getMessage()));
+        return true;
+    }
+
+    private void deliver(Watcher watcher, History.Page page) {
+        if (!isAuthorized(watcher)) {
+            return;
+        }
+        for (WatchResponse response : watcher.responses(page)) {
+            watcher.isIdle = false;
+            client.send(response);
+        }
+        if (hub.delivered(Objects.requireNonNull(subscriptions.get(watcher)), page.through())) {
+            due.add(watcher);
+        }
+    }
+
+    /** Cancels the watch if its caller's permission has been revoked. */
+    private boolean isAuthorized(Watcher watcher) {
+        try {
+            client.checkRead(watcher.span);
+            return true;
+        } catch (EtcdException e) {
+            cancel(watcher, 0, String.valueOf(e.getMessage()));
+            return false;
+        }
+    }
+
+    /** A client resumes all its watches after the reported revision, so all of them must have reached it. */
+    private void reportProgress() {
+        if (progressWanted == 0) {
+            return;
+        }
+        OptionalLong reached = watchers.isEmpty()
+                ? OptionalLong.of(replica.revision())
+                : hub.progress(subscriptions.values(), progressWanted, wakeUp);
+        if (reached.isPresent()) {
+            progressWanted = 0;
+            client.send(WatchResponse.newBuilder()
+                    .setHeader(KeySpace.header(reached.getAsLong()))
+                    .setWatchId(NO_ID)
+                    .build());
+        }
+    }
+
+    /** Sends a progress notification to each idle watch that wants them. Call every few seconds. */
+    public void notifyIdleWatches() {
+        for (Watcher watcher : List.copyOf(watchers.values())) {
+            if (client.isReady() && isAuthorized(watcher) && watcher.wantsProgress && watcher.isIdle) {
+                hub.progress(List.of(Objects.requireNonNull(subscriptions.get(watcher))), 0, wakeUp)
+                        .ifPresent(revision -> client.send(watcher.response(revision).build()));
+            }
+            watcher.isIdle = true;
+        }
+    }
+
+    public void close() {
+        isClosed = true;
+        hub.forget(wakeUp);
+        subscriptions.values().forEach(hub::unsubscribe);
+        subscriptions.clear();
+        watchers.clear();
+    }
+}

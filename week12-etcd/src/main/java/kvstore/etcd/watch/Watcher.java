@@ -1,0 +1,66 @@
+package kvstore.etcd.watch;
+
+import java.util.ArrayList;
+import kvstore.etcd.mvcc.EtcdLimits;
+import kvstore.etcd.v3.Event;
+import kvstore.etcd.mvcc.History;
+import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.KeySpan;
+import java.util.List;
+import kvstore.etcd.v3.WatchCreateRequest;
+import kvstore.etcd.v3.WatchResponse;
+/** One watch of a stream: its options, and how its events become responses. */
+final class Watcher {
+    final long id;
+    final KeySpan span;
+    final boolean withPrevious;
+    final boolean wantsProgress;
+
+    private final boolean withPuts;
+    private final boolean withDeletions;
+    private final boolean allowsFragments;
+
+    /** Whether the start revision has yet to be compared with the compaction revision. */
+    boolean needsStartCheck;
+
+    /** Whether no event was sent since the last periodic progress notification. */
+    boolean isIdle = true;
+
+    Watcher(long id, KeySpan span, WatchCreateRequest request) {
+        this.id = id;
+        this.span = span;
+        this.withPrevious = request.getPrevKv();
+        this.wantsProgress = request.getProgressNotify();
+        this.withPuts = !request.getFiltersList().contains(WatchCreateRequest.FilterType.NOPUT);
+        this.withDeletions = !request.getFiltersList().contains(WatchCreateRequest.FilterType.NODELETE);
+        this.allowsFragments = request.getFragment();
+    }
+
+    /** Returns a response of this watch that has no events yet. */
+    WatchResponse.Builder response(long revision) {
+        return WatchResponse.newBuilder().setHeader(KeySpace.header(revision)).setWatchId(id);
+    }
+
+    /** Returns the responses for a page: none if all its events are filtered out, and several only as fragments. */
+    List<WatchResponse> responses(History.Page page) {
+        List<WatchResponse> responses = new ArrayList<>(1);
+        WatchResponse.Builder response = response(page.through());
+        long bytes = 0;
+        for (Event event : page.events()) {
+            if (event.getType() == Event.EventType.PUT ? withPuts : withDeletions) {
+                Event sent = event.hasPrevKv() && !withPrevious ? event.toBuilder().clearPrevKv().build() : event;
+                if (allowsFragments && bytes > 0 && bytes + sent.getSerializedSize() > EtcdLimits.MAX_REQUEST_BYTES) {
+                    responses.add(response.setFragment(true).build());
+                    response = response(page.through());
+                    bytes = 0;
+                }
+                response.addEvents(sent);
+                bytes += sent.getSerializedSize();
+            }
+        }
+        if (response.getEventsCount() > 0) {
+            responses.add(response.build());
+        }
+        return responses;
+    }
+}

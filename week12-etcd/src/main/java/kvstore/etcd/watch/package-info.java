@@ -1,0 +1,8 @@
+/**
+ * Watches. {@link kvstore.etcd.watch.WatchHub} detects which watches have new events, and {@link
+ * kvstore.etcd.watch.WatchStream} sends those events as fast as its client reads them.
+ */
+@NullMarked
+package kvstore.etcd.watch;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,154 @@
+package kvstore.net.link;
+
+import kvstore.net.Address;
+import java.util.Arrays;
+import io.grpc.Attributes;
+import kvstore.net.Caller;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import kvstore.net.Claim;
+import kvstore.net.ClientLimit;
+import java.io.Closeable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.Grpc;
+import io.grpc.HandlerRegistry;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.grpc.Server;
+import io.grpc.ServerTransportFilter;
+import java.net.SocketAddress;
+import java.util.concurrent.TimeUnit;
+import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+
+/**
+ * A port that serves both gRPC and HTTP/1.1, with the same TLS as the other ports. Calls and requests are handled on
+ * the connection's network thread. The handlers authorize them, using {@link #caller}.
+ */
+public final class GrpcHttpPort implements Closeable {
+    /** The attribute of a gRPC call that holds its connection. */
+    public static final Attributes.Key<Channel> CONNECTION = Attributes.Key.create("kvstore.connection");
+
+    /** The maximum size of a request that needs no credentials. */
+    public static final int MAX_OPEN_REQUEST_BYTES = 1 << 10;
+
+    private static final int MAX_CLIENTS = 20_000;
+    private static final int SECONDS_TO_DRAIN = 2;
+
+    /** In order of preference: a client that offers both is an HTTP client, because gRPC offers only HTTP/2. */
+    private static final String[] PROTOCOLS = {"http/1.1", Listeners.HTTP_2};
+
+    private final Encryption encryption;
+    private final ClientLimit limit;
+    private final Consumer<Channel> http;
+    private final EventLoopGroup loops;
+    private final Server server;
+
+    /** Connections by their two addresses, which are all that gRPC exposes of them. */
+    private final Map<List<@Nullable SocketAddress>, Channel> connections = new ConcurrentHashMap<>();
+
+    /**
+     * What a port serves.
+     *
+     * @param name the name for threads and log messages
+     * @param openMethods the name prefixes of the gRPC methods that need no credentials, whose requests must be small
+     * @param http adds the handlers to an HTTP/1 connection
+     */
+    public record Protocol(
+            String name, HandlerRegistry grpc, int maxMessageBytes, List<String> openMethods, Consumer<Channel> http) {}
+
+    /**
+     * Starts listening.
+     *
+     * @param port 0 for any free port
+     */
+    public GrpcHttpPort(String host, int port, Encryption encryption, Protocol protocol) throws IOException {
+        InetSocketAddress address = Address.toListenOn(host, port);
+        this.encryption = encryption;
+        this.limit = new ClientLimit(MAX_CLIENTS, protocol.name);
+        this.http = protocol.http;
+        this.loops = NetworkThread.group(
+                Math.max(1, Runtime.getRuntime().availableProcessors() / 2), "kv-" + protocol.name);
+        // gRPC's handshake timeout and pings would close HTTP/1 connections. HttpDetector and TCP keepalive replace them.
+        NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
+                .bossEventLoopGroup(loops)
+                .workerEventLoopGroup(loops)
+                .channelFactory(() -> new ListeningChannel(limit, this::accepted))
+                .handshakeTimeout(Long.MAX_VALUE, TimeUnit.MILLISECONDS)
+                .keepAliveTime(Long.MAX_VALUE, TimeUnit.NANOSECONDS)
+                .permitKeepAliveTime(Timeouts.PING_SERVER.toMillis() / 4, TimeUnit.MILLISECONDS)
+                .permitKeepAliveWithoutCalls(true)
+                .maxInboundMessageSize(protocol.maxMessageBytes)
+                .maxConcurrentCallsPerConnection(Listeners.MAX_CALLS)
+                .addTransportFilter(new ConnectionFilter())
+                .fallbackHandlerRegistry(protocol.grpc)
+                .directExecutor();
+        for (String methods : protocol.openMethods) {
+            builder.addStreamTracerFactory(
+                    new HealthCheckLimits(call -> call.get(CONNECTION), methods, MAX_OPEN_REQUEST_BYTES));
+        }
+        this.server = builder.build();
+        try {
+            server.start();
+        } catch (IOException e) {
+            stopThreads();
+            throw new Address(host, port).cannotListen(e);
+        }
+    }
+
+    private void accepted(Channel connection) {
+        Listeners.pingWhenSilent(connection, Timeouts.PING_CLIENT);
+        TlsAcceptor.addTo(connection, encryption, PROTOCOLS);
+        connection.pipeline().addLast(new HttpDetector(http));
+        List<@Nullable SocketAddress> ends = Arrays.asList(connection.localAddress(), connection.remoteAddress());
+        connections.put(ends, connection);
+        var unused = connection.closeFuture().addListener(closed -> connections.remove(ends, connection));
+    }
+
+    private final class ConnectionFilter extends ServerTransportFilter {
+        @Override
+        public Attributes transportReady(Attributes transport) {
+            Channel connection = connections.get(Arrays.asList(
+                    transport.get(Grpc.TRANSPORT_ATTR_LOCAL_ADDR), transport.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)));
+            return connection == null
+                    ? transport
+                    : transport.toBuilder().set(CONNECTION, connection).build();
+        }
+    }
+
+    /**
+     * Returns the sender of a request. Call on the connection's network thread.
+     *
+     * @param authorization the request's credentials, as in {@link BasicLogin#header}
+     */
+    public static Caller caller(Channel connection, Encryption encryption, @Nullable String authorization) {
+        Claim claim = BasicLogin.claim(TlsAcceptor.claimOf(connection, encryption), authorization);
+        return Caller.at(connection.remoteAddress(), false, claim);
+    }
+
+    public int port() {
+        return server.getPort();
+    }
+
+    /** Returns the number of open connections. */
+    public int connections() {
+        return limit.count();
+    }
+
+    /** Stops accepting calls, allows a moment for those in flight, and closes all connections. */
+    @Override
+    public void close() {
+        server.shutdown();
+        if (!Workers.awaitEnd(server::awaitTermination, SECONDS_TO_DRAIN)) {
+            server.shutdownNow();
+        }
+        stopThreads();
+    }
+
+    private void stopThreads() {
+        Workers.awaitEnd(loops.shutdownGracefully(0, 1, TimeUnit.SECONDS)::await, SECONDS_TO_DRAIN);
+    }
+}

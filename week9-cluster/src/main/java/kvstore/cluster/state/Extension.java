@@ -1,0 +1,74 @@
+package kvstore.cluster.state;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import kvstore.KeyValueStore;
+import kvstore.Reader;
+import java.util.ServiceLoader;
+import kvstore.WriteBatch;
+/**
+ * A second state machine that shares the log and the store of the cluster's first group. It has its own commands and
+ * its own key space, and is replicated, backed up and checked with the rest of the store. The etcd API is one.
+ *
+ * <p>The implementation is a {@link ServiceLoader service}. It runs only in a cluster whose format is at least {@link
+ * Settings#WITH_EXTENSION}.
+ */
+public interface Extension {
+    /** The first byte of every key that an extension stores. */
+    byte PREFIX = 2;
+
+    /**
+     * Returns the implementation on the class path.
+     *
+     * @throws IOException if there is none, because ignoring its data would lose them
+     */
+    static Extension load() throws IOException {
+        return ServiceLoader.load(Extension.class, Extension.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IOException(
+                        "this cluster uses the etcd API; add the module week12-etcd to the class path"));
+    }
+
+    /** Opens the state machine on a store, which may not have any of its records yet. */
+    Machine open(Reader store) throws IOException;
+
+    /** Returns whether a stored record stands for a live key, so that keys can be counted. */
+    boolean isLiveKey(byte[] key, byte[] value) throws IOException;
+
+    /**
+     * Copies the live data of an earlier cluster into the store of a new one, whose clock starts at 0.
+     *
+     * @param revision the new cluster's first revision, above any that the earlier one can have issued
+     * @return the number of keys
+     */
+    long restore(Reader source, KeyValueStore target, long revision) throws IOException;
+
+    /**
+     * Applies the commands of log entries. It must be deterministic: results and records may depend only on the log.
+     *
+     * <p><b>Threads.</b> One thread applies; any thread may call {@link #revision} and {@link #dueMillis}.
+     */
+    interface Machine {
+        /** Starts a log entry, and does a bounded amount of the work that is due at its time. */
+        void begin(long clockMillis) throws IOException;
+
+        /**
+         * Applies a command and returns its result. An invalid command yields a result too.
+         *
+         * @throws IOException only if the store fails
+         */
+        ByteString apply(ByteString command) throws IOException;
+
+        /** Adds the changes of the current log entry to its batch. */
+        void addTo(WriteBatch batch);
+
+        /** Ends the log entry, after its batch has been written. */
+        void end();
+
+        /** Returns the revision as of the last log entry. */
+        long revision();
+
+        /** Returns the time after which a log entry is needed even without commands, or {@link Long#MAX_VALUE}. */
+        long dueMillis();
+    }
+}
