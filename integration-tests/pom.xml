@@ -52,6 +52,10 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>week12-etcd</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>crash-lab</artifactId>
     </dependency>
     <dependency>

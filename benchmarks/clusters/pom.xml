@@ -17,6 +17,10 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>week12-etcd</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>cli</artifactId>
     </dependency>
     <dependency>
@@ -88,18 +92,6 @@
             <arg>-Xlint:-classfile</arg>
           </compilerArgs>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>etcd</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -1,6 +1,5 @@
 package kvstore.cli;
 
-import kvstore.cli.etcd.EtcdCommand;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -23,6 +22,7 @@ import kvstore.cli.data.PutCommand;
 import kvstore.cli.data.ScanCommand;
 import kvstore.cli.data.WatchCommand;
 import kvstore.cli.doctor.DoctorCommand;
+import kvstore.cli.etcd.EtcdCommand;
 import kvstore.cli.explain.ExplainCommand;
 import kvstore.cli.inspect.InspectCommand;
 import kvstore.cli.maintenance.CheckpointCommand;

@@ -55,7 +55,8 @@ final class HelpPages {
                         "compact",
                         "upgrade"));
         groups.put(
-                CLUSTER, List.of("cluster", "node", "service", "certs", "users", "backup", "restore", "etcd", "lock", "elect"));
+                CLUSTER,
+                List.of("cluster", "node", "service", "certs", "users", "backup", "restore", "etcd", "lock", "elect"));
         groups.put(INSIDE, List.of("doctor", "verify", "stats", "explain", "inspect", "view", "watch"));
         groups.put(MEASURE, List.of("compare", "bench"));
         groups.put(LEARN, List.of("learn", "quiz", "simulate", "crash-lab", "raft", "gym", "site"));

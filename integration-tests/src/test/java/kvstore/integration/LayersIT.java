@@ -51,7 +51,7 @@ class LayersIT {
     static final class WithoutMessages implements ImportOption {
         @Override
         public boolean includes(Location location) {
-            return !location.contains("/v1/");
+            return !location.contains("/v1/") && !location.contains("/v3/");
         }
     }
 
@@ -82,6 +82,8 @@ class LayersIT {
             .definedBy("kvstore.lab..")
             .optionalLayer("site")
             .definedBy("kvstore.site..")
+            .optionalLayer("etcd")
+            .definedBy("kvstore.etcd..")
             .optionalLayer("production")
             .definedBy("kvstore.production..")
             .optionalLayer("cluster")
@@ -155,12 +157,16 @@ class LayersIT {
             .mayOnlyBeAccessedByLayers("course")
             .whereLayer("site")
             .mayOnlyAccessLayers("codec")
-            .whereLayer("production")
+            .whereLayer("etcd")
             .mayOnlyBeAccessedByLayers("cli", "course")
+            .whereLayer("etcd")
+            .mayOnlyAccessLayers("production", "cluster", "net", "api", "io", "codec")
+            .whereLayer("production")
+            .mayOnlyBeAccessedByLayers("etcd", "cli", "course")
             .whereLayer("production")
             .mayOnlyAccessLayers("cluster", "net", "tables", "api", "directory", "io")
             .whereLayer("cluster")
-            .mayOnlyBeAccessedByLayers("production", "cli", "course")
+            .mayOnlyBeAccessedByLayers("production", "etcd", "cli", "course")
             .whereLayer("cluster")
             .mayOnlyAccessLayers("consensus", "sharded", "hashing", "net", "api", "directory", "io", "codec")
             .whereLayer("around raft")
@@ -192,7 +198,7 @@ class LayersIT {
             .whereLayer("hashing")
             .mayNotAccessAnyLayer()
             .whereLayer("net")
-            .mayOnlyBeAccessedByLayers("replication", "cluster", "sharded", "production", "cli", "course")
+            .mayOnlyBeAccessedByLayers("replication", "cluster", "sharded", "production", "etcd", "cli", "course")
             .whereLayer("net")
             .mayOnlyAccessLayers("api", "fields", "io", "codec")
             .whereLayer("leveled")
@@ -277,6 +283,11 @@ class LayersIT {
                 "hosting",
                 "placement",
                 "node");
+    }
+
+    @ArchTest
+    static void thePartsOfTheEtcdApiUseOnlyEarlierOnes(JavaClasses classes) {
+        checkOrder(classes, "kvstore.etcd.", "mvcc", "watch", "server", "migration");
     }
 
     private static void checkOrder(JavaClasses classes, String parent, String... parts) {

@@ -3,6 +3,7 @@ package kvstore.outages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,14 +29,17 @@ import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.Checksum;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
+import kvstore.net.Address;
 import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
+import kvstore.production.settings.SettingsClient;
 import org.jspecify.annotations.Nullable;
 
 /** Three node processes, which are ended when this object is closed. */
@@ -49,6 +53,7 @@ final class NodesOfTest implements AutoCloseable {
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     private static final int PORT = 7401;
+    private static final int ETCD_PORT_OFFSET = 10;
 
     private final LocalCluster cluster;
     private final @Nullable NodeNetwork network;
@@ -91,6 +96,21 @@ final class NodesOfTest implements AutoCloseable {
             Path node = directory.resolve(NodeName.of(member.getId()));
             ClusterNode.create(node, id, group, member, members, RealDisk.instance());
         }
+    }
+
+    /** Restarts the nodes with etcd ports, enables that API, and returns the addresses. */
+    List<Address> enableEtcd() throws IOException, InterruptedException {
+        killAll();
+        cluster.serveEtcdFrom(Address.parse(nodes().get(0).address()).port() + ETCD_PORT_OFFSET);
+        restartAll();
+        List<Address> addresses = new ArrayList<>();
+        for (LocalNode node : nodes()) {
+            addresses.add(Address.parse(URI.create(node.awaitEtcdUrl()).getAuthority()));
+        }
+        try (NodeClient admin = new NodeClient(leader().address())) {
+            new SettingsClient(admin).enableEtcd();
+        }
+        return addresses;
     }
 
     NodeNetwork network() {

@@ -1,12 +1,12 @@
 package kvstore.cli.cluster;
 
-import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import kvstore.CorruptionException;
 import kvstore.cli.process.ProcessState;
 import kvstore.cluster.node.ClusterNode;

@@ -23,8 +23,10 @@ public final class NodePorts {
      * @throws IOException if a port is in use
      */
     public static void requireFor(int nodes, int firstPort) throws IOException {
-        require(IntStream.range(firstPort, firstPort + nodes)
-                .flatMap(port -> IntStream.of(port, port + LocalCluster.LOG_PORT_DISTANCE)), "--port");
+        require(
+                IntStream.range(firstPort, firstPort + nodes)
+                        .flatMap(port -> IntStream.of(port, port + LocalCluster.LOG_PORT_DISTANCE)),
+                "--port");
     }
 
     /** Throws if one of the ports is in use, and names the option that selects them. */

@@ -1,21 +1,10 @@
 package kvstore.cli.etcd;
 
-import picocli.CommandLine;
-import kvstore.cluster.node.ContinuedCluster;
-import kvstore.etcd.migration.EtcdImport;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import picocli.CommandLine.Mixin;
-import kvstore.cluster.v1.NodeStatus;
-import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 import java.util.Optional;
-import picocli.CommandLine.Parameters;
-import java.nio.file.Path;
-import kvstore.io.RealDisk;
-import kvstore.production.settings.SettingsClient;
-import kvstore.etcd.migration.SourceEtcd;
 import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.cluster.admin.FirstNode;
 import kvstore.cli.command.CommandContext;
@@ -24,7 +13,18 @@ import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.v1.NodeStatus;
+import kvstore.etcd.migration.EtcdImport;
+import kvstore.etcd.migration.SourceEtcd;
+import kvstore.io.RealDisk;
+import kvstore.production.settings.SettingsClient;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 
 /** {@code kv etcd enable|import}. */
 @Command(
@@ -80,7 +80,9 @@ public final class EtcdCommand extends CommandGroup {
                         .sorted()
                         .toList();
                 context.printDone("The etcd API is enabled"
-                        + (urls.isEmpty() ? "; restart the nodes with --etcd-port to serve it" : " at " + String.join(",", urls)));
+                        + (urls.isEmpty()
+                                ? "; restart the nodes with --etcd-port to serve it"
+                                : " at " + String.join(",", urls)));
                 return ExitStatus.DONE;
             });
         }
@@ -122,7 +124,8 @@ public final class EtcdCommand extends CommandGroup {
         @Override
         public Integer call() throws IOException {
             if (context.flags().data == null) {
-                throw new IllegalArgumentException("the import creates the first node of a new cluster; add --data with a new directory");
+                throw new IllegalArgumentException(
+                        "the import creates the first node of a new cluster; add --data with a new directory");
             }
             SourceEtcd.Options options = new SourceEtcd.Options(
                     endpoint,
@@ -132,7 +135,8 @@ public final class EtcdCommand extends CommandGroup {
                     Optional.ofNullable(context.environment().variable("ETCDCTL_USER")));
             Path data = context.flags().directoryPath();
             try (SourceEtcd source = SourceEtcd.connect(options, RealDisk.instance());
-                    ContinuedCluster cluster = ContinuedCluster.begin(data, node.member(), context.flags().storeOptions())) {
+                    ContinuedCluster cluster = ContinuedCluster.begin(
+                            data, node.member(), context.flags().storeOptions())) {
                 EtcdImport.Result result;
                 try (ProgressDisplay bar = new ProgressDisplay(context, "import", "reads")) {
                     result = EtcdImport.run(source, cluster, bar::of);

@@ -1,14 +1,15 @@
 package kvstore.cli.node;
 
 import java.io.Closeable;
-import kvstore.cluster.node.ClusterNode;
-import kvstore.etcd.server.EtcdServer;
 import java.io.IOException;
-import kvstore.net.Login;
+import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
-import org.jspecify.annotations.Nullable;
-import kvstore.production.settings.SettingsClient;
+import kvstore.etcd.server.EtcdServer;
+import kvstore.net.Login;
 import kvstore.production.node.Supervision;
+import kvstore.production.settings.SettingsClient;
+import org.jspecify.annotations.Nullable;
+
 /** The etcd server of {@code kv node}, if it has one. Thread-safe, because a shutdown hook may close it. */
 final class EtcdPort implements Closeable {
     private @Nullable EtcdServer server;

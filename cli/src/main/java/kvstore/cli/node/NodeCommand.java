@@ -1,6 +1,5 @@
 package kvstore.cli.node;
 
-import kvstore.net.Login;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -37,6 +36,7 @@ import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
 import kvstore.net.Address;
+import kvstore.net.Login;
 import kvstore.net.Protection;
 import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;
@@ -289,7 +289,8 @@ public final class NodeCommand extends Subcommand {
     }
 
     private static void end(ClusterNode node, EtcdPort etcd) throws IOException {
-        try (node; etcd) {
+        try (node;
+                etcd) {
             node.control().handOver();
         }
     }

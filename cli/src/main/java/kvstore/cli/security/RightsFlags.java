@@ -35,14 +35,22 @@ final class RightsFlags {
     @Option(names = "--etcd-read-all", description = "Allow reading all keys of the etcd API.")
     boolean etcdReadAll;
 
-    @Option(names = "--etcd-write-all", description = "Allow reading, writing and compacting all keys of the etcd API, as Kubernetes does.")
+    @Option(
+            names = "--etcd-write-all",
+            description = "Allow reading, writing and compacting all keys of the etcd API, as Kubernetes does.")
     boolean etcdWriteAll;
 
     @Option(names = "--admin", description = "Allow everything, including managing nodes, users and backups.")
     boolean admin;
 
     Rights of(String name) {
-        return new Rights(name, prefixes(reads, readAll), prefixes(writes, writeAll), admin, prefixes(etcdReads, etcdReadAll), prefixes(etcdWrites, etcdWriteAll));
+        return new Rights(
+                name,
+                prefixes(reads, readAll),
+                prefixes(writes, writeAll),
+                admin,
+                prefixes(etcdReads, etcdReadAll),
+                prefixes(etcdWrites, etcdWriteAll));
     }
 
     private static List<ByteString> prefixes(List<String> typed, boolean all) {

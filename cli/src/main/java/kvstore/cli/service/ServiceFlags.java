@@ -59,7 +59,10 @@ final class ServiceFlags {
     @Nullable
     Integer httpPort;
 
-    @Option(names = "--etcd-port", paramLabel = "PORT", description = "The port for etcd clients, once 'kv etcd enable' has been run. Default: none.")
+    @Option(
+            names = "--etcd-port",
+            paramLabel = "PORT",
+            description = "The port for etcd clients, once 'kv etcd enable' has been run. Default: none.")
     @Nullable
     Integer etcdPort;
 

@@ -18,7 +18,8 @@ public enum Week {
     WEEK8("week7-raft"),
     WEEK9("week9-cluster"),
     WEEK10("week10-production"),
-    WEEK11("week11-transactions");
+    WEEK11("week11-transactions"),
+    WEEK12("week12-etcd");
 
     private final String module;
     private final Optional<String> engine;

@@ -102,8 +102,8 @@ record Backup(UUID cluster, String software, List<Group> groups, boolean hasEtcd
     }
 
     byte[] encode() {
-        StringBuilder lines = new StringBuilder(
-                "kvstore backup format " + (hasEtcd ? FORMAT_VERSION : 1) + "\ncluster " + cluster + "\nsoftware " + software + "\n");
+        StringBuilder lines = new StringBuilder("kvstore backup format " + (hasEtcd ? FORMAT_VERSION : 1) + "\ncluster "
+                + cluster + "\nsoftware " + software + "\n");
         for (Group group : groups) {
             lines.append("group ")
                     .append(group.id)
@@ -140,7 +140,11 @@ record Backup(UUID cluster, String software, List<Group> groups, boolean hasEtcd
                     path, "backup format", Integer.parseInt(format.group(1)), FORMAT_VERSION);
         }
         Matcher parts = CheckedText.parts(path, text, FORM, "a backup manifest");
-        return new Backup(UUID.fromString(parts.group(1)), parts.group(2), groups(path, parts.group(3)), text.startsWith("kvstore backup format " + FORMAT_VERSION));
+        return new Backup(
+                UUID.fromString(parts.group(1)),
+                parts.group(2),
+                groups(path, parts.group(3)),
+                text.startsWith("kvstore backup format " + FORMAT_VERSION));
     }
 
     private static List<Group> groups(Path path, String lines) throws CorruptionException {

@@ -1,6 +1,5 @@
 package kvstore.production.node;
 
-import kvstore.production.users.Rights;
 import io.grpc.ServerInterceptor;
 import java.io.Closeable;
 import java.io.IOException;
@@ -23,6 +22,7 @@ import kvstore.production.limits.DiskWatch;
 import kvstore.production.metrics.LeaderChanges;
 import kvstore.production.metrics.MetricsPage;
 import kvstore.production.metrics.RequestMetrics;
+import kvstore.production.users.Rights;
 import kvstore.production.users.UserGuard;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

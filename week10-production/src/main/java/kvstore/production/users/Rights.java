@@ -25,7 +25,13 @@ import kvstore.net.v1.Request;
  * @param etcdReads like {@code reads}, for the separate key space of the etcd API
  * @param etcdWrites like {@code writes}, for that key space
  */
-public record Rights(String name, List<ByteString> reads, List<ByteString> writes, boolean isAdmin, List<ByteString> etcdReads, List<ByteString> etcdWrites) {
+public record Rights(
+        String name,
+        List<ByteString> reads,
+        List<ByteString> writes,
+        boolean isAdmin,
+        List<ByteString> etcdReads,
+        List<ByteString> etcdWrites) {
     public Rights {
         reads = List.copyOf(reads);
         writes = List.copyOf(writes);

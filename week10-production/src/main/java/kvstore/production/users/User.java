@@ -82,7 +82,13 @@ public record User(Rights rights, List<ByteString> passwords) {
     static User parse(String name, ByteString value) throws IOException {
         UserSetting stored = UserSetting.parseFrom(value);
         return new User(
-                new Rights(name, stored.getReadsList(), stored.getWritesList(), stored.getAdmin(), stored.getEtcdReadsList(), stored.getEtcdWritesList()),
+                new Rights(
+                        name,
+                        stored.getReadsList(),
+                        stored.getWritesList(),
+                        stored.getAdmin(),
+                        stored.getEtcdReadsList(),
+                        stored.getEtcdWritesList()),
                 stored.getPasswordsList());
     }
 

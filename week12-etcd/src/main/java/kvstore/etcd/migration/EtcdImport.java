@@ -1,19 +1,19 @@
 package kvstore.etcd.migration;
 
-import kvstore.etcd.mvcc.Budget;
-import kvstore.etcd.mvcc.BulkLoader;
-import kvstore.cluster.node.ContinuedCluster;
-import kvstore.etcd.mvcc.EtcdException;
-import kvstore.etcd.v3.Event;
 import java.io.IOException;
-import kvstore.etcd.mvcc.KeySpace;
-import kvstore.etcd.v3.KeyValue;
-import kvstore.KeyValueStore;
-import kvstore.etcd.v3.LeaseStatus;
 import java.util.List;
 import java.util.Optional;
-import kvstore.etcd.v3.RangeResponse;
+import kvstore.KeyValueStore;
+import kvstore.cluster.node.ContinuedCluster;
 import kvstore.codec.Printable;
+import kvstore.etcd.mvcc.Budget;
+import kvstore.etcd.mvcc.BulkLoader;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.v3.Event;
+import kvstore.etcd.v3.KeyValue;
+import kvstore.etcd.v3.LeaseStatus;
+import kvstore.etcd.v3.RangeResponse;
 
 /**
  * Copies a running etcd at one revision, and verifies the copy with a second read. Keys keep their revisions, versions
@@ -80,7 +80,8 @@ public final class EtcdImport {
         }
         long keys = loader.finish(last + 1);
         if (keys != start.getCount() || done != 2 * keys) {
-            throw new IOException("etcd counts " + start.getCount() + " keys, but returned " + keys + "; nothing was imported");
+            throw new IOException(
+                    "etcd counts " + start.getCount() + " keys, but returned " + keys + "; nothing was imported");
         }
         return new Result(keys, leases, last);
     }
@@ -114,8 +115,9 @@ public final class EtcdImport {
     private void requireExpiry(Event event) throws IOException {
         long lease = event.getPrevKv().getLease();
         if (event.getType() != Event.EventType.DELETE || lease == 0 || source.grantedTtl(lease) > 0) {
-            throw new IOException("the key " + describe(event.getKv())
-                    + " was changed during the import, so nothing was imported; stop all clients of etcd, and try again");
+            throw new IOException(
+                    "the key " + describe(event.getKv())
+                            + " was changed during the import, so nothing was imported; stop all clients of etcd, and try again");
         }
     }
 

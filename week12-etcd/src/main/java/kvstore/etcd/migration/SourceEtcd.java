@@ -1,51 +1,51 @@
 package kvstore.etcd.migration;
 
-import kvstore.net.Address;
-import kvstore.etcd.v3.AuthGrpc;
-import kvstore.etcd.v3.AuthenticateRequest;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ChannelCredentials;
+import io.grpc.ClientInterceptors;
+import io.grpc.InsecureChannelCredentials;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.grpc.StatusRuntimeException;
+import io.grpc.TlsChannelCredentials;
 import io.grpc.stub.BlockingClientCall;
-import kvstore.net.link.Channels;
 import io.grpc.stub.ClientCalls;
+import io.grpc.stub.MetadataUtils;
+import java.io.ByteArrayInputStream;
 import java.io.Closeable;
-import kvstore.io.Disk;
-import kvstore.etcd.v3.Event;
 import java.io.IOException;
 import java.io.InputStream;
-import kvstore.etcd.v3.KVGrpc;
+import java.io.InterruptedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.v3.AuthGrpc;
+import kvstore.etcd.v3.AuthenticateRequest;
+import kvstore.etcd.v3.Event;
+import kvstore.etcd.v3.KVGrpc;
 import kvstore.etcd.v3.KeyValue;
 import kvstore.etcd.v3.LeaseGrpc;
 import kvstore.etcd.v3.LeaseLeasesRequest;
 import kvstore.etcd.v3.LeaseStatus;
 import kvstore.etcd.v3.LeaseTimeToLiveRequest;
-import java.util.List;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.stub.MetadataUtils;
-import io.grpc.MethodDescriptor;
-import java.util.Optional;
-import java.nio.file.Path;
 import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.RangeResponse;
-import kvstore.io.Reasons;
-import java.nio.charset.StandardCharsets;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import java.util.concurrent.TimeUnit;
 import kvstore.etcd.v3.WatchCreateRequest;
 import kvstore.etcd.v3.WatchGrpc;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
-import io.grpc.CallOptions;
-import io.grpc.Channel;
-import java.io.InterruptedIOException;
-import io.grpc.ChannelCredentials;
-import io.grpc.ClientInterceptors;
-import io.grpc.InsecureChannelCredentials;
-import io.grpc.StatusException;
-import io.grpc.TlsChannelCredentials;
-import java.io.ByteArrayInputStream;
-import java.security.cert.X509Certificate;
+import kvstore.io.Disk;
+import kvstore.io.Reasons;
+import kvstore.net.Address;
+import kvstore.net.link.Channels;
 import kvstore.net.link.Pem;
 
 /** A blocking, read-only client of the etcd that is imported. */
@@ -67,7 +67,12 @@ public final class SourceEtcd implements Closeable {
      * @param endpoint such as {@code http://10.0.0.1:2379}
      * @param user {@code name:password}
      */
-    public record Options(String endpoint, Optional<Path> caCertificate, Optional<Path> certificate, Optional<Path> key, Optional<String> user) {
+    public record Options(
+            String endpoint,
+            Optional<Path> caCertificate,
+            Optional<Path> certificate,
+            Optional<Path> key,
+            Optional<String> user) {
         /** Returns the options for an etcd without TLS and users. */
         public static Options of(String endpoint) {
             return new Options(endpoint, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
@@ -89,7 +94,8 @@ public final class SourceEtcd implements Closeable {
     /** Connects, and authenticates if the options have a user. */
     public static SourceEtcd connect(Options options, Disk disk) throws IOException {
         String endpoint = options.endpoint;
-        boolean usesTls = endpoint.startsWith("https://") || options.caCertificate.isPresent() || options.certificate.isPresent();
+        boolean usesTls =
+                endpoint.startsWith("https://") || options.caCertificate.isPresent() || options.certificate.isPresent();
         Address address = Address.parse(endpoint.replaceFirst("^https?://", "").replaceFirst("/$", ""));
         SourceEtcd source = new SourceEtcd(
                 endpoint,
@@ -118,7 +124,8 @@ public final class SourceEtcd implements Closeable {
         }
         if (options.certificate.isPresent()) {
             String chain = Pem.read(options.certificate.get(), disk);
-            X509Certificate own = Pem.certificates(chain, options.certificate.get()).get(0);
+            X509Certificate own =
+                    Pem.certificates(chain, options.certificate.get()).get(0);
             Path keyFile = options.key.orElseThrow();
             byte[] key = Pem.key(Pem.read(keyFile, disk), own, keyFile).getEncoded();
             tls.keyManager(stream(chain), stream(Pem.text("PRIVATE KEY", key)));
@@ -135,7 +142,10 @@ public final class SourceEtcd implements Closeable {
         if (parts.length != 2) {
             throw new IllegalArgumentException("the etcd user must be written as name:password");
         }
-        AuthenticateRequest request = AuthenticateRequest.newBuilder().setName(parts[0]).setPassword(parts[1]).build();
+        AuthenticateRequest request = AuthenticateRequest.newBuilder()
+                .setName(parts[0])
+                .setPassword(parts[1])
+                .build();
         Metadata headers = new Metadata();
         headers.put(
                 Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
@@ -146,7 +156,10 @@ public final class SourceEtcd implements Closeable {
     private <Q, R> R call(MethodDescriptor<Q, R> method, Q request) throws IOException {
         try {
             return ClientCalls.blockingUnaryCall(
-                    authorized, method, CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS), request);
+                    authorized,
+                    method,
+                    CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS),
+                    request);
         } catch (StatusRuntimeException e) {
             throw failure(e.getStatus(), e);
         }
@@ -166,7 +179,8 @@ public final class SourceEtcd implements Closeable {
 
     /** Returns the current revision and the number of keys. */
     RangeResponse count() throws IOException {
-        return call(KVGrpc.getRangeMethod(), range(KeySpan.ALL).setCountOnly(true).build());
+        return call(
+                KVGrpc.getRangeMethod(), range(KeySpan.ALL).setCountOnly(true).build());
     }
 
     /** Reads all keys at a revision, in order. The page size adapts to the size of the values. */
@@ -176,7 +190,9 @@ public final class SourceEtcd implements Closeable {
         while (true) {
             RangeResponse page;
             try {
-                page = call(KVGrpc.getRangeMethod(), range(rest).setRevision(revision).setLimit(limit).build());
+                page = call(
+                        KVGrpc.getRangeMethod(),
+                        range(rest).setRevision(revision).setLimit(limit).build());
             } catch (IOException e) {
                 if (limit == 1 || Status.fromThrowable(e).getCode() != Status.Code.RESOURCE_EXHAUSTED) {
                     throw e;
@@ -194,12 +210,16 @@ public final class SourceEtcd implements Closeable {
     }
 
     List<LeaseStatus> leases() throws IOException {
-        return call(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance()).getLeasesList();
+        return call(LeaseGrpc.getLeaseLeasesMethod(), LeaseLeasesRequest.getDefaultInstance())
+                .getLeasesList();
     }
 
     /** Returns the TTL with which a lease was granted, or 0 if it no longer exists. */
     long grantedTtl(long lease) throws IOException {
-        return call(LeaseGrpc.getLeaseTimeToLiveMethod(), LeaseTimeToLiveRequest.newBuilder().setID(lease).build()).getGrantedTTL();
+        return call(
+                        LeaseGrpc.getLeaseTimeToLiveMethod(),
+                        LeaseTimeToLiveRequest.newBuilder().setID(lease).build())
+                .getGrantedTTL();
     }
 
     /** Passes the events after one revision up to a later one, with their previous values, to a consumer. */

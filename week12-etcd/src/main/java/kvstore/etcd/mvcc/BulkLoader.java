@@ -1,11 +1,12 @@
 package kvstore.etcd.mvcc;
 
 import java.io.IOException;
-import kvstore.etcd.v1.KeySpaceState;
-import kvstore.etcd.v3.KeyValue;
 import kvstore.KeyValueStore;
-import kvstore.etcd.v1.KeyVersion;
 import kvstore.WriteBatch;
+import kvstore.etcd.v1.KeySpaceState;
+import kvstore.etcd.v1.KeyVersion;
+import kvstore.etcd.v3.KeyValue;
+
 /**
  * Fills the key space of a new cluster with keys that keep their revisions, versions and leases, and no history.
  *

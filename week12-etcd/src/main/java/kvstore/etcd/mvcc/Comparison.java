@@ -1,8 +1,9 @@
 package kvstore.etcd.mvcc;
 
-import kvstore.etcd.v3.Compare;
 import java.io.IOException;
 import kvstore.etcd.v1.KeyVersion;
+import kvstore.etcd.v3.Compare;
+
 /** Evaluates one comparison of a transaction against the latest versions. */
 final class Comparison {
     private final KeySpace keys;

@@ -3,6 +3,7 @@ package kvstore.etcd.mvcc;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Remembers how many keys remain after a page. Each page of a list reports the size of the remaining range, so a list
  * that counted for every page would take quadratic time. Entries never become stale, because the past does not change.

@@ -1,6 +1,7 @@
 package kvstore.etcd.mvcc;
 
 import io.grpc.Status;
+
 /** etcd's errors. Clients recognize them by their exact text, so a text cannot be extended with a hint. */
 public enum EtcdError {
     EMPTY_KEY(Status.INVALID_ARGUMENT, "key is not provided"),

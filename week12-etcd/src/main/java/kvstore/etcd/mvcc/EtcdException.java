@@ -1,6 +1,7 @@
 package kvstore.etcd.mvcc;
 
 import io.grpc.Status;
+
 /** Rejects a request with a gRPC status. It is an expected outcome, so it has no stack trace. */
 public final class EtcdException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -1,12 +1,13 @@
 package kvstore.etcd.mvcc;
 
-import kvstore.cluster.state.Extension;
 import java.io.IOException;
+import java.util.ServiceLoader;
 import kvstore.KeyValueStore;
+import kvstore.Reader;
+import kvstore.cluster.state.Extension;
 import kvstore.etcd.v1.KeyVersion;
 import kvstore.etcd.v1.LeaseRecord;
-import kvstore.Reader;
-import java.util.ServiceLoader;
+
 /** Plugs the etcd key space into a cluster's first Raft group. */
 public final class EtcdExtension implements Extension {
     /** Called by {@link ServiceLoader}. */
@@ -31,7 +32,8 @@ public final class EtcdExtension implements Extension {
         KeySpace keys = new KeySpace(source, Budget.UNLIMITED);
         BulkLoader loader = new BulkLoader(target);
         keys.records().scan(StoredKeys.first(StoredKeys.LEASE), StoredKeys.end(StoredKeys.LEASE), (key, lease) -> {
-            loader.addLease(StoredKeys.number(key, 0), LeaseRecord.parseFrom(lease).getTtlSeconds());
+            loader.addLease(
+                    StoredKeys.number(key, 0), LeaseRecord.parseFrom(lease).getTtlSeconds());
             return true;
         });
         keys.forEach(KeySpan.ALL, KeySpace.LATEST, (key, version) -> {

@@ -2,21 +2,23 @@ package kvstore.etcd.mvcc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.Message;
+import io.grpc.Status;
+import java.io.IOException;
+import kvstore.Reader;
+import kvstore.WriteBatch;
+import kvstore.cluster.state.Extension;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v1.CommandResult;
-import kvstore.cluster.state.Extension;
-import java.io.IOException;
 import kvstore.etcd.v1.KeySpaceState;
-import com.google.protobuf.Message;
-import kvstore.Reader;
-import io.grpc.Status;
-import kvstore.WriteBatch;
+
 /**
  * Applies the etcd commands of the Raft log. A command sees the earlier commands of its log entry, and one that fails
  * is rolled back. No command throws: an exception here would stop every replica, and again at each restart.
  */
 final class EtcdMachine implements Extension.Machine {
-    private static final ByteString DEFERRED = CommandResult.newBuilder().setDeferred(true).build().toByteString();
+    private static final ByteString DEFERRED =
+            CommandResult.newBuilder().setDeferred(true).build().toByteString();
 
     private final ApplyBudget budget = new ApplyBudget();
     private final KeySpace keys;

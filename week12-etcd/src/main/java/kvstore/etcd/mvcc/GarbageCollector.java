@@ -1,11 +1,12 @@
 package kvstore.etcd.mvcc;
 
-import java.util.ArrayList;
-import kvstore.etcd.v3.CompactionResponse;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import kvstore.etcd.v1.KeyChange;
 import kvstore.etcd.v1.KeySpaceState;
-import java.util.List;
+import kvstore.etcd.v3.CompactionResponse;
+
 /**
  * Compacts the history. A compaction only records a revision. Later log entries then visit the changes before that
  * revision, a bounded number each, and delete the versions that no permitted read can reach. The progress is stored
@@ -35,13 +36,20 @@ final class GarbageCollector {
         }
         // A backlog is not postponed, or frequent compactions would stop the collection.
         long startMillis = Math.min(dueMillis(), clockMillis + GRACE_MILLIS);
-        keys.setState(keys.state().toBuilder().setCompactRevision(revision).setGcAfterMillis(startMillis).build());
-        return CompactionResponse.newBuilder().setHeader(KeySpace.header(keys.revision())).build();
+        keys.setState(keys.state().toBuilder()
+                .setCompactRevision(revision)
+                .setGcAfterMillis(startMillis)
+                .build());
+        return CompactionResponse.newBuilder()
+                .setHeader(KeySpace.header(keys.revision()))
+                .build();
     }
 
     /** Returns the time after which there is garbage to collect, or {@link Long#MAX_VALUE}. */
     long dueMillis() {
-        return keys.state().getGcRevision() < keys.compactRevision() ? keys.state().getGcAfterMillis() : Long.MAX_VALUE;
+        return keys.state().getGcRevision() < keys.compactRevision()
+                ? keys.state().getGcAfterMillis()
+                : Long.MAX_VALUE;
     }
 
     /** Does one bounded step, if any is due. */
@@ -50,7 +58,8 @@ final class GarbageCollector {
             return;
         }
         List<KeyChange> step = new ArrayList<>();
-        KeySpaceState.Builder next = keys.state().toBuilder().setGcRevision(keys.compactRevision()).setGcPosition(0);
+        KeySpaceState.Builder next =
+                keys.state().toBuilder().setGcRevision(keys.compactRevision()).setGcPosition(0);
         long[] bytes = {0};
         records.scan(
                 StoredKeys.change(keys.state().getGcRevision(), keys.state().getGcPosition()),

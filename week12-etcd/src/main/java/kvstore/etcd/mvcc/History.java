@@ -1,12 +1,13 @@
 package kvstore.etcd.mvcc;
 
-import java.util.ArrayList;
-import kvstore.etcd.v3.Event;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import kvstore.etcd.v1.KeyChange;
 import kvstore.etcd.v1.KeySpaceState;
 import kvstore.etcd.v1.KeyVersion;
-import java.util.List;
+import kvstore.etcd.v3.Event;
+
 /** Reads the changes of consecutive revisions as watch events. */
 public final class History {
     /** The size at which a page ends, after its current revision. */

@@ -2,15 +2,16 @@ package kvstore.etcd.mvcc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
-import kvstore.etcd.v1.KeyChange;
-import kvstore.etcd.v1.KeySpaceState;
-import kvstore.etcd.v3.KeyValue;
-import kvstore.etcd.v1.KeyVersion;
 import java.util.Optional;
 import kvstore.Reader;
+import kvstore.etcd.v1.KeyChange;
+import kvstore.etcd.v1.KeySpaceState;
+import kvstore.etcd.v1.KeyVersion;
+import kvstore.etcd.v3.KeyValue;
 import kvstore.etcd.v3.ResponseHeader;
-import com.google.protobuf.UnsafeByteOperations;
+
 /**
  * Reads the multi-version key space. Each key has a head, which describes its latest version. Each change has the value
  * and the key's previous version, so the versions of a key form a chain from the newest to the oldest.

@@ -3,6 +3,7 @@ package kvstore.etcd.mvcc;
 import com.google.protobuf.ByteString;
 import java.util.Comparator;
 import kvstore.KeyRange;
+
 /**
  * A key range in etcd's notation.
  *

@@ -1,19 +1,20 @@
 package kvstore.etcd.mvcc;
 
-import java.util.function.BooleanSupplier;
 import com.google.protobuf.ByteString;
-import kvstore.etcd.v1.Command;
 import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import kvstore.etcd.v1.Command;
+import kvstore.etcd.v1.LeaseRecord;
 import kvstore.etcd.v3.LeaseGrantRequest;
 import kvstore.etcd.v3.LeaseGrantResponse;
 import kvstore.etcd.v3.LeaseKeepAliveRequest;
 import kvstore.etcd.v3.LeaseKeepAliveResponse;
-import kvstore.etcd.v1.LeaseRecord;
 import kvstore.etcd.v3.LeaseRevokeResponse;
 import kvstore.etcd.v3.LeaseTimeToLiveResponse;
-import java.util.List;
 import kvstore.etcd.v3.ResponseHeader;
-import java.util.concurrent.TimeUnit;
+
 /**
  * Applies the commands for leases, and revokes the leases that have expired. Time is the Raft group's logical clock and
  * a renewal is a log entry, so a lease survives elections and restarts, and a deposed leader cannot extend it.
@@ -80,8 +81,13 @@ final class LeaseCommands {
         LeaseRecord lease = leases.find(request.getID());
         long ttl = lease == null
                 ? 0
-                : leases.renew(request.getID(), lease.getTtlSeconds(), clockMillis).getTtlSeconds();
-        return LeaseKeepAliveResponse.newBuilder().setHeader(header()).setID(request.getID()).setTTL(ttl).build();
+                : leases.renew(request.getID(), lease.getTtlSeconds(), clockMillis)
+                        .getTtlSeconds();
+        return LeaseKeepAliveResponse.newBuilder()
+                .setHeader(header())
+                .setID(request.getID())
+                .setTTL(ttl)
+                .build();
     }
 
     LeaseRevokeResponse revoke(Command command) throws IOException {
@@ -92,7 +98,8 @@ final class LeaseCommands {
 
     LeaseTimeToLiveResponse timeToLive(Command command) throws IOException {
         long id = command.getTimeToLive().getID();
-        LeaseTimeToLiveResponse.Builder response = LeaseTimeToLiveResponse.newBuilder().setHeader(header()).setID(id);
+        LeaseTimeToLiveResponse.Builder response =
+                LeaseTimeToLiveResponse.newBuilder().setHeader(header()).setID(id);
         LeaseRecord lease = leases.find(id);
         if (lease == null) {
             return response.setTTL(-1).build();
@@ -110,7 +117,8 @@ final class LeaseCommands {
     private List<ByteString> allowedKeysOf(long id, Command command) throws IOException {
         List<ByteString> attached = leases.keysOf(id);
         List<ByteString> prefixes = command.getAllowed().getPrefixesList();
-        if (command.hasAllowed() && !attached.stream().allMatch(key -> prefixes.stream().anyMatch(key::startsWith))) {
+        if (command.hasAllowed()
+                && !attached.stream().allMatch(key -> prefixes.stream().anyMatch(key::startsWith))) {
             throw EtcdError.PERMISSION_DENIED.exception();
         }
         return attached;

@@ -1,17 +1,18 @@
 package kvstore.etcd.mvcc;
 
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
-import kvstore.KeyRange;
-import kvstore.etcd.v1.KeyVersion;
-import kvstore.etcd.v3.LeaseLeasesResponse;
-import kvstore.etcd.v1.LeaseRecord;
-import kvstore.etcd.v3.LeaseStatus;
+import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import kvstore.KeyRange;
+import kvstore.etcd.v1.KeyVersion;
+import kvstore.etcd.v1.LeaseRecord;
+import kvstore.etcd.v3.LeaseLeasesResponse;
+import kvstore.etcd.v3.LeaseStatus;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The records of leases, their attached keys and their deadlines. A lease never holds more than one revision can
  * delete, so revoking it cannot fail.
@@ -119,16 +120,18 @@ public final class Leases {
     List<Deadline> deadlines(long fromMillis, long clockMillis, int limit) throws IOException {
         List<Deadline> deadlines = new ArrayList<>();
         // Not charged: whether a replica scans at all depends on a hint in its memory, and budgets must agree.
-        records.unmetered().scan(StoredKeys.deadline(fromMillis, 0), StoredKeys.end(StoredKeys.DEADLINE), (key, empty) -> {
-            deadlines.add(new Deadline(StoredKeys.number(key, 0), StoredKeys.number(key, 1)));
-            return deadlines.size() <= limit && StoredKeys.number(key, 0) < clockMillis;
-        });
+        records.unmetered()
+                .scan(StoredKeys.deadline(fromMillis, 0), StoredKeys.end(StoredKeys.DEADLINE), (key, empty) -> {
+                    deadlines.add(new Deadline(StoredKeys.number(key, 0), StoredKeys.number(key, 1)));
+                    return deadlines.size() <= limit && StoredKeys.number(key, 0) < clockMillis;
+                });
         return deadlines;
     }
 
     /** Returns the IDs of all leases. */
     public LeaseLeasesResponse list() throws IOException {
-        LeaseLeasesResponse.Builder response = LeaseLeasesResponse.newBuilder().setHeader(KeySpace.header(keys.revision()));
+        LeaseLeasesResponse.Builder response =
+                LeaseLeasesResponse.newBuilder().setHeader(KeySpace.header(keys.revision()));
         records.scan(StoredKeys.first(StoredKeys.LEASE), StoredKeys.end(StoredKeys.LEASE), (key, lease) -> {
             records.budget().hold(Budget.OBJECT_BYTES / 2);
             response.addLeases(LeaseStatus.newBuilder().setID(StoredKeys.number(key, 0)));

@@ -1,16 +1,16 @@
 package kvstore.etcd.mvcc;
 
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
-import kvstore.etcd.v3.Compare;
-import kvstore.etcd.v3.DeleteRangeRequest;
-import kvstore.etcd.v3.DeleteRangeResponse;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Iterator;
-import kvstore.etcd.v1.KeyVersion;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import kvstore.etcd.v1.KeyVersion;
+import kvstore.etcd.v3.Compare;
+import kvstore.etcd.v3.DeleteRangeRequest;
+import kvstore.etcd.v3.DeleteRangeResponse;
 import kvstore.etcd.v3.PutRequest;
 import kvstore.etcd.v3.PutResponse;
 import kvstore.etcd.v3.RequestOp;
@@ -18,6 +18,7 @@ import kvstore.etcd.v3.ResponseHeader;
 import kvstore.etcd.v3.ResponseOp;
 import kvstore.etcd.v3.TxnRequest;
 import kvstore.etcd.v3.TxnResponse;
+
 /** Executes one put, range deletion or transaction. If a method throws, the caller rolls back the records. */
 public final class Operations {
     private final KeySpace keys;
@@ -142,9 +143,11 @@ public final class Operations {
             ResponseOp.Builder result = ResponseOp.newBuilder();
             switch (operation.getRequestCase()) {
                 case REQUEST_RANGE ->
-                    result.setResponseRange(RangeQuery.run(keys, operation.getRequestRange(), writer.currentRevision()));
+                    result.setResponseRange(
+                            RangeQuery.run(keys, operation.getRequestRange(), writer.currentRevision()));
                 case REQUEST_PUT -> result.setResponsePut(put(operation.getRequestPut()));
-                case REQUEST_DELETE_RANGE -> result.setResponseDeleteRange(deleteRange(operation.getRequestDeleteRange()));
+                case REQUEST_DELETE_RANGE ->
+                    result.setResponseDeleteRange(deleteRange(operation.getRequestDeleteRange()));
                 case REQUEST_TXN -> result.setResponseTxn(execute(nested.next()));
                 case REQUEST_NOT_SET -> throw EtcdError.KEY_NOT_FOUND.exception();
             }

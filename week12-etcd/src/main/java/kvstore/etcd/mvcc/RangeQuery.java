@@ -1,17 +1,17 @@
 package kvstore.etcd.mvcc;
 
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
-import java.util.Comparator;
 import java.io.IOException;
-import kvstore.etcd.v1.KeyVersion;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.PriorityQueue;
+import kvstore.etcd.v1.KeyVersion;
 import kvstore.etcd.v3.RangeRequest;
-import kvstore.etcd.v3.RangeResponse;
 import kvstore.etcd.v3.RangeRequest.SortOrder;
 import kvstore.etcd.v3.RangeRequest.SortTarget;
+import kvstore.etcd.v3.RangeResponse;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Evaluates one {@code Range} request. It scans the heads, keeps at most {@code limit} candidates, and reads the values
@@ -124,7 +124,8 @@ public final class RangeQuery {
 
     private boolean passesFilters(KeyVersion version) {
         return isWithin(version.getModRevision(), request.getMinModRevision(), request.getMaxModRevision())
-                && isWithin(version.getCreateRevision(), request.getMinCreateRevision(), request.getMaxCreateRevision());
+                && isWithin(
+                        version.getCreateRevision(), request.getMinCreateRevision(), request.getMaxCreateRevision());
     }
 
     private static boolean isWithin(long revision, long min, long max) {

@@ -1,19 +1,20 @@
 package kvstore.etcd.mvcc;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import kvstore.Cursor;
-import java.io.IOException;
 import java.util.Iterator;
-import kvstore.KeyRange;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import kvstore.Reader;
 import java.util.TreeMap;
+import kvstore.Cursor;
+import kvstore.KeyRange;
+import kvstore.Reader;
 import kvstore.WriteBatch;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A read-your-writes view of the store: its records, overlaid with the changes that have not been written yet. Changes
  * since a savepoint can be rolled back, so that a command that fails late leaves nothing behind.
@@ -73,7 +74,8 @@ final class Records {
 
     /** Visits the records from {@code from}, inclusive, to {@code to}, exclusive, in order. */
     void scan(byte[] from, byte[] to, Visitor visitor) throws IOException {
-        Iterator<Map.Entry<byte[], byte[]>> changes = overlay.subMap(from, to).entrySet().iterator();
+        Iterator<Map.Entry<byte[], byte[]>> changes =
+                overlay.subMap(from, to).entrySet().iterator();
         Map.Entry<byte[], byte[]> change = changes.hasNext() ? changes.next() : null;
         try (Cursor cursor = store.scan(KeyRange.of(from, to))) {
             byte[] stored = cursor.next() ? cursor.key() : null;

@@ -1,18 +1,19 @@
 package kvstore.etcd.mvcc;
 
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
-import kvstore.etcd.v1.Command;
-import kvstore.etcd.v3.DeleteRangeRequest;
+import io.grpc.Status;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import kvstore.etcd.v1.Command;
+import kvstore.etcd.v3.DeleteRangeRequest;
 import kvstore.etcd.v3.PutRequest;
 import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.RequestOp;
-import io.grpc.Status;
-import java.util.TreeSet;
 import kvstore.etcd.v3.TxnRequest;
+
 /** Rejects the requests that are invalid whatever the key space contains, with etcd's errors and in etcd's order. */
 public final class RequestValidator {
     private RequestValidator() {}
@@ -68,7 +69,8 @@ public final class RequestValidator {
 
     /** A nested transaction may have only as many operations as its ancestors have left. */
     private static void check(TxnRequest request, int maxOperations) {
-        int operations = Math.max(request.getCompareCount(), Math.max(request.getSuccessCount(), request.getFailureCount()));
+        int operations =
+                Math.max(request.getCompareCount(), Math.max(request.getSuccessCount(), request.getFailureCount()));
         if (operations > maxOperations) {
             throw EtcdError.TOO_MANY_OPERATIONS.exception();
         }
@@ -81,7 +83,8 @@ public final class RequestValidator {
         switch (operation.getRequestCase()) {
             case REQUEST_RANGE -> check(operation.getRequestRange());
             case REQUEST_PUT -> check(operation.getRequestPut());
-            case REQUEST_DELETE_RANGE -> checkKey(operation.getRequestDeleteRange().getKey());
+            case REQUEST_DELETE_RANGE ->
+                checkKey(operation.getRequestDeleteRange().getKey());
             case REQUEST_TXN -> check(operation.getRequestTxn(), maxOperations);
             case REQUEST_NOT_SET -> throw EtcdError.KEY_NOT_FOUND.exception();
         }
@@ -114,7 +117,8 @@ public final class RequestValidator {
             if (operation.hasRequestDeleteRange()) {
                 DeleteRangeRequest deletion = operation.getRequestDeleteRange();
                 all.deletions.add(new KeySpan(deletion.getKey(), deletion.getRangeEnd()));
-            } else if (operation.hasRequestPut() && !own.add(operation.getRequestPut().getKey())) {
+            } else if (operation.hasRequestPut()
+                    && !own.add(operation.getRequestPut().getKey())) {
                 throw EtcdError.DUPLICATE_KEY.exception();
             }
         }
@@ -136,7 +140,8 @@ public final class RequestValidator {
     public static boolean anyOperation(TxnRequest request, Predicate<RequestOp> test) {
         for (List<RequestOp> branch : List.of(request.getSuccessList(), request.getFailureList())) {
             for (RequestOp operation : branch) {
-                if (test.test(operation) || (operation.hasRequestTxn() && anyOperation(operation.getRequestTxn(), test))) {
+                if (test.test(operation)
+                        || (operation.hasRequestTxn() && anyOperation(operation.getRequestTxn(), test))) {
                     return true;
                 }
             }

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import kvstore.etcd.v1.KeyChange;
 import kvstore.etcd.v1.KeyVersion;
+
 /** Writes the changes of one request, which all get the next revision. A request that changes nothing gets none. */
 final class RevisionWriter {
     private final KeySpace keys;

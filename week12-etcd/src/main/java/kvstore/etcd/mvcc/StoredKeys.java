@@ -1,10 +1,11 @@
 package kvstore.etcd.mvcc;
 
-import java.nio.ByteBuffer;
 import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import java.nio.ByteBuffer;
 import kvstore.cluster.state.Extension;
 import kvstore.etcd.v1.KeyVersion;
-import com.google.protobuf.UnsafeByteOperations;
+
 /**
  * The keys of the records in the store. Numbers are big-endian, so that records sort by them.
  *
@@ -55,7 +56,10 @@ final class StoredKeys {
     }
 
     static byte[] change(long revision, int position) {
-        return start(CHANGE, Long.BYTES + Integer.BYTES).putLong(revision).putInt(position).array();
+        return start(CHANGE, Long.BYTES + Integer.BYTES)
+                .putLong(revision)
+                .putInt(position)
+                .array();
     }
 
     static byte[] change(KeyVersion version) {

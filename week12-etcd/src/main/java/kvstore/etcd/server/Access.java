@@ -1,21 +1,21 @@
 package kvstore.etcd.server;
 
-import kvstore.net.Audit;
-import kvstore.etcd.v3.AuthenticateRequest;
-import kvstore.net.link.BasicLogin;
-import kvstore.net.Caller;
+import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
-import kvstore.net.Claim;
-import kvstore.net.link.Encryption;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
-import io.grpc.Metadata;
+import kvstore.etcd.v3.AuthenticateRequest;
+import kvstore.net.Audit;
+import kvstore.net.Caller;
+import kvstore.net.Claim;
 import kvstore.net.RefusedException;
-import kvstore.production.users.Rights;
-import io.grpc.Status;
-import kvstore.production.node.Supervision;
+import kvstore.net.link.BasicLogin;
+import kvstore.net.link.Encryption;
 import kvstore.net.link.GrpcHttpPort;
 import kvstore.net.v1.Failure.Reason;
+import kvstore.production.node.Supervision;
+import kvstore.production.users.Rights;
 
 /**
  * Authenticates callers as users of the cluster, by client certificate or by token. Their permissions are looked up for
@@ -27,7 +27,8 @@ import kvstore.net.v1.Failure.Reason;
 final class Access {
     private static final String BASIC = "Basic ";
     private static final Metadata.Key<String> TOKEN = Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
-    static final Metadata.Key<String> AUTHORIZATION = Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
+    static final Metadata.Key<String> AUTHORIZATION =
+            Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
     private final Supervision users;
     private final Encryption encryption;
@@ -74,7 +75,8 @@ final class Access {
             if (caller.claim() instanceof Claim.Certificate) {
                 throw EtcdError.PERMISSION_DENIED.exception();
             }
-            throw (caller.claim() instanceof Claim.Anonymous ? EtcdError.USER_EMPTY : EtcdError.INVALID_TOKEN).exception();
+            throw (caller.claim() instanceof Claim.Anonymous ? EtcdError.USER_EMPTY : EtcdError.INVALID_TOKEN)
+                    .exception();
         }
     }
 

@@ -1,36 +1,36 @@
 package kvstore.etcd.server;
 
+import io.grpc.Status;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.NodeControl;
+import kvstore.cluster.node.NodeName;
+import kvstore.cluster.requests.ExtensionHost;
+import kvstore.cluster.v1.GroupStatus;
+import kvstore.cluster.v1.NodeStatus;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.mvcc.KeySpace;
 import kvstore.etcd.v3.AlarmMember;
 import kvstore.etcd.v3.AlarmRequest;
 import kvstore.etcd.v3.AlarmResponse;
 import kvstore.etcd.v3.AlarmType;
-import java.util.ArrayList;
 import kvstore.etcd.v3.AuthGrpc;
 import kvstore.etcd.v3.AuthStatusResponse;
 import kvstore.etcd.v3.AuthenticateResponse;
 import kvstore.etcd.v3.ClusterGrpc;
-import kvstore.cluster.node.ClusterNode;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import kvstore.etcd.v3.DefragmentResponse;
-import kvstore.etcd.mvcc.EtcdError;
-import kvstore.etcd.mvcc.EtcdException;
-import kvstore.cluster.requests.ExtensionHost;
-import kvstore.cluster.v1.GroupStatus;
-import kvstore.etcd.mvcc.KeySpace;
-import java.util.List;
 import kvstore.etcd.v3.MaintenanceGrpc;
-import java.util.Map;
 import kvstore.etcd.v3.Member;
 import kvstore.etcd.v3.MemberListResponse;
-import kvstore.cluster.node.NodeName;
-import kvstore.cluster.v1.NodeStatus;
 import kvstore.etcd.v3.ResponseHeader;
-import io.grpc.Status;
 import kvstore.etcd.v3.StatusResponse;
-import java.util.concurrent.TimeUnit;
-import java.net.URI;
-import kvstore.cluster.node.NodeControl;
 
 /** The supported methods of the {@code Cluster}, {@code Maintenance} and {@code Auth} services. */
 final class AdminService {
@@ -62,19 +62,31 @@ final class AdminService {
     }
 
     void addTo(Dispatcher methods) {
-        methods.unary(ClusterGrpc.getMemberListMethod(), (request, call) -> (request.getLinearizable()
-                        ? backend.awaitReadable(true).thenCompose(current -> refreshUrls())
-                        : refreshUrls())
-                .thenApplyAsync(refreshed -> members(), backend.scans()));
-        methods.unary(MaintenanceGrpc.getStatusMethod(), (request, call) -> CompletableFuture.supplyAsync(this::status, backend.scans()));
-        methods.unary(MaintenanceGrpc.getAlarmMethod(), (request, call) -> CompletableFuture.completedFuture(alarm(request)));
+        methods.unary(
+                ClusterGrpc.getMemberListMethod(),
+                (request, call) -> (request.getLinearizable()
+                                ? backend.awaitReadable(true).thenCompose(current -> refreshUrls())
+                                : refreshUrls())
+                        .thenApplyAsync(refreshed -> members(), backend.scans()));
+        methods.unary(
+                MaintenanceGrpc.getStatusMethod(),
+                (request, call) -> CompletableFuture.supplyAsync(this::status, backend.scans()));
+        methods.unary(
+                MaintenanceGrpc.getAlarmMethod(), (request, call) -> CompletableFuture.completedFuture(alarm(request)));
         // The LSM tree returns free space by itself, so there is nothing to do.
-        methods.unary(MaintenanceGrpc.getDefragmentMethod(), (request, call) -> CompletableFuture.completedFuture(
-                DefragmentResponse.newBuilder().setHeader(header()).build()));
-        methods.unary(AuthGrpc.getAuthStatusMethod(), (request, call) -> CompletableFuture.completedFuture(
-                AuthStatusResponse.newBuilder().setHeader(header()).setEnabled(Access.isEnabledFor(call.caller())).build()));
-        methods.unary(AuthGrpc.getAuthenticateMethod(), (request, call) -> CompletableFuture.completedFuture(
-                AuthenticateResponse.newBuilder()
+        methods.unary(
+                MaintenanceGrpc.getDefragmentMethod(),
+                (request, call) -> CompletableFuture.completedFuture(
+                        DefragmentResponse.newBuilder().setHeader(header()).build()));
+        methods.unary(
+                AuthGrpc.getAuthStatusMethod(),
+                (request, call) -> CompletableFuture.completedFuture(AuthStatusResponse.newBuilder()
+                        .setHeader(header())
+                        .setEnabled(Access.isEnabledFor(call.caller()))
+                        .build()));
+        methods.unary(
+                AuthGrpc.getAuthenticateMethod(),
+                (request, call) -> CompletableFuture.completedFuture(AuthenticateResponse.newBuilder()
                         .setHeader(header())
                         .setToken(methods.access().authenticate(call.caller(), request))
                         .build()));
@@ -99,7 +111,8 @@ final class AdminService {
         GroupStatus group = self.getGroups(0);
         MemberListResponse.Builder response = MemberListResponse.newBuilder().setHeader(header());
         for (kvstore.cluster.v1.Member member : group.getMembersList()) {
-            String url = member.getId().equals(self.getNode()) ? self.getEtcdUrl() : urls.getOrDefault(member.getId(), "");
+            String url =
+                    member.getId().equals(self.getNode()) ? self.getEtcdUrl() : urls.getOrDefault(member.getId(), "");
             response.addMembers(Member.newBuilder()
                     .setID(Identity.idOf(member.getId()))
                     .setName(NodeName.of(member.getId()))
@@ -150,7 +163,8 @@ final class AdminService {
                     "etcdserver: alarms are raised and cleared automatically; 'kv cluster status' shows what to do");
         }
         AlarmResponse.Builder response = AlarmResponse.newBuilder().setHeader(header());
-        active.forEach(type -> response.addAlarms(AlarmMember.newBuilder().setMemberID(identity.memberId()).setAlarm(type)));
+        active.forEach(type -> response.addAlarms(
+                AlarmMember.newBuilder().setMemberID(identity.memberId()).setAlarm(type)));
         return response.build();
     }
 }

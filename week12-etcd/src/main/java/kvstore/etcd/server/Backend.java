@@ -1,41 +1,41 @@
 package kvstore.etcd.server;
 
-import kvstore.etcd.mvcc.Budget;
 import com.google.protobuf.ByteString;
-import kvstore.net.link.Callbacks;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Parser;
+import io.grpc.Status;
 import java.io.Closeable;
-import kvstore.etcd.v1.Command;
-import kvstore.etcd.v1.CommandResult;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import kvstore.etcd.mvcc.CountCache;
-import java.time.Duration;
-import kvstore.etcd.mvcc.EtcdError;
-import kvstore.etcd.mvcc.EtcdException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import kvstore.cluster.requests.ExtensionHost;
-import java.io.IOException;
-import com.google.protobuf.InvalidProtocolBufferException;
-import kvstore.etcd.mvcc.KeySpace;
-import kvstore.etcd.v3.LeaseGrantRequest;
-import kvstore.etcd.v3.LeaseGrantResponse;
-import kvstore.etcd.mvcc.Operations;
-import com.google.protobuf.Parser;
-import kvstore.etcd.mvcc.RangeQuery;
-import kvstore.etcd.v3.RangeRequest;
-import kvstore.etcd.v3.RangeResponse;
-import kvstore.net.RefusedException;
-import kvstore.etcd.watch.Replica;
-import kvstore.etcd.v3.RequestOp;
-import kvstore.etcd.mvcc.RequestValidator;
-import java.security.SecureRandom;
-import io.grpc.Status;
-import java.util.function.Supplier;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import kvstore.cluster.requests.ExtensionHost;
+import kvstore.etcd.mvcc.Budget;
+import kvstore.etcd.mvcc.CountCache;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.Operations;
+import kvstore.etcd.mvcc.RangeQuery;
+import kvstore.etcd.mvcc.RequestValidator;
+import kvstore.etcd.v1.Command;
+import kvstore.etcd.v1.CommandResult;
+import kvstore.etcd.v3.LeaseGrantRequest;
+import kvstore.etcd.v3.LeaseGrantResponse;
+import kvstore.etcd.v3.RangeRequest;
+import kvstore.etcd.v3.RangeResponse;
+import kvstore.etcd.v3.RequestOp;
 import kvstore.etcd.v3.TxnRequest;
 import kvstore.etcd.v3.TxnResponse;
+import kvstore.etcd.watch.Replica;
+import kvstore.net.RefusedException;
+import kvstore.net.link.Callbacks;
 import kvstore.net.link.Workers;
 import kvstore.net.v1.Failure.Reason;
 
@@ -48,7 +48,8 @@ import kvstore.net.v1.Failure.Reason;
  * <p>Thread-safe. Futures complete on threads that must not be blocked.
  */
 final class Backend implements Replica, Closeable {
-    private static final Executor AFTER_PAUSE = CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final Executor AFTER_PAUSE =
+            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
 
     /** With the default failover timeout this gives etcd's request timeout of 7 seconds. */
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(4);
@@ -132,7 +133,9 @@ final class Backend implements Replica, Closeable {
         }
         RequestValidator.check(request);
         boolean hasReads = request.getSuccessCount() + request.getFailureCount() > 0;
-        boolean linearizable = !hasReads || RequestValidator.anyOperation(request, op -> !op.getRequestRange().getSerializable());
+        boolean linearizable = !hasReads
+                || RequestValidator.anyOperation(
+                        request, op -> !op.getRequestRange().getSerializable());
         return read(linearizable, budget, keys -> Operations.read(keys, request));
     }
 
@@ -154,8 +157,11 @@ final class Backend implements Replica, Closeable {
         boolean addsData = command.hasPut()
                 || command.hasGrant()
                 || (command.hasTxn() && RequestValidator.anyOperation(command.getTxn(), RequestOp::hasRequestPut));
-        Supplier<CompletableFuture<R>> attempt = () -> host.propose(bytes, addsData).thenApply(result -> parse(result, response));
-        return revision() == 0 ? awaitReadable(true).thenCompose(enabled -> retrying(attempt, false)) : retrying(attempt, false);
+        Supplier<CompletableFuture<R>> attempt =
+                () -> host.propose(bytes, addsData).thenApply(result -> parse(result, response));
+        return revision() == 0
+                ? awaitReadable(true).thenCompose(enabled -> retrying(attempt, false))
+                : retrying(attempt, false);
     }
 
     private static <R> R parse(ByteString bytes, Parser<R> response) {
@@ -165,7 +171,8 @@ final class Backend implements Replica, Closeable {
                 throw new CompletionException(new RefusedException(Reason.UNAVAILABLE, "the log entry was full"));
             }
             if (result.getErrorCode() != 0) {
-                throw new EtcdException(Status.fromCodeValue(result.getErrorCode()).getCode(), result.getErrorText());
+                throw new EtcdException(
+                        Status.fromCodeValue(result.getErrorCode()).getCode(), result.getErrorText());
             }
             return response.parseFrom(result.getResponse());
         } catch (InvalidProtocolBufferException e) {
@@ -206,7 +213,8 @@ final class Backend implements Replica, Closeable {
             } else if (reason == null) {
                 result.completeExceptionally(cause);
             } else {
-                result.completeExceptionally((reason == Reason.DISK_FULL ? EtcdError.NO_SPACE : EtcdError.LEADER_FAILED).exception());
+                result.completeExceptionally(
+                        (reason == Reason.DISK_FULL ? EtcdError.NO_SPACE : EtcdError.LEADER_FAILED).exception());
             }
         });
     }

@@ -1,23 +1,23 @@
 package kvstore.etcd.server;
 
-import kvstore.etcd.mvcc.Budget;
-import kvstore.net.link.Callbacks;
-import kvstore.net.Caller;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import kvstore.etcd.mvcc.EtcdError;
-import java.util.concurrent.Future;
-import kvstore.etcd.mvcc.KeySpan;
 import com.google.protobuf.Message;
 import io.grpc.Metadata;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.RejectedExecutionException;
-import kvstore.etcd.watch.Responder;
 import io.grpc.ServerCall;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import kvstore.etcd.mvcc.Budget;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.watch.Responder;
+import kvstore.net.Caller;
+import kvstore.net.link.Callbacks;
 import kvstore.net.link.GrpcHttpPort;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One call of a client, over gRPC or the JSON gateway: its caller, its memory and its responses.
@@ -105,13 +105,15 @@ final class Call<R extends Message> implements Responder<R> {
 
     /** Passes the value of a future to an action on the call's thread, or fails the call. */
     <T extends @Nullable Object> void when(CompletableFuture<T> future, Consumer<T> action) {
-        Callbacks.whenDone(future, (value, failure) -> execute(() -> {
-            if (failure == null) {
-                action.accept(value);
-            } else {
-                fail(failure);
-            }
-        }));
+        Callbacks.whenDone(
+                future,
+                (value, failure) -> execute(() -> {
+                    if (failure == null) {
+                        action.accept(value);
+                    } else {
+                        fail(failure);
+                    }
+                }));
     }
 
     /** Runs a task every second until the call ends. */

@@ -1,13 +1,14 @@
 package kvstore.etcd.server;
 
+import io.grpc.Status;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
-import java.util.LinkedHashSet;
-import java.util.function.LongSupplier;
-import java.util.Set;
-import io.grpc.Status;
-import java.util.concurrent.TimeUnit;
+
 /**
  * Bounds the memory of all requests in flight and of the responses that clients have not read yet. A call that would
  * exceed the limit is rejected, after clients that have stopped reading were disconnected.
@@ -110,7 +111,8 @@ final class CallMemory {
     }
 
     private void disconnectStalledClient() {
-        Reservation oldest = awaitingClients.isEmpty() ? null : awaitingClients.iterator().next();
+        Reservation oldest =
+                awaitingClients.isEmpty() ? null : awaitingClients.iterator().next();
         if (oldest == null || nanoTime.getAsLong() - oldest.awaitingSince < STALLED_NANOS) {
             throw EtcdError.TOO_MANY_REQUESTS.exception();
         }

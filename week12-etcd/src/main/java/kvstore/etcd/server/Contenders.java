@@ -1,29 +1,30 @@
 package kvstore.etcd.server;
 
-import kvstore.etcd.mvcc.Budget;
 import com.google.protobuf.ByteString;
-import kvstore.net.link.Callbacks;
-import kvstore.etcd.v3.Compare;
+import io.grpc.Status;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import kvstore.etcd.v3.DeleteRangeRequest;
+import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.v3.Compare;
+import kvstore.etcd.v3.DeleteRangeRequest;
 import kvstore.etcd.v3.KeyValue;
 import kvstore.etcd.v3.LeaderKey;
 import kvstore.etcd.v3.LeaseGrantRequest;
 import kvstore.etcd.v3.LeaseGrantResponse;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import kvstore.etcd.v3.PutRequest;
 import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.RequestOp;
 import kvstore.etcd.v3.ResponseHeader;
-import io.grpc.Status;
 import kvstore.etcd.v3.TxnRequest;
 import kvstore.etcd.v3.TxnResponse;
 import kvstore.etcd.watch.WatchHub;
+import kvstore.net.link.Callbacks;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * The queue behind locks and elections. Each contender puts the key {@code name/lease}, and the key with the lowest
  * create revision wins. A waiter watches only its predecessor, so a release wakes one waiter.
@@ -65,7 +66,10 @@ final class Contenders {
     /** Returns a transaction that runs only while a key has the given create revision; 0 means absent. */
     static TxnRequest.Builder ifCreatedAt(ByteString key, long revision) {
         return TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.CREATE).setCreateRevision(revision));
+                .addCompare(Compare.newBuilder()
+                        .setKey(key)
+                        .setTarget(Compare.CompareTarget.CREATE)
+                        .setCreateRevision(revision));
     }
 
     /** Joins a queue, and completes at its front. If the wait fails or the call is canceled, leaves the queue. */
@@ -73,42 +77,55 @@ final class Contenders {
         KeySpan queue = queue(name);
         call.permissions().checkWrite(queue);
         CompletableFuture<Long> leased = lease == 0
-                ? backend.grant(LeaseGrantRequest.newBuilder().setTTL(DEFAULT_TTL_SECONDS).build())
+                ? backend.grant(LeaseGrantRequest.newBuilder()
+                                .setTTL(DEFAULT_TTL_SECONDS)
+                                .build())
                         .thenApply(LeaseGrantResponse::getID)
                 : CompletableFuture.completedFuture(lease);
-        return leased.thenCompose(id -> join(name, id, value, call)).thenCompose(own -> awaitFront(queue, own, call)
-                .thenApply(header -> new Winner(own, header))
-                .whenComplete((winner, failure) -> {
-                    if (failure != null || call.ended().isDone()) {
-                        leave(own);
-                    }
-                }));
+        return leased.thenCompose(id -> join(name, id, value, call))
+                .thenCompose(own -> awaitFront(queue, own, call)
+                        .thenApply(header -> new Winner(own, header))
+                        .whenComplete((winner, failure) -> {
+                            if (failure != null || call.ended().isDone()) {
+                                leave(own);
+                            }
+                        }));
     }
 
     /** A second attempt with the same lease keeps its place, and only updates the value. */
     private CompletableFuture<LeaderKey> join(ByteString name, long lease, ByteString value, Call<?> call) {
         ByteString key = queue(name).key().concat(ByteString.copyFromUtf8(Long.toString(lease, 16)));
         RequestOp put = RequestOp.newBuilder()
-                .setRequestPut(PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
+                .setRequestPut(
+                        PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
                 .build();
         TxnRequest putUnlessEqual = TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder().setKey(key).setTarget(Compare.CompareTarget.VALUE).setValue(value))
+                .addCompare(Compare.newBuilder()
+                        .setKey(key)
+                        .setTarget(Compare.CompareTarget.VALUE)
+                        .setValue(value))
                 .addFailure(put)
                 .build();
         TxnRequest request = TxnRequest.newBuilder()
                 .addSuccess(RequestOp.newBuilder().setRequestTxn(putUnlessEqual))
                 .addSuccess(get(key))
                 .build();
-        return backend.txn(request, call.budget()).thenApply(response -> LeaderKey.newBuilder()
-                .setName(name)
-                .setKey(key)
-                .setLease(lease)
-                .setRev(response.getResponses(1).getResponseRange().getKvs(0).getCreateRevision())
-                .build());
+        return backend.txn(request, call.budget())
+                .thenApply(response -> LeaderKey.newBuilder()
+                        .setName(name)
+                        .setKey(key)
+                        .setLease(lease)
+                        .setRev(response.getResponses(1)
+                                .getResponseRange()
+                                .getKvs(0)
+                                .getCreateRevision())
+                        .build());
     }
 
     private static RequestOp get(ByteString key) {
-        return RequestOp.newBuilder().setRequestRange(RangeRequest.newBuilder().setKey(key).setKeysOnly(true)).build();
+        return RequestOp.newBuilder()
+                .setRequestRange(RangeRequest.newBuilder().setKey(key).setKeysOnly(true))
+                .build();
     }
 
     private CompletableFuture<ResponseHeader> awaitFront(KeySpan queue, LeaderKey own, Call<?> call) {
@@ -138,8 +155,11 @@ final class Contenders {
                 backend.revision() + 1,
                 () -> changed.completeAsync(() -> true, backend.scans())); // not under the hub's lock
         Callbacks.whenDone(changed, (value, failure) -> hub.unsubscribe(subscription));
-        Callbacks.whenDone(call.ended(), (none, failure) -> changed.completeExceptionally(EtcdError.CANCELED.exception()));
-        RangeRequest read = get(known.getKey()).getRequestRange().toBuilder().setSerializable(true).build();
+        Callbacks.whenDone(
+                call.ended(), (none, failure) -> changed.completeExceptionally(EtcdError.CANCELED.exception()));
+        RangeRequest read = get(known.getKey()).getRequestRange().toBuilder()
+                .setSerializable(true)
+                .build();
         Callbacks.whenDone(backend.range(read, Budget.UNLIMITED), (response, failure) -> {
             if (failure != null || !response.getKvsList().equals(List.of(known))) {
                 changed.complete(true);
@@ -159,7 +179,8 @@ final class Contenders {
     /** Deletes a contender's key, unless it has been deleted and created again. */
     CompletableFuture<TxnResponse> release(LeaderKey own) {
         TxnRequest request = ifCreatedAt(own.getKey(), own.getRev())
-                .addSuccess(RequestOp.newBuilder().setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(own.getKey())))
+                .addSuccess(RequestOp.newBuilder()
+                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(own.getKey())))
                 .build();
         return backend.txn(request, Budget.UNLIMITED);
     }

@@ -1,39 +1,40 @@
 package kvstore.etcd.server;
 
 import com.google.protobuf.ByteString;
-import kvstore.net.link.Callbacks;
-import kvstore.etcd.v3.CampaignResponse;
-import kvstore.etcd.v1.Command;
+import io.grpc.Status;
+import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import kvstore.etcd.mvcc.CountCache;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.mvcc.History;
+import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.RangeQuery;
+import kvstore.etcd.v1.Command;
+import kvstore.etcd.v3.CampaignResponse;
 import kvstore.etcd.v3.DeleteRangeRequest;
 import kvstore.etcd.v3.DeleteRangeResponse;
 import kvstore.etcd.v3.ElectionGrpc;
-import kvstore.etcd.mvcc.EtcdException;
-import kvstore.etcd.mvcc.History;
-import java.io.IOException;
-import kvstore.etcd.mvcc.KeySpace;
-import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.v3.KeyValue;
 import kvstore.etcd.v3.LeaderKey;
 import kvstore.etcd.v3.LeaderRequest;
 import kvstore.etcd.v3.LeaderResponse;
-import java.util.List;
 import kvstore.etcd.v3.LockGrpc;
 import kvstore.etcd.v3.LockResponse;
-import org.jspecify.annotations.Nullable;
 import kvstore.etcd.v3.ProclaimRequest;
 import kvstore.etcd.v3.ProclaimResponse;
 import kvstore.etcd.v3.PutRequest;
-import kvstore.etcd.mvcc.RangeQuery;
 import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.RequestOp;
 import kvstore.etcd.v3.ResignResponse;
-import io.grpc.Status;
 import kvstore.etcd.v3.TxnRequest;
 import kvstore.etcd.v3.UnlockRequest;
 import kvstore.etcd.v3.UnlockResponse;
 import kvstore.etcd.watch.WatchHub;
+import kvstore.net.link.Callbacks;
+import org.jspecify.annotations.Nullable;
+
 /** The {@code Lock} and {@code Election} services. */
 final class CoordinationService {
     private final Backend backend;
@@ -47,26 +48,43 @@ final class CoordinationService {
     }
 
     void addTo(Dispatcher methods) {
-        methods.unary(LockGrpc.getLockMethod(), (request, call) -> contenders
-                .acquire(request.getName(), request.getLease(), ByteString.EMPTY, call)
-                .thenApply(won -> LockResponse.newBuilder().setHeader(won.header()).setKey(won.key().getKey()).build()));
+        methods.unary(
+                LockGrpc.getLockMethod(),
+                (request, call) -> contenders
+                        .acquire(request.getName(), request.getLease(), ByteString.EMPTY, call)
+                        .thenApply(won -> LockResponse.newBuilder()
+                                .setHeader(won.header())
+                                .setKey(won.key().getKey())
+                                .build()));
         methods.unary(LockGrpc.getUnlockMethod(), this::unlock);
-        methods.unary(ElectionGrpc.getCampaignMethod(), (request, call) -> contenders
-                .acquire(request.getName(), request.getLease(), request.getValue(), call)
-                .thenApply(won -> CampaignResponse.newBuilder().setHeader(won.header()).setLeader(won.key()).build()));
+        methods.unary(
+                ElectionGrpc.getCampaignMethod(),
+                (request, call) -> contenders
+                        .acquire(request.getName(), request.getLease(), request.getValue(), call)
+                        .thenApply(won -> CampaignResponse.newBuilder()
+                                .setHeader(won.header())
+                                .setLeader(won.key())
+                                .build()));
         methods.unary(ElectionGrpc.getProclaimMethod(), this::proclaim);
         methods.unary(ElectionGrpc.getLeaderMethod(), this::leader);
-        methods.unary(ElectionGrpc.getResignMethod(), (request, call) -> contenders
-                .release(authorized(request.getLeader(), call))
-                .thenApply(done -> ResignResponse.newBuilder().setHeader(done.getHeader()).build()));
+        methods.unary(
+                ElectionGrpc.getResignMethod(),
+                (request, call) -> contenders
+                        .release(authorized(request.getLeader(), call))
+                        .thenApply(done -> ResignResponse.newBuilder()
+                                .setHeader(done.getHeader())
+                                .build()));
         methods.add(ElectionGrpc.getObserveMethod(), Observer::new);
     }
 
     private CompletableFuture<UnlockResponse> unlock(UnlockRequest request, Call<?> call) {
         call.permissions().checkWrite(KeySpan.only(request.getKey()));
-        Command.Builder delete = Command.newBuilder().setDeleteRange(DeleteRangeRequest.newBuilder().setKey(request.getKey()));
+        Command.Builder delete = Command.newBuilder()
+                .setDeleteRange(DeleteRangeRequest.newBuilder().setKey(request.getKey()));
         return backend.write(delete, DeleteRangeResponse.parser())
-                .thenApply(deleted -> UnlockResponse.newBuilder().setHeader(deleted.getHeader()).build());
+                .thenApply(deleted -> UnlockResponse.newBuilder()
+                        .setHeader(deleted.getHeader())
+                        .build());
     }
 
     private static LeaderKey authorized(LeaderKey leader, Call<?> call) {
@@ -79,7 +97,10 @@ final class CoordinationService {
 
     private CompletableFuture<ProclaimResponse> proclaim(ProclaimRequest request, Call<?> call) {
         LeaderKey leader = authorized(request.getLeader(), call);
-        PutRequest.Builder put = PutRequest.newBuilder().setKey(leader.getKey()).setValue(request.getValue()).setIgnoreLease(true);
+        PutRequest.Builder put = PutRequest.newBuilder()
+                .setKey(leader.getKey())
+                .setValue(request.getValue())
+                .setIgnoreLease(true);
         TxnRequest txn = Contenders.ifCreatedAt(leader.getKey(), leader.getRev())
                 .addSuccess(RequestOp.newBuilder().setRequestPut(put))
                 .build();
@@ -98,7 +119,10 @@ final class CoordinationService {
             if (first.getKvsCount() == 0) {
                 throw new EtcdException(Status.Code.UNKNOWN, "election: no leader");
             }
-            return LeaderResponse.newBuilder().setHeader(first.getHeader()).setKv(first.getKvs(0)).build();
+            return LeaderResponse.newBuilder()
+                    .setHeader(first.getHeader())
+                    .setKv(first.getKvs(0))
+                    .build();
         });
     }
 
@@ -166,7 +190,10 @@ final class CoordinationService {
             call.checkRead(queue);
             if (!step.leader.isEmpty() && !step.leader.get(0).equals(lastSent)) {
                 lastSent = step.leader.get(0);
-                call.send(LeaderResponse.newBuilder().setHeader(KeySpace.header(step.revision)).setKv(lastSent).build());
+                call.send(LeaderResponse.newBuilder()
+                        .setHeader(KeySpace.header(step.revision))
+                        .setKv(lastSent)
+                        .build());
             }
         }
     }

@@ -1,37 +1,37 @@
 package kvstore.etcd.server;
 
-import java.util.function.BooleanSupplier;
-import kvstore.net.link.Callbacks;
-import kvstore.net.Caller;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import kvstore.etcd.v3.DeleteRangeRequest;
-import kvstore.net.Durations;
-import kvstore.etcd.mvcc.EtcdError;
-import kvstore.etcd.mvcc.EtcdException;
-import java.util.function.Function;
-import io.grpc.HandlerRegistry;
-import java.util.HashMap;
-import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import java.util.Map;
 import com.google.protobuf.Message;
+import io.grpc.HandlerRegistry;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import org.jspecify.annotations.Nullable;
-import kvstore.etcd.v3.PutRequest;
-import kvstore.etcd.v3.RangeRequest;
-import kvstore.io.Reasons;
-import java.util.concurrent.RejectedExecutionException;
 import io.grpc.ServerCall;
 import io.grpc.ServerMethodDefinition;
-import java.util.Set;
 import io.grpc.Status;
-import kvstore.production.node.Supervision;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.v3.DeleteRangeRequest;
+import kvstore.etcd.v3.PutRequest;
+import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.TxnRequest;
+import kvstore.io.Reasons;
+import kvstore.net.Caller;
+import kvstore.net.Durations;
+import kvstore.net.link.Callbacks;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.production.metrics.RequestMetrics;
+import kvstore.production.node.Supervision;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The table of the supported methods. It does for each call what all of them share: authentication, the leader check,
@@ -65,7 +65,12 @@ final class Dispatcher extends HandlerRegistry {
     }
 
     /** @param isInContact whether this node has been up to date within the last few seconds */
-    Dispatcher(Supervision supervision, Identity identity, CallMemory memory, BooleanSupplier knowsLeader, BooleanSupplier isInContact) {
+    Dispatcher(
+            Supervision supervision,
+            Identity identity,
+            CallMemory memory,
+            BooleanSupplier knowsLeader,
+            BooleanSupplier isInContact) {
         this.access = new Access(supervision);
         this.identity = identity;
         this.memory = memory;
@@ -138,7 +143,8 @@ final class Dispatcher extends HandlerRegistry {
         if (request instanceof RangeRequest range) {
             return range.getRangeEnd().isEmpty() ? latencies.gets() : latencies.scans();
         }
-        boolean isWrite = request instanceof PutRequest || request instanceof DeleteRangeRequest || request instanceof TxnRequest;
+        boolean isWrite =
+                request instanceof PutRequest || request instanceof DeleteRangeRequest || request instanceof TxnRequest;
         return isWrite ? latencies.writes() : latencies.other();
     }
 
@@ -230,12 +236,13 @@ final class Dispatcher extends HandlerRegistry {
             metrics.countFailure(Reason.FAILED);
             return Status.UNAVAILABLE.withDescription("etcdserver: " + Reasons.of(cause));
         }
-        metrics.countFailure(switch (rejected.status().getCode()) {
-            case UNAVAILABLE -> Reason.UNAVAILABLE;
-            case RESOURCE_EXHAUSTED -> rejected.is(EtcdError.NO_SPACE) ? Reason.DISK_FULL : Reason.UNAVAILABLE;
-            case PERMISSION_DENIED, UNAUTHENTICATED -> Reason.DENIED;
-            default -> Reason.INVALID;
-        });
+        metrics.countFailure(
+                switch (rejected.status().getCode()) {
+                    case UNAVAILABLE -> Reason.UNAVAILABLE;
+                    case RESOURCE_EXHAUSTED -> rejected.is(EtcdError.NO_SPACE) ? Reason.DISK_FULL : Reason.UNAVAILABLE;
+                    case PERMISSION_DENIED, UNAUTHENTICATED -> Reason.DENIED;
+                    default -> Reason.INVALID;
+                });
         return rejected.status();
     }
 

@@ -1,33 +1,33 @@
 package kvstore.etcd.server;
 
-import kvstore.net.Address;
-import kvstore.etcd.mvcc.Budget;
 import java.io.Closeable;
-import kvstore.cluster.node.ClusterNode;
-import kvstore.etcd.v1.Command;
-import kvstore.etcd.v3.CompactionRequest;
-import kvstore.etcd.v3.CompactionResponse;
+import java.io.IOException;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletionException;
-import kvstore.net.link.Encryption;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
+import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.NodeControl;
+import kvstore.cluster.peers.Housekeeping;
+import kvstore.cluster.requests.ExtensionHost;
+import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.EtcdLimits;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import kvstore.cluster.requests.ExtensionHost;
-import kvstore.cluster.peers.Housekeeping;
-import java.io.IOException;
 import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.v1.Command;
+import kvstore.etcd.v3.CompactionRequest;
+import kvstore.etcd.v3.CompactionResponse;
+import kvstore.etcd.watch.WatchHub;
+import kvstore.net.Address;
+import kvstore.net.link.Encryption;
+import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.link.Workers;
+import kvstore.production.node.Supervision;
+import kvstore.production.settings.SettingsClient;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import java.util.OptionalLong;
-import java.util.concurrent.RejectedExecutionException;
-import kvstore.production.settings.SettingsClient;
-import kvstore.production.node.Supervision;
-import kvstore.etcd.watch.WatchHub;
-import kvstore.net.link.Workers;
-import kvstore.cluster.node.NodeControl;
-import kvstore.net.link.GrpcHttpPort;
 
 /**
  * Serves etcd's v3 API on one port of a cluster node, over gRPC and as JSON over HTTP. It uses the node's certificates,
@@ -50,14 +50,16 @@ public final class EtcdServer implements Closeable {
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
     private final HistoryRetention retention = new HistoryRetention();
 
-    private EtcdServer(ClusterNode clusterNode, Supervision supervision, int portNumber, long heapBytes) throws IOException {
+    private EtcdServer(ClusterNode clusterNode, Supervision supervision, int portNumber, long heapBytes)
+            throws IOException {
         this.node = clusterNode.control();
         ExtensionHost host = node.extension();
         Identity identity = new Identity(clusterNode.status(), host::term);
         CallMemory memory = new CallMemory(heapBytes / 4, System::nanoTime);
         this.backend = new Backend(host);
         WatchHub hub = new WatchHub(backend, this::dispatchWatches, heapBytes / 8);
-        this.dispatcher = new Dispatcher(supervision, identity, memory, () -> host.leader().isPresent(), node::hasRecentSettings);
+        this.dispatcher = new Dispatcher(
+                supervision, identity, memory, () -> host.leader().isPresent(), node::hasRecentSettings);
         new KvService(backend).addTo(dispatcher);
         new WatchService(backend, hub).addTo(dispatcher);
         new LeaseService(backend).addTo(dispatcher);
@@ -108,15 +110,18 @@ public final class EtcdServer implements Closeable {
     }
 
     private void compactOldHistory() throws IOException {
-        OptionalLong revision = retention.poll(System.nanoTime(), backend.revision(), HistoryRetention.in(node.settings()));
+        OptionalLong revision =
+                retention.poll(System.nanoTime(), backend.revision(), HistoryRetention.in(node.settings()));
         if (revision.isEmpty() || revision.getAsLong() <= backend.read(Budget.UNLIMITED, KeySpace::compactRevision)) {
             return;
         }
         CompactionRequest.Builder request = CompactionRequest.newBuilder().setRevision(revision.getAsLong());
         try {
-            backend.write(Command.newBuilder().setCompact(request), CompactionResponse.parser()).join();
+            backend.write(Command.newBuilder().setCompact(request), CompactionResponse.parser())
+                    .join();
         } catch (CompletionException e) {
-            boolean wasDoneByAnother = e.getCause() instanceof EtcdException rejected && rejected.is(EtcdError.COMPACTED);
+            boolean wasDoneByAnother =
+                    e.getCause() instanceof EtcdException rejected && rejected.is(EtcdError.COMPACTED);
             if (!wasDoneByAnother) {
                 throw new IOException(Backend.causeOf(e).getMessage(), e);
             }

@@ -1,11 +1,12 @@
 package kvstore.etcd.server;
 
-import java.util.ArrayDeque;
 import com.google.protobuf.ByteString;
-import java.util.Deque;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import java.util.OptionalLong;
+
 /**
  * Compacts the history that is older than a retention time. Without it, a client that never compacts would fill the
  * disk, because there is no quota. Revisions have no timestamps, so each node samples the revision as time passes; a

@@ -1,25 +1,22 @@
 package kvstore.etcd.server;
 
-import java.util.ArrayDeque;
-import io.grpc.Attributes;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import kvstore.etcd.mvcc.EtcdError;
-import kvstore.etcd.mvcc.EtcdException;
-import java.io.IOException;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonStreamParser;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import com.google.protobuf.util.JsonFormat;
+import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import java.io.OutputStreamWriter;
-import java.util.Queue;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
-import java.nio.charset.StandardCharsets;
 import io.grpc.Status;
-import java.io.UncheckedIOException;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBufOutputStream;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
-import java.io.Writer;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpResponse;
@@ -30,12 +27,15 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonStreamParser;
-import com.google.protobuf.util.JsonFormat;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBufOutputStream;
+import java.io.IOException;
+import java.io.OutputStreamWriter;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
 import kvstore.net.link.GrpcHttpPort;
 
 /**
@@ -96,7 +96,8 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
 
     @SuppressWarnings("unchecked") // the prototype has the request's type
     private Q parse(JsonElement json) throws InvalidProtocolBufferException {
-        Object prototype = ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype();
+        Object prototype =
+                ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype();
         Message.Builder request = ((Message) prototype).newBuilderForType();
         PARSER.merge(json.toString(), request);
         return (Q) request.build();
@@ -219,7 +220,9 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
     }
 
     private static <T extends HttpResponse> T withType(T response) {
-        response.headers().set(HttpHeaderNames.CONTENT_TYPE, "application/json").set("x-content-type-options", "nosniff");
+        response.headers()
+                .set(HttpHeaderNames.CONTENT_TYPE, "application/json")
+                .set("x-content-type-options", "nosniff");
         return response;
     }
 

@@ -1,14 +1,15 @@
 package kvstore.etcd.server;
 
 import com.google.protobuf.ByteString;
-import kvstore.etcd.v3.CompactionResponse;
 import com.google.protobuf.InvalidProtocolBufferException;
-import java.util.function.LongSupplier;
 import com.google.protobuf.Message;
-import kvstore.cluster.v1.NodeStatus;
-import kvstore.etcd.v3.ResponseHeader;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
+import java.util.function.LongSupplier;
+import kvstore.cluster.v1.NodeStatus;
+import kvstore.etcd.v3.CompactionResponse;
+import kvstore.etcd.v3.ResponseHeader;
+
 /** The numeric IDs by which etcd's clients know the cluster and its members. Thread-safe. */
 final class Identity {
     private final long clusterId;
@@ -45,7 +46,9 @@ final class Identity {
                     .setMemberId(memberId)
                     .setRaftTerm(now)
                     .build();
-            current = new Stamp(now, CompactionResponse.newBuilder().setHeader(header).build().toByteString());
+            current = new Stamp(
+                    now,
+                    CompactionResponse.newBuilder().setHeader(header).build().toByteString());
             stamp = current;
         }
         try {

@@ -1,33 +1,13 @@
 package kvstore.etcd.server;
 
-import kvstore.etcd.v3.AuthGrpc;
-import java.io.ByteArrayOutputStream;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import kvstore.etcd.v3.ClusterGrpc;
-import kvstore.etcd.v3.ElectionGrpc;
-import kvstore.etcd.mvcc.EtcdError;
-import kvstore.etcd.mvcc.EtcdException;
-import kvstore.etcd.mvcc.EtcdLimits;
-import kvstore.etcd.v3.KVGrpc;
-import kvstore.etcd.v3.LeaseGrpc;
-import kvstore.etcd.v3.LockGrpc;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-import kvstore.etcd.v3.MaintenanceGrpc;
-import java.util.Map;
-import java.util.regex.Matcher;
+import com.google.gson.JsonObject;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.regex.Pattern;
 import io.grpc.ServerMethodDefinition;
-import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
-import java.nio.charset.StandardCharsets;
 import io.grpc.Status;
-import java.util.function.Supplier;
-import kvstore.etcd.v3.WatchGrpc;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
+import io.grpc.netty.shaded.io.netty.channel.SimpleChannelInboundHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
@@ -40,10 +20,30 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerExpectContinue
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
-import com.google.gson.JsonObject;
 import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateEvent;
 import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateHandler;
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.mvcc.EtcdLimits;
+import kvstore.etcd.v3.AuthGrpc;
+import kvstore.etcd.v3.ClusterGrpc;
+import kvstore.etcd.v3.ElectionGrpc;
+import kvstore.etcd.v3.KVGrpc;
+import kvstore.etcd.v3.LeaseGrpc;
+import kvstore.etcd.v3.LockGrpc;
+import kvstore.etcd.v3.MaintenanceGrpc;
+import kvstore.etcd.v3.WatchGrpc;
 import kvstore.net.link.GrpcHttpPort;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Serves one HTTP/1.1 connection of the JSON gateway: {@code /version}, {@code /health}, and a POST path for each gRPC
@@ -99,7 +99,8 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
 
     private int maxBodyBytes;
 
-    private JsonGateway(Channel connection, Dispatcher dispatcher, CallMemory memory, Supplier<Optional<String>> notReady) {
+    private JsonGateway(
+            Channel connection, Dispatcher dispatcher, CallMemory memory, Supplier<Optional<String>> notReady) {
         this.connection = connection;
         this.dispatcher = dispatcher;
         this.notReady = notReady;
@@ -107,13 +108,16 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     }
 
     /** @param notReady returns why the node is unhealthy, if it is */
-    static void serve(Channel connection, Dispatcher dispatcher, CallMemory memory, Supplier<Optional<String>> notReady) {
-        connection.pipeline().addLast(
-                new IdleStateHandler(0, 0, IDLE_SECONDS),
-                new HttpServerCodec(),
-                new HttpServerKeepAliveHandler(),
-                new HttpServerExpectContinueHandler(),
-                new JsonGateway(connection, dispatcher, memory, notReady));
+    static void serve(
+            Channel connection, Dispatcher dispatcher, CallMemory memory, Supplier<Optional<String>> notReady) {
+        connection
+                .pipeline()
+                .addLast(
+                        new IdleStateHandler(0, 0, IDLE_SECONDS),
+                        new HttpServerCodec(),
+                        new HttpServerKeepAliveHandler(),
+                        new HttpServerExpectContinueHandler(),
+                        new JsonGateway(connection, dispatcher, memory, notReady));
     }
 
     @Override
@@ -146,9 +150,10 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         } else if (path.equals("/version") || path.equals("/health")) {
             connection.writeAndFlush(path.equals("/version") ? version() : health());
         } else if (method == null) {
-            connection.writeAndFlush(HttpCall.error(api.matches()
-                    ? UnsupportedMethods.status(path)
-                    : Status.NOT_FOUND.withDescription("this port serves /version, /health and POST /v3/…")));
+            connection.writeAndFlush(HttpCall.error(
+                    api.matches()
+                            ? UnsupportedMethods.status(path)
+                            : Status.NOT_FOUND.withDescription("this port serves /version, /health and POST /v3/…")));
         } else if (!request.method().equals(HttpMethod.POST)) {
             connection.writeAndFlush(HttpCall.error(Status.INVALID_ARGUMENT.withDescription("this path needs POST")));
         } else {

@@ -1,12 +1,13 @@
 package kvstore.etcd.server;
 
+import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.RequestValidator;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v3.CompactionResponse;
 import kvstore.etcd.v3.DeleteRangeResponse;
 import kvstore.etcd.v3.KVGrpc;
-import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.v3.PutResponse;
-import kvstore.etcd.mvcc.RequestValidator;
+
 /** The {@code KV} service. */
 final class KvService {
     private final Backend backend;

@@ -1,16 +1,17 @@
 package kvstore.etcd.server;
 
 import java.util.ArrayDeque;
-import kvstore.etcd.v1.Command;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.Leases;
+import kvstore.etcd.v1.Command;
 import kvstore.etcd.v3.LeaseGrpc;
 import kvstore.etcd.v3.LeaseKeepAliveRequest;
 import kvstore.etcd.v3.LeaseKeepAliveResponse;
 import kvstore.etcd.v3.LeaseRevokeResponse;
 import kvstore.etcd.v3.LeaseTimeToLiveResponse;
-import kvstore.etcd.mvcc.Leases;
-import java.util.Queue;
+
 /** The {@code Lease} service. */
 final class LeaseService {
     private static final int MAX_RENEWALS_IN_FLIGHT = 64;

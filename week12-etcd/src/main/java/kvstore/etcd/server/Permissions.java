@@ -1,16 +1,17 @@
 package kvstore.etcd.server;
 
-import kvstore.etcd.v1.Command;
-import kvstore.etcd.v3.DeleteRangeRequest;
-import kvstore.etcd.mvcc.EtcdError;
-import kvstore.KeyRange;
-import kvstore.etcd.mvcc.KeySpan;
 import java.util.List;
+import kvstore.KeyRange;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.v1.Command;
 import kvstore.etcd.v1.Prefixes;
+import kvstore.etcd.v3.DeleteRangeRequest;
 import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.RequestOp;
-import kvstore.production.users.Rights;
 import kvstore.etcd.v3.TxnRequest;
+import kvstore.production.users.Rights;
+
 /** Checks a request against a user's rights before any part of it runs. Each method throws if the request is denied. */
 record Permissions(Rights rights) {
     void checkRead(KeySpan span) {
@@ -41,7 +42,8 @@ record Permissions(Rights rights) {
         DeleteRangeRequest deletion = operation.getRequestDeleteRange();
         switch (operation.getRequestCase()) {
             case REQUEST_RANGE -> checkRead(new KeySpan(range.getKey(), range.getRangeEnd()));
-            case REQUEST_PUT -> checkWrite(KeySpan.only(operation.getRequestPut().getKey()));
+            case REQUEST_PUT ->
+                checkWrite(KeySpan.only(operation.getRequestPut().getKey()));
             case REQUEST_DELETE_RANGE -> checkWrite(new KeySpan(deletion.getKey(), deletion.getRangeEnd()));
             case REQUEST_TXN -> check(operation.getRequestTxn());
             case REQUEST_NOT_SET -> {}
@@ -50,7 +52,9 @@ record Permissions(Rights rights) {
 
     /** Restricts a command for a lease to the keys that the user may write, or to those that the user may read. */
     Command.Builder restrict(Command.Builder command, boolean writes) {
-        require(rights.isAdmin() || !rights.writes().isEmpty() || (!writes && !rights.reads().isEmpty()));
+        require(rights.isAdmin()
+                || !rights.writes().isEmpty()
+                || (!writes && !rights.reads().isEmpty()));
         return rights.isAdmin()
                 ? command
                 : command.setAllowed(Prefixes.newBuilder()

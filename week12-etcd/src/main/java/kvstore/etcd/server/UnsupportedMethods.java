@@ -1,16 +1,15 @@
 package kvstore.etcd.server;
 
+import io.grpc.MethodDescriptor;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.Status;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.ServerCall;
-import io.grpc.ServerMethodDefinition;
-import io.grpc.Status;
 import kvstore.etcd.v3.WatchGrpc;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
+
 /** Fails the calls of etcd's API that are not supported, with the {@code kv} command that replaces each. */
 final class UnsupportedMethods {
     /** Parts of method names and gateway paths, in lower case and without separators, with their replacements. */

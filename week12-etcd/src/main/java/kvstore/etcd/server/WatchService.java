@@ -1,11 +1,12 @@
 package kvstore.etcd.server;
 
-import kvstore.net.link.Callbacks;
 import kvstore.etcd.v3.WatchGrpc;
-import kvstore.etcd.watch.WatchHub;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
+import kvstore.etcd.watch.WatchHub;
 import kvstore.etcd.watch.WatchStream;
+import kvstore.net.link.Callbacks;
+
 /** The {@code Watch} service. */
 final class WatchService {
     /** The interval of progress notifications, which is also what kubeadm configures for etcd. */

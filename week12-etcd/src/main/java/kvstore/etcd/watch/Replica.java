@@ -1,8 +1,9 @@
 package kvstore.etcd.watch;
 
-import kvstore.etcd.mvcc.Budget;
 import java.io.IOException;
+import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.KeySpace;
+
 /** The local replica of the key space. Thread-safe. */
 public interface Replica {
     /** A read of the key space. */

@@ -1,9 +1,10 @@
 package kvstore.etcd.watch;
 
+import java.util.concurrent.Executor;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdException;
-import java.util.concurrent.Executor;
 import kvstore.etcd.mvcc.KeySpan;
+
 /**
  * The server's side of a streaming call.
  *

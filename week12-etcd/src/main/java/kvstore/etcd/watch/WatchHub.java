@@ -1,30 +1,31 @@
 package kvstore.etcd.watch;
 
-import java.util.ArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
-import kvstore.etcd.mvcc.Budget;
 import com.google.protobuf.ByteString;
-import kvstore.etcd.mvcc.EtcdError;
-import kvstore.etcd.mvcc.EtcdException;
-import kvstore.etcd.v3.Event;
-import java.util.concurrent.Executor;
+import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import kvstore.etcd.mvcc.History;
-import java.io.IOException;
-import kvstore.etcd.mvcc.KeySpan;
 import java.util.LinkedHashSet;
 import java.util.List;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import org.jspecify.annotations.Nullable;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import kvstore.etcd.mvcc.Budget;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.mvcc.History;
+import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.v3.Event;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Reads each new revision once for all watches, caches its events, and notifies the subscriptions that it concerns.
  *
@@ -142,7 +143,8 @@ public final class WatchHub {
         }
         List<Event> events = new ArrayList<>();
         long bytes = 0;
-        for (Map.Entry<Long, List<Event>> next : cache.tailMap(subscription.next, true).entrySet()) {
+        for (Map.Entry<Long, List<Event>> next :
+                cache.tailMap(subscription.next, true).entrySet()) {
             if (bytes >= History.PAGE_BYTES) {
                 return new History.Page(events, next.getKey() - 1);
             }
@@ -199,7 +201,8 @@ public final class WatchHub {
             try {
                 publish(from, replica.read(new CacheBudget(), keys -> History.read(keys, KeySpan.ALL, from, true)));
             } catch (IOException | RuntimeException e) {
-                // A revision is too large to cache, or compacted. Each watch reads for itself and reports its own error.
+                // A revision is too large to cache, or compacted. Each watch reads for itself and reports its own
+                // error.
                 LOG.debug("revisions {} to {} are not cached", from, applied, e);
                 skipTo(applied);
             }
@@ -228,13 +231,15 @@ public final class WatchHub {
         }
         NavigableSet<ByteString> changed = new TreeSet<>(KeySpan.KEY_ORDER);
         for (Event event : page.events()) {
-            cache.computeIfAbsent(event.getKv().getModRevision(), first -> new ArrayList<>(1)).add(event);
+            cache.computeIfAbsent(event.getKv().getModRevision(), first -> new ArrayList<>(1))
+                    .add(event);
             cachedBytes += bytesOf(event);
             changed.add(event.getKv().getKey());
         }
         while (cachedBytes > MAX_CACHED_BYTES) {
             Map.Entry<Long, List<Event>> oldest = cache.pollFirstEntry();
-            cachedBytes -= oldest.getValue().stream().mapToLong(WatchHub::bytesOf).sum();
+            cachedBytes -=
+                    oldest.getValue().stream().mapToLong(WatchHub::bytesOf).sum();
             cachedFrom = oldest.getKey() + 1;
         }
         for (ByteString key : changed) {

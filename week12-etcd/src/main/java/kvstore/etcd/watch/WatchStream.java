@@ -1,29 +1,29 @@
 package kvstore.etcd.watch;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 import com.google.protobuf.ByteString;
-import kvstore.etcd.mvcc.EtcdError;
-import kvstore.etcd.mvcc.EtcdException;
-import kvstore.etcd.v3.Event;
-import java.util.concurrent.Executor;
-import java.util.HashMap;
-import kvstore.etcd.mvcc.History;
+import io.grpc.Status;
 import java.io.IOException;
-import kvstore.etcd.mvcc.KeySpace;
-import kvstore.etcd.mvcc.KeySpan;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Queue;
-import io.grpc.Status;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.EtcdException;
+import kvstore.etcd.mvcc.History;
+import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.v3.Event;
 import kvstore.etcd.v3.WatchCreateRequest;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import kvstore.etcd.watch.WatchHub.Subscription;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the watches of one client stream. It sends only while the client is ready, and serves the watches that have
@@ -121,7 +121,8 @@ public final class WatchStream {
             throw EtcdError.COMPACTED.exception();
         }
         if (request.getWatchId() != 0 && watchers.containsKey(request.getWatchId())) {
-            throw new EtcdException(Status.Code.INVALID_ARGUMENT, "mvcc: duplicate watch ID provided on the WatchStream");
+            throw new EtcdException(
+                    Status.Code.INVALID_ARGUMENT, "mvcc: duplicate watch ID provided on the WatchStream");
         }
     }
 
@@ -190,7 +191,10 @@ public final class WatchStream {
             return true;
         }
         try {
-            client.budget().hold(page.events().stream().mapToLong(Event::getSerializedSize).sum());
+            client.budget()
+                    .hold(page.events().stream()
+                            .mapToLong(Event::getSerializedSize)
+                            .sum());
             deliver(watcher, page);
             return true;
         } catch (EtcdException e) {
@@ -294,7 +298,8 @@ public final class WatchStream {
         for (Watcher watcher : List.copyOf(watchers.values())) {
             if (client.isReady() && isAuthorized(watcher) && watcher.wantsProgress && watcher.isIdle) {
                 hub.progress(List.of(Objects.requireNonNull(subscriptions.get(watcher))), 0, wakeUp)
-                        .ifPresent(revision -> client.send(watcher.response(revision).build()));
+                        .ifPresent(revision ->
+                                client.send(watcher.response(revision).build()));
             }
             watcher.isIdle = true;
         }

@@ -1,14 +1,15 @@
 package kvstore.etcd.watch;
 
 import java.util.ArrayList;
+import java.util.List;
 import kvstore.etcd.mvcc.EtcdLimits;
-import kvstore.etcd.v3.Event;
 import kvstore.etcd.mvcc.History;
 import kvstore.etcd.mvcc.KeySpace;
 import kvstore.etcd.mvcc.KeySpan;
-import java.util.List;
+import kvstore.etcd.v3.Event;
 import kvstore.etcd.v3.WatchCreateRequest;
 import kvstore.etcd.v3.WatchResponse;
+
 /** One watch of a stream: its options, and how its events become responses. */
 final class Watcher {
     final long id;
@@ -48,7 +49,9 @@ final class Watcher {
         long bytes = 0;
         for (Event event : page.events()) {
             if (event.getType() == Event.EventType.PUT ? withPuts : withDeletions) {
-                Event sent = event.hasPrevKv() && !withPrevious ? event.toBuilder().clearPrevKv().build() : event;
+                Event sent = event.hasPrevKv() && !withPrevious
+                        ? event.toBuilder().clearPrevKv().build()
+                        : event;
                 if (allowsFragments && bytes > 0 && bytes + sent.getSerializedSize() > EtcdLimits.MAX_REQUEST_BYTES) {
                     responses.add(response.setFragment(true).build());
                     response = response(page.through());

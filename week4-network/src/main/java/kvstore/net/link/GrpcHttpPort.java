@@ -1,28 +1,28 @@
 package kvstore.net.link;
 
-import kvstore.net.Address;
-import java.util.Arrays;
 import io.grpc.Attributes;
-import kvstore.net.Caller;
-import io.grpc.netty.shaded.io.netty.channel.Channel;
-import kvstore.net.Claim;
-import kvstore.net.ClientLimit;
-import java.io.Closeable;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.Grpc;
 import io.grpc.HandlerRegistry;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.grpc.Server;
 import io.grpc.ServerTransportFilter;
-import java.net.SocketAddress;
-import java.util.concurrent.TimeUnit;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import kvstore.net.Address;
+import kvstore.net.Caller;
+import kvstore.net.Claim;
+import kvstore.net.ClientLimit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A port that serves both gRPC and HTTP/1.1, with the same TLS as the other ports. Calls and requests are handled on
@@ -70,9 +70,10 @@ public final class GrpcHttpPort implements Closeable {
         this.encryption = encryption;
         this.limit = new ClientLimit(MAX_CLIENTS, protocol.name);
         this.http = protocol.http;
-        this.loops = NetworkThread.group(
-                Math.max(1, Runtime.getRuntime().availableProcessors() / 2), "kv-" + protocol.name);
-        // gRPC's handshake timeout and pings would close HTTP/1 connections. HttpDetector and TCP keepalive replace them.
+        this.loops =
+                NetworkThread.group(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), "kv-" + protocol.name);
+        // gRPC's handshake timeout and pings would close HTTP/1 connections. HttpDetector and TCP keepalive replace
+        // them.
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)

@@ -1,19 +1,19 @@
 package kvstore.net.link;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelDuplexHandler;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelPromise;
-import java.util.function.Consumer;
-import java.util.concurrent.Future;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.grpc.netty.shaded.io.netty.channel.PendingWriteQueue;
-import java.util.concurrent.TimeUnit;
-import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.nio.channels.ClosedChannelException;
+import java.util.Objects;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Distinguishes HTTP/1 from HTTP/2 on a connection that gRPC has accepted. HTTP/2 starts with {@code PRI}, and no HTTP/1
@@ -56,6 +56,9 @@ final class HttpDetector extends ChannelDuplexHandler {
             Objects.requireNonNull(held).removeAndWriteAll();
             context.flush();
         } else {
+            for (PendingWriteQueue output = Objects.requireNonNull(held); !output.isEmpty(); ) {
+                output.remove().trySuccess(); // after a failed write, gRPC would close the connection
+            }
             while (!equals(context.pipeline().last())) {
                 context.pipeline().removeLast();
             }

@@ -1,6 +1,5 @@
 package kvstore.cluster.group;
 
-import kvstore.cluster.state.ExtensionState;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
@@ -9,6 +8,7 @@ import java.util.zip.CRC32C;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
+import kvstore.cluster.state.ExtensionState;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.v1.Checksum;
 import kvstore.io.BackgroundThreads;

@@ -1,6 +1,5 @@
 package kvstore.cluster.group;
 
-import kvstore.cluster.state.ExtensionState;
 import com.google.protobuf.ByteString;
 import java.io.Closeable;
 import java.io.IOException;
@@ -18,6 +17,7 @@ import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.contacts.Partitions;
 import kvstore.cluster.contacts.VotingRight;
 import kvstore.cluster.state.Bootstrap;
+import kvstore.cluster.state.ExtensionState;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.v1.Checksum;

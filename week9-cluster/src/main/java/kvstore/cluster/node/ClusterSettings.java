@@ -1,6 +1,5 @@
 package kvstore.cluster.node;
 
-import kvstore.cluster.state.Extension;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.NodeStatuses;
+import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.GetSettingsRequest;

@@ -1,6 +1,5 @@
 package kvstore.cluster.node;
 
-import kvstore.KeyValueStore;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -11,6 +10,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import kvstore.KeyRange;
+import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.state.Directories;

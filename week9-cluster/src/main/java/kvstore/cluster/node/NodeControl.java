@@ -1,6 +1,5 @@
 package kvstore.cluster.node;
 
-import kvstore.cluster.requests.ExtensionHost;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.peers.Neighbour;
 import kvstore.cluster.placement.ShutdownLeadershipTransfer;
 import kvstore.cluster.ratis.NoMetrics;
+import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.Durations;

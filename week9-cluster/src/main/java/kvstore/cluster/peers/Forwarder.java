@@ -1,6 +1,5 @@
 package kvstore.cluster.peers;
 
-import kvstore.net.ConnectionLostException;
 import io.grpc.ClientInterceptor;
 import java.io.Closeable;
 import java.util.Map;
@@ -14,6 +13,7 @@ import kvstore.Snapshot;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.contacts.Partitions;
 import kvstore.consensus.NotProposedException;
+import kvstore.net.ConnectionLostException;
 import kvstore.net.Login;
 import kvstore.net.StoreConnection;
 import kvstore.net.WatchReceiver;

@@ -1,9 +1,9 @@
 package kvstore.cluster.ratis;
 
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Chooses the preferred followers, which receive new entries immediately: only as many as a quorum needs. The other

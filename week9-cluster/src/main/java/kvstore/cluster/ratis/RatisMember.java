@@ -166,7 +166,8 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     }
 
     private PreferredFollowers followers() {
-        return ((Transport) server.getServerRpc()).orderOf(division.getMemberId().getGroupId());
+        return ((Transport) server.getServerRpc())
+                .orderOf(division.getMemberId().getGroupId());
     }
 
     @Override

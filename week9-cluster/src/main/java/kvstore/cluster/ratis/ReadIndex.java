@@ -1,6 +1,5 @@
 package kvstore.cluster.ratis;
 
-import kvstore.cluster.group.RequestCoalescer;
 import java.io.Closeable;
 import java.time.Duration;
 import java.util.HashSet;
@@ -11,6 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import kvstore.cluster.group.RequestCoalescer;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.NotProposedException;
 import kvstore.net.link.Workers;

@@ -1,6 +1,5 @@
 package kvstore.cluster.requests;
 
-import kvstore.cluster.state.ExtensionState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -8,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import kvstore.Snapshot;
 import kvstore.cluster.peers.NodeRights;
+import kvstore.cluster.state.ExtensionState;
 import kvstore.net.Caller;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;

@@ -1,6 +1,5 @@
 package kvstore.cluster.requests;
 
-import kvstore.cluster.state.ExtensionState;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -8,6 +7,7 @@ import java.util.stream.Stream;
 import kvstore.KeyRange;
 import kvstore.ReadSet.Read;
 import kvstore.cluster.group.TouchCounter;
+import kvstore.cluster.state.ExtensionState;
 import kvstore.net.CrossSlotException;
 import kvstore.net.Slots;
 import kvstore.net.link.ReadConditions;

@@ -41,9 +41,7 @@ public final class DiskSpaceGuard {
     @Nullable
     Failure refusalOf(Write write) {
         Failure now = refusal;
-        return now != null && write.getChangesList().stream().anyMatch(DiskSpaceGuard::addsData)
-                ? now
-                : null;
+        return now != null && write.getChangesList().stream().anyMatch(DiskSpaceGuard::addsData) ? now : null;
     }
 
     private static boolean addsData(Change change) {

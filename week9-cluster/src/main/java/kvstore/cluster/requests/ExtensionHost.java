@@ -1,25 +1,25 @@
 package kvstore.cluster.requests;
 
-import kvstore.io.Reasons;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import com.google.protobuf.ByteString;
-import java.util.concurrent.CompletableFuture;
-import kvstore.cluster.state.Extension;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import kvstore.cluster.v1.NodeStatus;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import kvstore.Reader;
-import kvstore.net.RefusedException;
 import kvstore.Snapshot;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.RequestCoalescer;
 import kvstore.cluster.peers.Forwarder;
 import kvstore.cluster.peers.NodeStatuses;
+import kvstore.cluster.state.Extension;
 import kvstore.cluster.v1.Member;
+import kvstore.cluster.v1.NodeStatus;
+import kvstore.io.Reasons;
+import kvstore.net.RefusedException;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Failure.Reason;
@@ -56,8 +56,8 @@ public final class ExtensionHost {
     private CompletableFuture<Reply> requestReadIndex() {
         return send(Request.newBuilder().setSync(Sync.getDefaultInstance()))
                 .orTimeout(timing().responseTimeout().toNanos(), TimeUnit.NANOSECONDS)
-                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
-                        new RefusedException(Reason.UNAVAILABLE, "no read index from the leader: " + Reasons.of(failure))));
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new RefusedException(
+                        Reason.UNAVAILABLE, "no read index from the leader: " + Reasons.of(failure))));
     }
 
     /**
@@ -75,7 +75,9 @@ public final class ExtensionHost {
                         .setAddsData(addsData));
         // A command that is sent to a dead leader has an unknown outcome. A read barrier is safe to retry instead.
         CompletableFuture<Reply> reply = isLeaderLost()
-                ? readIndexes.join().thenCompose(reached -> send(Request.newBuilder().setWrite(write)))
+                ? readIndexes
+                        .join()
+                        .thenCompose(reached -> send(Request.newBuilder().setWrite(write)))
                 : send(Request.newBuilder().setWrite(write));
         return reply.thenApply(applied -> {
             acknowledged.accumulateAndGet(applied.getLogIndex(), Math::max);

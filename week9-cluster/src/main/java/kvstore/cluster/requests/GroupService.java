@@ -218,14 +218,17 @@ public final class GroupService implements Closeable {
             answer.accept(Failures.reply(request.getId(), Failures.of(Reason.UNAVAILABLE, why())));
             return;
         }
-        Request marked =
-                request.toBuilder().setGroup(groupAsked(request)).setForwarded(true).build();
+        Request marked = request.toBuilder()
+                .setGroup(groupAsked(request))
+                .setForwarded(true)
+                .build();
         forwarder.passOn(leader.get().getAddress(), marked, this::why, answer);
     }
 
     /** Names the first group only if the leader might otherwise route the request to another shard. */
     private String groupAsked(Request request) {
-        boolean isRouted = member.placement().getVersion() > 0 || !request.getGroup().isEmpty();
+        boolean isRouted =
+                member.placement().getVersion() > 0 || !request.getGroup().isEmpty();
         return group.isEmpty() && isRouted ? member.group() : group;
     }
 

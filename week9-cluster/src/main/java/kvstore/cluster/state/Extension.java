@@ -2,10 +2,11 @@ package kvstore.cluster.state;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.ServiceLoader;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
-import java.util.ServiceLoader;
 import kvstore.WriteBatch;
+
 /**
  * A second state machine that shares the log and the store of the cluster's first group. It has its own commands and
  * its own key space, and is replicated, backed up and checked with the rest of the store. The etcd API is one.

@@ -1,14 +1,14 @@
 package kvstore.cluster.state;
 
-import kvstore.Cursor;
 import java.io.IOException;
+import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
-import org.jspecify.annotations.Nullable;
 import kvstore.WriteBatch;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Write;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A store's {@link Extension}, which is inactive until the cluster's format enables it.

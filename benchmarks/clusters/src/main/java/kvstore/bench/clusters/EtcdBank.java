@@ -4,15 +4,15 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Channel;
 import java.util.List;
-import kvstore.bench.clusters.etcd.Compare;
-import kvstore.bench.clusters.etcd.KVGrpc;
-import kvstore.bench.clusters.etcd.KeyValue;
-import kvstore.bench.clusters.etcd.PutRequest;
-import kvstore.bench.clusters.etcd.RangeRequest;
-import kvstore.bench.clusters.etcd.RequestOp;
-import kvstore.bench.clusters.etcd.TxnRequest;
-import kvstore.bench.clusters.etcd.TxnResponse;
 import kvstore.bench.workload.Transfers;
+import kvstore.etcd.v3.Compare;
+import kvstore.etcd.v3.KVGrpc;
+import kvstore.etcd.v3.KeyValue;
+import kvstore.etcd.v3.PutRequest;
+import kvstore.etcd.v3.RangeRequest;
+import kvstore.etcd.v3.RequestOp;
+import kvstore.etcd.v3.TxnRequest;
+import kvstore.etcd.v3.TxnResponse;
 
 /**
  * Transfers with etcd's read-then-compare pattern, in two round trips. The first reads both accounts from the leader's
@@ -48,7 +48,7 @@ final class EtcdBank implements Transfers.Bank {
 
     private static void update(TxnRequest.Builder commit, KeyValue account, long amount) {
         commit.addCompare(Compare.newBuilder()
-                        .setTarget(Compare.Target.MOD)
+                        .setTarget(Compare.CompareTarget.MOD)
                         .setKey(account.getKey())
                         .setModRevision(account.getModRevision()))
                 .addSuccess(

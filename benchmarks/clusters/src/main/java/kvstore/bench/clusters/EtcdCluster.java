@@ -17,13 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import kvstore.bench.clusters.etcd.KVGrpc;
-import kvstore.bench.clusters.etcd.MaintenanceGrpc;
-import kvstore.bench.clusters.etcd.PutRequest;
-import kvstore.bench.clusters.etcd.RangeRequest;
-import kvstore.bench.clusters.etcd.StatusRequest;
-import kvstore.bench.clusters.etcd.StatusResponse;
 import kvstore.bench.workload.Transfers;
+import kvstore.etcd.v3.KVGrpc;
+import kvstore.etcd.v3.MaintenanceGrpc;
+import kvstore.etcd.v3.PutRequest;
+import kvstore.etcd.v3.RangeRequest;
+import kvstore.etcd.v3.StatusRequest;
+import kvstore.etcd.v3.StatusResponse;
+import kvstore.net.Address;
 import kvstore.ports.DelayProxy;
 
 /**
@@ -117,6 +118,13 @@ final class EtcdCluster implements Cluster {
             }
         }
         return false;
+    }
+
+    /** Returns the addresses for clients, starting with the leader's. */
+    List<Address> endpoints() {
+        return IntStream.range(0, NODES)
+                .mapToObj(i -> new Address("127.0.0.1", FIRST_PORT + (leader + i) % NODES))
+                .toList();
     }
 
     Transfers.Bank bank() {

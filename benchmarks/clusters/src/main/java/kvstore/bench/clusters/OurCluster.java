@@ -2,6 +2,7 @@ package kvstore.bench.clusters;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,8 +21,10 @@ import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
+import kvstore.net.Address;
 import kvstore.net.KvClient;
 import kvstore.ports.DelayProxy;
+import kvstore.production.settings.SettingsClient;
 import org.jspecify.annotations.Nullable;
 
 /** This project's cluster, run from the jar and the class data sharing archive that {@code ./kv} built. */
@@ -29,6 +32,7 @@ final class OurCluster implements Cluster {
     private static final int NODES = 3;
     private static final int FIRST_PORT = 18_401;
     private static final int FIRST_RAFT_PORT = FIRST_PORT + 200;
+    private static final int FIRST_ETCD_PORT = FIRST_PORT + 50;
     private static final long START_SECONDS = 60;
 
     private final Kind kind;
@@ -59,9 +63,14 @@ final class OurCluster implements Cluster {
     }
 
     OurCluster(Path directory, Kind kind) {
+        this(directory, kind, "");
+    }
+
+    /** @param javaOptions more options for the nodes */
+    OurCluster(Path directory, Kind kind, String javaOptions) {
         this.kind = kind;
         this.directory = directory;
-        this.program = program(kind.javaOptions);
+        this.program = program(kind.javaOptions + " " + javaOptions);
         this.cluster = new LocalCluster(directory, program);
     }
 
@@ -97,6 +106,24 @@ final class OurCluster implements Cluster {
         }
         cluster.start(cluster.nodes());
         connect();
+    }
+
+    /** Starts nodes that serve the etcd API, and returns their addresses for it, starting with the leader's. */
+    List<Address> startWithEtcd(int nodes) throws IOException, InterruptedException {
+        cluster.create(nodes, FIRST_PORT);
+        cluster.serveEtcdFrom(FIRST_ETCD_PORT);
+        cluster.start(cluster.nodes());
+        cluster.ask(node -> {
+            new SettingsClient(node).enableEtcd();
+            return true;
+        });
+        LocalNode leader = cluster.node("leader");
+        List<Address> addresses = new ArrayList<>();
+        for (LocalNode node : cluster.nodes()) {
+            Address address = Address.parse(URI.create(node.awaitEtcdUrl()).getAuthority());
+            addresses.add(node.equals(leader) ? 0 : addresses.size(), address);
+        }
+        return addresses;
     }
 
     /** Starts the nodes so that their Raft traffic passes through a proxy. */

@@ -1,11 +1,9 @@
 package kvstore.cli.cluster.admin;
 
-import java.time.Duration;
-import kvstore.etcd.server.HistoryRetention;
-import java.util.LinkedHashMap;
-import kvstore.cli.terminal.TimeSpan;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import kvstore.cli.command.CommandContext;
@@ -13,6 +11,8 @@ import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.cli.terminal.TimeSpan;
+import kvstore.etcd.server.HistoryRetention;
 import kvstore.production.limits.DiskLimit;
 import kvstore.production.settings.SettingsClient;
 import picocli.CommandLine.Command;
@@ -36,7 +36,11 @@ import picocli.CommandLine.Parameters;
 final class ClusterSetCommand extends Subcommand {
     private static final String ETCD_HISTORY = "etcd-history";
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "LIMIT", description = "disk-warn, disk-refuse or etcd-history.")
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "LIMIT",
+            description = "disk-warn, disk-refuse or etcd-history.")
     String name = "";
 
     @Parameters(
@@ -59,7 +63,8 @@ final class ClusterSetCommand extends Subcommand {
             return ClusterCommand.nodes(context).ask(node -> show(new SettingsClient(node)));
         }
         boolean isHistory = name.equals(ETCD_HISTORY);
-        String setting = isHistory ? HistoryRetention.SETTING : DiskLimit.named(name).setting();
+        String setting =
+                isHistory ? HistoryRetention.SETTING : DiskLimit.named(name).setting();
         ByteString wanted = isHistory ? retention() : DiskLimit.named(name).toSetting(value);
         return ClusterCommand.nodes(context).ask(node -> {
             SettingsClient settings = new SettingsClient(node);
@@ -90,7 +95,9 @@ final class ClusterSetCommand extends Subcommand {
         }
         for (Map.Entry<String, String> limit : limits.entrySet()) {
             if (name.isEmpty() || name.equals(limit.getKey())) {
-                context.out().println(String.format(Locale.ROOT, "%-12s %s", limit.getKey(), Escaping.visible(limit.getValue())));
+                context.out()
+                        .println(String.format(
+                                Locale.ROOT, "%-12s %s", limit.getKey(), Escaping.visible(limit.getValue())));
             }
         }
         return ExitStatus.DONE;

@@ -1,26 +1,26 @@
 package kvstore.cli.cluster.admin;
 
-import kvstore.cli.cluster.NodePorts;
-import java.util.ArrayList;
-import java.util.stream.IntStream;
-import picocli.CommandLine.Mixin;
-import kvstore.production.settings.SettingsClient;
-import kvstore.cli.command.Confirmation;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kvstore.cli.cluster.ElectionTimeout;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
+import kvstore.cli.cluster.NodePorts;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.launch.Launcher;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.Address;
+import kvstore.production.settings.SettingsClient;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -149,15 +149,21 @@ final class ClusterStartCommand extends Subcommand {
 
     /** Checks the etcd ports, and asks before the format of an existing cluster is raised. Changes nothing. */
     private boolean mayServeEtcd(LocalCluster cluster, List<LocalNode> known, int port) throws IOException {
-        if (!known.isEmpty() && known.get(0).status().filter(status -> status.getEtcdUrl().endsWith(":" + port)).isPresent()) {
+        if (!known.isEmpty()
+                && known.get(0)
+                        .status()
+                        .filter(status -> status.getEtcdUrl().endsWith(":" + port))
+                        .isPresent()) {
             return true;
         }
         for (LocalNode node : known) {
             if (node.pid().isPresent()) {
-                throw new IllegalArgumentException("the nodes open their etcd ports when they start; run 'kv cluster stop' first");
+                throw new IllegalArgumentException(
+                        "the nodes open their etcd ports when they start; run 'kv cluster stop' first");
             }
         }
-        NodePorts.require(IntStream.range(port, port + (known.isEmpty() ? checkedSize() : known.size())), "--etcd-port");
+        NodePorts.require(
+                IntStream.range(port, port + (known.isEmpty() ? checkedSize() : known.size())), "--etcd-port");
         return known.isEmpty() || cluster.servesEtcd() || confirmation.isGiven(context, Confirmation.ETCD);
     }
 

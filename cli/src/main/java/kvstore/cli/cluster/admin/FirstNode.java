@@ -55,7 +55,7 @@ public final class FirstNode {
         if (isExposed) {
             PersistentOption.certificatesOf(data).set(PersistentOption.UNDECIDED);
         }
-        return "'kv node --data " + data + (hasEtcd ? " --etcd-port 2379" : "")
-                + (isExposed ? " --certs DIR" : "") + "' starts the new cluster, and other nodes can join it";
+        return "'kv node --data " + data + (hasEtcd ? " --etcd-port 2379" : "") + (isExposed ? " --certs DIR" : "")
+                + "' starts the new cluster, and other nodes can join it";
     }
 }

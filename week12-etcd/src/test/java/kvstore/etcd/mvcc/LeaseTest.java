@@ -1,0 +1,105 @@
+package kvstore.etcd.mvcc;
+
+import static kvstore.etcd.testing.Requests.all;
+import static kvstore.etcd.testing.Requests.bytes;
+import static kvstore.etcd.testing.Requests.describe;
+import static kvstore.etcd.testing.Requests.grant;
+import static kvstore.etcd.testing.Requests.keepAlive;
+import static kvstore.etcd.testing.Requests.put;
+import static kvstore.etcd.testing.Requests.revoke;
+import static kvstore.etcd.testing.Requests.txn;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.LongStream;
+import kvstore.etcd.testing.LocalReplica;
+import kvstore.etcd.v1.Command;
+import kvstore.etcd.v1.CommandResult;
+import kvstore.etcd.v1.Prefixes;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+/** Leases on the clock of the Raft log. */
+class LeaseTest {
+    @AutoClose
+    private final LocalReplica replica = new LocalReplica();
+
+    @Test
+    void keysExpireTogetherAfterTheTtlAndNotBefore() throws Exception {
+        replica.apply(grant(1, 10), put("a", "1").setLease(1), put("b", "1").setLease(1));
+
+        replica.tick(10_000);
+        assertThat(replica.revision()).isEqualTo(3);
+        replica.tick(1);
+
+        assertThat(describe(replica.events(4))).containsExactly("4: a deleted (was 1)", "4: b deleted (was 1)");
+    }
+
+    @Test
+    void renewalRestartsTheTtlAndSurvivesARestart() throws Exception {
+        replica.apply(grant(1, 10), put("a", "1").setLease(1));
+        replica.tick(9_000);
+        replica.apply(keepAlive(1));
+        replica.restart();
+
+        replica.tick(10_000);
+        assertThat(describe(replica.range(all()))).containsExactly("a=1");
+        replica.tick(1);
+
+        assertThat(describe(replica.range(all()))).isEmpty();
+    }
+
+    @Test
+    void putMovesAKeyToAnotherLeaseOrOffItsLease() throws Exception {
+        replica.apply(
+                grant(1, 10),
+                grant(2, 60),
+                txn(put("a", "1").setLease(1), put("b", "1").setLease(1)));
+        replica.apply(put("a", "2").setLease(2), put("b", "2"));
+
+        replica.apply(revoke(1));
+
+        assertThat(describe(replica.range(all()))).containsExactly("a=2", "b=2");
+    }
+
+    @Test
+    void idleGroupAsksForALogEntryWhenALeaseIsDue() throws Exception {
+        replica.apply(grant(1, 2));
+        replica.tick(1_900);
+
+        assertThat(replica.store().needsTime(2_000)).isFalse();
+        assertThat(replica.store().needsTime(2_001)).isTrue();
+    }
+
+    @Test
+    void manyLeasesWithOneDeadlineExpireInBoundedSteps() throws Exception {
+        replica.entry(LongStream.rangeClosed(1, 700)
+                .mapToObj(id -> LocalReplica.command(grant(id, 2)))
+                .toList());
+
+        replica.tick(2_001);
+        assertThat(leaseCount()).isEqualTo(200);
+        replica.tick(0);
+
+        assertThat(replica.records()).isEmpty();
+    }
+
+    @Test
+    void userCannotRevokeALeaseWithKeysOfAnotherUser() throws Exception {
+        replica.apply(grant(1, 10), put("other/a", "1").setLease(1));
+        Command revoke = Command.newBuilder()
+                .setRevoke(revoke(1))
+                .setAllowed(Prefixes.newBuilder().addPrefixes(bytes("own/")))
+                .build();
+
+        CommandResult result = replica.entry(List.of(revoke.toByteString())).get(0);
+
+        assertThat(result.getErrorText()).isEqualTo(EtcdError.PERMISSION_DENIED.text());
+        assertThat(leaseCount()).isOne();
+    }
+
+    private int leaseCount() throws IOException {
+        return replica.read(Budget.UNLIMITED, keys -> new Leases(keys).list()).getLeasesCount();
+    }
+}

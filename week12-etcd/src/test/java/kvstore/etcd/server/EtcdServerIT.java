@@ -1,0 +1,299 @@
+package kvstore.etcd.server;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static kvstore.etcd.testing.Requests.bytes;
+import static kvstore.etcd.testing.Requests.describe;
+import static kvstore.etcd.testing.Requests.get;
+import static kvstore.etcd.testing.Requests.grant;
+import static kvstore.etcd.testing.Requests.put;
+import static kvstore.etcd.testing.Requests.revoke;
+import static kvstore.etcd.testing.Requests.watch;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.Message;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import kvstore.cluster.node.TestCluster;
+import kvstore.etcd.testing.EtcdClient;
+import kvstore.etcd.testing.EtcdCluster;
+import kvstore.etcd.testing.LocalReplica;
+import kvstore.etcd.testing.WatchClient;
+import kvstore.etcd.v3.CampaignRequest;
+import kvstore.etcd.v3.CampaignResponse;
+import kvstore.etcd.v3.ElectionGrpc;
+import kvstore.etcd.v3.Event;
+import kvstore.etcd.v3.LeaderKey;
+import kvstore.etcd.v3.LeaderRequest;
+import kvstore.etcd.v3.LeaderResponse;
+import kvstore.etcd.v3.LockRequest;
+import kvstore.etcd.v3.LockResponse;
+import kvstore.etcd.v3.Member;
+import kvstore.etcd.v3.MemberListRequest;
+import kvstore.etcd.v3.MemberListResponse;
+import kvstore.etcd.v3.ProclaimRequest;
+import kvstore.etcd.v3.ResignRequest;
+import kvstore.etcd.v3.StatusRequest;
+import kvstore.etcd.v3.StatusResponse;
+import kvstore.net.KvClient;
+import kvstore.net.StoreConnection;
+import kvstore.net.link.Encryption;
+import kvstore.net.v1.Change;
+import kvstore.net.v1.Reply;
+import kvstore.net.v1.Request;
+import kvstore.net.v1.Write;
+import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Each service once, on three real nodes. Requests go to a follower, which has to forward them. */
+class EtcdServerIT {
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+
+    @TempDir
+    static Path directory;
+
+    @AutoClose
+    private static EtcdCluster cluster;
+
+    private static EtcdClient leader;
+    private static EtcdClient follower;
+    private static String url;
+
+    @BeforeAll
+    static void start() throws Exception {
+        cluster = new EtcdCluster(directory, Encryption.NONE, TestCluster.STABLE).create(3);
+        leader = cluster.leader().client();
+        follower = cluster.follower().client();
+        url = cluster.follower().server().url();
+        assertThatThrownBy(() -> follower.call(put("a", "1"))).hasMessageContaining("run 'kv etcd enable'");
+        cluster.enable();
+    }
+
+    @Test
+    void readOnAFollowerSeesTheWriteThatTheLeaderHasJustAcknowledged() throws Exception {
+        for (int i = 0; i < 20; i++) {
+            leader.call(put("fresh", "v" + i));
+
+            assertThat(describe(follower.range(get("fresh")))).containsExactly("fresh=v" + i);
+        }
+    }
+
+    @Test
+    void serializableReadSeesTheWritesMadeThroughItsNode() throws Exception {
+        for (int i = 0; i < 20; i++) {
+            follower.call(put("own", "v" + i));
+
+            assertThat(describe(follower.range(get("own").setSerializable(true))))
+                    .containsExactly("own=v" + i);
+        }
+    }
+
+    @Test
+    void valueLargerThanThoseOfTheMainApiIsReplicated() throws Exception {
+        follower.call(put("large", "x".repeat(1_500_000)));
+
+        assertThat(follower.range(get("large")).getKvs(0).getValue().size()).isEqualTo(1_500_000);
+    }
+
+    @Test
+    void leaseExpiresByItselfAndAWatchReportsIt() throws Exception {
+        try (WatchClient watches = follower.watches()) {
+            long id = watches.create(watch("leased")).getWatchId();
+            long granted = System.nanoTime();
+            follower.call(grant(7, 2), put("leased", "1").setLease(7));
+
+            assertThat(watches.await(id, 2).get(1).getType()).isEqualTo(Event.EventType.DELETE);
+            assertThat(Duration.ofNanos(System.nanoTime() - granted)).isGreaterThan(Duration.ofSeconds(2));
+        }
+    }
+
+    @Test
+    void lockPassesToTheNextContenderWhenItsLeaseIsRevoked() throws Exception {
+        follower.call(
+                grant(11, 600),
+                grant(12, 600),
+                LockRequest.newBuilder().setName(bytes("lock")).setLease(11));
+        Future<Message> waiting = leader.start(
+                LockRequest.newBuilder().setName(bytes("lock")).setLease(12).build());
+        Eventually.isTrue(() -> leader.range(get("lock/")).getCount() == 2);
+        assertThat(waiting).isNotDone();
+
+        follower.call(revoke(11));
+
+        assertThat(((LockResponse) waiting.get()).getKey()).isEqualTo(bytes("lock/c"));
+    }
+
+    @Test
+    void canceledContenderLeavesTheQueue() throws Exception {
+        follower.call(
+                grant(21, 600),
+                grant(22, 600),
+                LockRequest.newBuilder().setName(bytes("busy")).setLease(21));
+        Future<Message> waiting = follower.start(
+                LockRequest.newBuilder().setName(bytes("busy")).setLease(22).build());
+        Eventually.isTrue(() -> leader.range(get("busy/")).getCount() == 2);
+
+        waiting.cancel(true);
+
+        Eventually.isTrue(() -> leader.range(get("busy/")).getCount() == 1);
+        assertThat(describe(leader.range(get("busy/")))).containsExactly("busy/15=");
+    }
+
+    @Test
+    void observerSeesEveryLeaderAndProclamationInOrder() throws Exception {
+        CampaignRequest.Builder campaign = CampaignRequest.newBuilder().setName(bytes("vote"));
+        LeaderKey first = ((CampaignResponse) follower.call(
+                        grant(31, 600), grant(32, 600), campaign.setLease(31).setValue(bytes("a"))))
+                .getLeader();
+        Iterator<LeaderResponse> observed = ElectionGrpc.newBlockingStub(follower.channel())
+                .observe(LeaderRequest.newBuilder().setName(bytes("vote")).build());
+        assertThat(observed.next().getKv().getValue()).isEqualTo(bytes("a"));
+        Future<Message> second =
+                leader.start(campaign.setLease(32).setValue(bytes("d")).build());
+
+        ProclaimRequest.Builder proclaim = ProclaimRequest.newBuilder().setLeader(first);
+        leader.call(
+                proclaim.clone().setValue(bytes("b")),
+                proclaim.clone().setValue(bytes("c")),
+                ResignRequest.newBuilder().setLeader(first));
+        second.get();
+
+        assertThat(Stream.generate(observed::next)
+                        .limit(3)
+                        .map(next -> next.getKv().getValue().toStringUtf8()))
+                .containsExactly("b", "c", "d");
+        assertThatThrownBy(() -> leader.call(proclaim)).hasMessageContaining("election: not leader");
+    }
+
+    @Test
+    void memberListAndStatusDescribeTheCluster() throws Exception {
+        MemberListResponse members = (MemberListResponse) follower.call(MemberListRequest.newBuilder());
+        StatusResponse status = (StatusResponse) leader.call(StatusRequest.newBuilder());
+
+        assertThat(members.getMembersList())
+                .extracting(Member::getID)
+                .hasSize(3)
+                .contains(status.getLeader());
+        assertThat(members.getMembersList())
+                .flatExtracting(Member::getClientURLsList)
+                .contains(url);
+        assertThat(status.getHeader().getMemberId()).isEqualTo(status.getLeader());
+    }
+
+    @Test
+    void keysOfTheTwoApisAreSeparate() throws Exception {
+        try (KvClient main = TestCluster.connect(cluster.leader().node().address())) {
+            follower.call(put("both", "etcd"));
+            main.put("both".getBytes(UTF_8), "main".getBytes(UTF_8));
+
+            assertThat(main.get("both".getBytes(UTF_8))).asString(UTF_8).isEqualTo("main");
+            assertThat(describe(follower.range(get("both")))).containsExactly("both=etcd");
+        }
+    }
+
+    @Test
+    void mainPortRejectsAnEtcdCommand() throws Exception {
+        Change.Builder command =
+                Change.newBuilder().setKind(Change.Kind.EXTENSION).setValue(LocalReplica.command(put("smuggled", "1")));
+        try (StoreConnection main = StoreConnection.open(cluster.leader().node().address())) {
+            Reply reply = main.ask(Request.newBuilder()
+                            .setWrite(Write.newBuilder().addChanges(command))
+                            .build())
+                    .get();
+
+            assertThat(reply.getFailure().getMessage()).contains("send it to the etcd port");
+        }
+    }
+
+    @Test
+    void gatewayServesJsonOnTheSamePort() throws Exception {
+        assertThat(post("/v3/kv/put", "{\"key\":\"anNvbg==\",\"value\":\"MQ==\"}")
+                        .statusCode())
+                .isEqualTo(200);
+
+        assertThat(post("/v3beta/kv/range", "{\"key\":\"anNvbg==\"}").body())
+                .contains("\"version\":\"1\",\"value\":\"MQ==\"", "\"mod_revision\":");
+        assertThat(post("/version", "").body()).isEqualTo("{\"etcdserver\":\"3.6.0\",\"etcdcluster\":\"3.6.0\"}");
+    }
+
+    @Test
+    void gatewayStreamsAWatchLineByLine() throws Exception {
+        HttpRequest request =
+                request("/v3/watch", "{\"create_request\":{\"key\":\"dw==\"}}").build();
+        try (Stream<String> lines = HTTP.send(request, BodyHandlers.ofLines()).body()) {
+            Iterator<String> next = lines.iterator();
+            assertThat(next.next()).startsWith("{\"result\":").contains("\"created\":true");
+
+            leader.call(put("w", "1"));
+
+            assertThat(next.next()).contains("\"events\":[{\"kv\":{\"key\":\"dw==\"");
+        }
+    }
+
+    @Test
+    void gatewayEndsAKeepAliveAfterItsLastRequest() throws Exception {
+        follower.call(grant(41, 600));
+
+        assertThat(post("/v3/lease/keepalive", "{\"ID\":41} {\"ID\":\"42\"}")
+                        .body()
+                        .lines())
+                .satisfiesExactly(
+                        known -> assertThat(known).contains("\"TTL\":\"600\""),
+                        unknown -> assertThat(unknown).doesNotContain("TTL"));
+    }
+
+    @Test
+    void gatewayRejectsRequestsFromWebPages() throws Exception {
+        HttpRequest request = request("/v3/kv/put", "{\"key\":\"YQ==\"}")
+                .header("Origin", "https://example.com")
+                .build();
+
+        assertThat(HTTP.send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void gatewayRejectsAnOversizedBody() throws Exception {
+        assertThat(post("/v3/kv/put", " ".repeat(4 << 20)).body()).contains("request is too large");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            /v3/kv/put                 | {}                          | 400 | etcdserver: key is not provided
+            /v3/kv/put                 | {"key": "not Base64!"}      | 400 | Base64 keys and values
+            /v3/kv/put                 | [1,                         | 400 | must be a JSON object
+            /v3/lease/revoke           | {"ID": 404}                 | 404 | requested lease not found
+            /v3/auth/authenticate      | {"name": "a"}               | 400 | authentication is not enabled
+            /v3/auth/user/add          | {}                          | 501 | kv users
+            /v3/maintenance/snapshot   | {}                          | 501 | kv backup
+            /v3/maintenance/alarm      | {"action": "ACTIVATE"}      | 400 | cleared automatically
+            /v2/keys                   | {}                          | 404 | /v3/
+            """)
+    void wrongRequestGetsAnErrorThatSaysWhatToDo(String path, String body, int status, String text) throws Exception {
+        HttpResponse<String> response = post(path, body);
+
+        assertThat(response.body()).contains(text);
+        assertThat(response.statusCode()).isEqualTo(status);
+    }
+
+    private static HttpRequest.Builder request(String path, String body) {
+        return HttpRequest.newBuilder(URI.create(url + path)).POST(HttpRequest.BodyPublishers.ofString(body));
+    }
+
+    private static HttpResponse<String> post(String path, String body) throws Exception {
+        return HTTP.send(request(path, body).build(), BodyHandlers.ofString());
+    }
+}

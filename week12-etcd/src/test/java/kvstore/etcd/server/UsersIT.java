@@ -1,0 +1,192 @@
+package kvstore.etcd.server;
+
+import static kvstore.etcd.testing.Requests.all;
+import static kvstore.etcd.testing.Requests.bytes;
+import static kvstore.etcd.testing.Requests.compact;
+import static kvstore.etcd.testing.Requests.compare;
+import static kvstore.etcd.testing.Requests.delete;
+import static kvstore.etcd.testing.Requests.get;
+import static kvstore.etcd.testing.Requests.grant;
+import static kvstore.etcd.testing.Requests.op;
+import static kvstore.etcd.testing.Requests.put;
+import static kvstore.etcd.testing.Requests.revoke;
+import static kvstore.etcd.testing.Requests.txn;
+import static kvstore.etcd.testing.Requests.watch;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Clock;
+import java.util.List;
+import kvstore.cluster.node.NodeClient;
+import kvstore.cluster.node.TestCluster;
+import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.testing.EtcdClient;
+import kvstore.etcd.testing.EtcdCluster;
+import kvstore.etcd.testing.WatchClient;
+import kvstore.etcd.v3.AuthenticateRequest;
+import kvstore.etcd.v3.AuthenticateResponse;
+import kvstore.etcd.v3.Compare;
+import kvstore.etcd.v3.LeaseTimeToLiveRequest;
+import kvstore.etcd.v3.LockRequest;
+import kvstore.io.RealDisk;
+import kvstore.net.Login;
+import kvstore.net.link.BasicLogin;
+import kvstore.net.link.Encryption;
+import kvstore.production.certs.CertificateAuthority;
+import kvstore.production.certs.CertificateDirectories;
+import kvstore.production.settings.SettingsClient;
+import kvstore.production.users.Rights;
+import kvstore.production.users.Users;
+import kvstore.programs.Programs;
+import kvstore.repeat.LongTest;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** TLS, logins and permissions. */
+@LongTest
+class UsersIT {
+    @TempDir
+    static Path directory;
+
+    @AutoClose
+    private static EtcdCluster cluster;
+
+    private static CertificateDirectories certificates;
+    private static String url;
+
+    @BeforeAll
+    static void start() throws Exception {
+        certificates = new CertificateDirectories(directory.resolve("certs"), RealDisk.instance(), Clock.systemUTC());
+        var unused = certificates.begin();
+        certificates.forNode(List.of("127.0.0.1"), CertificateAuthority.USUAL_LIFE);
+        Encryption tls = Login.certificates(certificates.of("127.0.0.1")).encryption();
+        cluster = new EtcdCluster(directory, tls, TestCluster.STABLE).create(3).enable();
+        url = cluster.follower().server().url();
+    }
+
+    private static String addUser(Rights rights) throws Exception {
+        try (NodeClient admin = cluster.admin()) {
+            return new Users(new SettingsClient(admin)).add(rights);
+        }
+    }
+
+    /** Returns the rights to write the etcd keys under the user's name, and to read those under {@code shared/}. */
+    private static Rights ownKeys(String name) {
+        return new Rights(name, List.of(), List.of(), false, List.of(bytes("shared/")), List.of(bytes(name + "/")));
+    }
+
+    private static EtcdClient withCertificate(Rights rights) throws Exception {
+        addUser(rights);
+        certificates.forUser(rights.name(), CertificateAuthority.USUAL_LIFE);
+        return EtcdClient.to(url, Login.certificates(certificates.of(rights.name())));
+    }
+
+    private static EtcdClient anonymous(String at) throws IOException {
+        return EtcdClient.to(at, Login.certificates(certificates.of("127.0.0.1").resolve("ca.crt")));
+    }
+
+    private static void assertDenied(EtcdClient client, Message.Builder request) {
+        assertThatThrownBy(() -> client.call(request)).hasMessage("PERMISSION_DENIED: etcdserver: permission denied");
+    }
+
+    @Test
+    void userMayUseOnlyThePermittedPrefixes() throws Exception {
+        try (EtcdClient ann = withCertificate(ownKeys("ann"))) {
+            ann.call(put("ann/1", "x"), get("shared/"), delete("ann/"));
+
+            assertDenied(ann, put("shared/1", "x"));
+            assertDenied(ann, all());
+            assertDenied(ann, delete("ann/").setRangeEnd(KeySpan.ALL.end()));
+            assertDenied(ann, compact(1));
+            assertDenied(ann, LockRequest.newBuilder().setName(bytes("shared")));
+            assertDenied(ann, txn(put("ann/1", "x")).addFailure(op(txn(put("other", "x")))));
+            assertDenied(ann, txn().addCompare(compare("other", Compare.CompareTarget.VALUE)));
+        }
+    }
+
+    @Test
+    void rightsToTheMainKeysDoNotOpenTheEtcdKeys() throws Exception {
+        try (EtcdClient reader = withCertificate(new Rights("reader", List.of(), List.of(ByteString.EMPTY), false));
+                WatchClient watches = reader.watches()) {
+            assertDenied(reader, get("secret"));
+            assertDenied(reader, grant(0, 60));
+            assertThat(watches.create(watch("secret")).getCancelReason()).isEqualTo("etcdserver: permission denied");
+        }
+    }
+
+    @Test
+    void leaseWithTheKeysOfAnotherUserCannotBeRevokedOrListed() throws Exception {
+        cluster.leader().client().call(grant(5, 600), put("secret", "x").setLease(5));
+        try (EtcdClient bob = withCertificate(ownKeys("bob"))) {
+            assertDenied(bob, revoke(5));
+            assertDenied(bob, LeaseTimeToLiveRequest.newBuilder().setID(5).setKeys(true));
+        }
+    }
+
+    @Test
+    void tokenOfOneNodeIsAcceptedByAnotherUntilTheUserIsRemoved() throws Exception {
+        AuthenticateRequest.Builder login =
+                AuthenticateRequest.newBuilder().setName("cat").setPassword(addUser(ownKeys("cat")));
+        try (EtcdClient first = anonymous(url);
+                EtcdClient second = anonymous(cluster.leader().server().url());
+                NodeClient admin = cluster.admin()) {
+            EtcdClient cat = second.withHeader("token", ((AuthenticateResponse) first.call(login)).getToken());
+            cat.call(put("cat/1", "x"));
+
+            new Users(new SettingsClient(admin)).remove("cat");
+
+            assertThatThrownBy(() -> cat.call(get("cat/1"))).hasMessageContaining("invalid auth token");
+        }
+    }
+
+    @Test
+    void callerWithoutValidCredentialsGetsEtcdsErrors() throws Exception {
+        try (EtcdClient stranger = anonymous(url)) {
+            assertThatThrownBy(() -> stranger.call(get("a"))).hasMessageContaining("user name is empty");
+            assertThatThrownBy(() -> stranger.withHeader("token", "of.etcd").call(get("a")))
+                    .hasMessageContaining("invalid auth token");
+            assertThatThrownBy(() -> stranger.call(
+                            AuthenticateRequest.newBuilder().setName("ann").setPassword("wrong")))
+                    .hasMessageContaining("authentication failed");
+        }
+    }
+
+    @Test
+    void plaintextClientIsToldToUseTls() throws Exception {
+        try (EtcdClient plain = EtcdClient.to(url)) {
+            assertThatThrownBy(() -> plain.call(get("a"))).hasMessageContaining("only TLS");
+        }
+    }
+
+    @Test
+    void gatewayUsesTlsAndTokens() throws Exception {
+        Programs.require("curl", "the JSON gateway with TLS");
+        String token = BasicLogin.header("dan", addUser(ownKeys("dan")));
+
+        assertThat(curl("Authorization: " + token)).contains("\"revision\"");
+        assertThat(curl("Authorization;")).contains("user name is empty");
+    }
+
+    private static String curl(String header) throws Exception {
+        String authorities = certificates.of("127.0.0.1").resolve("ca.crt").toString();
+        return Programs.run(
+                directory,
+                "curl",
+                "-sS",
+                "--noproxy",
+                "*",
+                "--cacert",
+                authorities,
+                "-H",
+                header,
+                "-d",
+                "{\"key\":\"ZGFuLzE=\"}",
+                url + "/v3/kv/put");
+    }
+}

@@ -1,0 +1,171 @@
+package kvstore.etcd.testing;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import kvstore.cluster.contacts.ClusterTiming;
+import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.NodeClient;
+import kvstore.cluster.node.NodeName;
+import kvstore.cluster.node.NodeOptions;
+import kvstore.cluster.node.TestCluster;
+import kvstore.cluster.v1.Member;
+import kvstore.etcd.server.EtcdServer;
+import kvstore.io.DiskSpace;
+import kvstore.io.RealDisk;
+import kvstore.net.Login;
+import kvstore.net.link.Encryption;
+import kvstore.production.node.Supervision;
+import kvstore.production.settings.SettingsClient;
+import kvstore.waiting.Eventually;
+import kvstore.waiting.InParallel;
+
+/** Nodes in this process that serve the etcd API, each as {@code kv node} runs it. They are named n1, n2 and so on. */
+public final class EtcdCluster implements Closeable {
+    private static final long DISK_BYTES = 1L << 40;
+
+    private final Path directory;
+    private final Encryption encryption;
+    private final ClusterTiming timing;
+    private final Map<String, Running> running = new TreeMap<>();
+    private volatile long freeBytes = DISK_BYTES;
+
+    /** One node, with a client that has the node's own credentials. */
+    public record Running(ClusterNode node, Supervision supervision, EtcdServer server, EtcdClient client)
+            implements Closeable {
+        @Override
+        public void close() throws IOException {
+            try (node;
+                    supervision;
+                    server) {
+                client.close();
+            }
+        }
+    }
+
+    public EtcdCluster(Path directory, Encryption encryption, ClusterTiming timing) {
+        this.directory = directory;
+        this.encryption = encryption;
+        this.timing = timing;
+    }
+
+    /** Starts a cluster without TLS whose leader stays in place, and enables the API. */
+    public static EtcdCluster enabled(int size, Path directory) throws Exception {
+        return new EtcdCluster(directory, Encryption.NONE, TestCluster.STABLE)
+                .create(size)
+                .enable();
+    }
+
+    /** Starts the node that has been built in the directory n1. */
+    public static EtcdCluster continued(Path directory) throws Exception {
+        EtcdCluster cluster = new EtcdCluster(directory, Encryption.NONE, TestCluster.STABLE);
+        cluster.start("n1");
+        cluster.awaitReady();
+        return cluster;
+    }
+
+    public EtcdCluster create(int size) throws Exception {
+        List<Member> members = new ArrayList<>();
+        for (int i = 1; i <= size; i++) {
+            members.add(TestCluster.newMember("n" + i));
+        }
+        UUID cluster = UUID.randomUUID();
+        UUID group = UUID.randomUUID();
+        for (Member member : members) {
+            String name = NodeName.of(member.getId());
+            ClusterNode.create(directory.resolve(name), cluster, group, member, members, RealDisk.instance());
+            start(name);
+        }
+        awaitReady();
+        return this;
+    }
+
+    public EtcdCluster enable() throws Exception {
+        try (NodeClient admin = admin()) {
+            new SettingsClient(admin).enableEtcd();
+        }
+        return this;
+    }
+
+    private void awaitReady() throws Exception {
+        Eventually.isTrue(() -> running.values().stream()
+                .allMatch(one -> one.node.control().notReady().isEmpty()
+                        && !one.node.status().getGroups(0).getWithoutLog()));
+    }
+
+    public void start(String name) throws IOException {
+        Supervision supervision = new Supervision(encryption);
+        serve(name, ClusterNode.start(directory.resolve(name), options(supervision)), supervision);
+    }
+
+    private NodeOptions options(Supervision supervision) {
+        return NodeOptions.of(TestCluster.options())
+                .with(supervision.protection())
+                .withTiming(timing);
+    }
+
+    private void serve(String name, ClusterNode node, Supervision supervision) throws IOException {
+        node.allowExperiments(List.of());
+        supervision.lookAfter(node, () -> Optional.of(new DiskSpace(freeBytes, DISK_BYTES)));
+        EtcdServer server = EtcdServer.start(node, supervision, 0);
+        running.put(name, new Running(node, supervision, server, EtcdClient.to(server.url(), Login.of(encryption))));
+    }
+
+    public void stop(String name) throws IOException {
+        Objects.requireNonNull(running.remove(name), name).close();
+    }
+
+    public void fillDisks() {
+        freeBytes = 0;
+    }
+
+    public List<Running> nodes() {
+        return List.copyOf(running.values());
+    }
+
+    public Running node(String name) {
+        return Objects.requireNonNull(running.get(name), name);
+    }
+
+    public Running leader() throws Exception {
+        return Eventually.present(() -> nodes().stream()
+                .filter(one -> one.node.control().extension().leads())
+                .findFirst());
+    }
+
+    public Running follower() throws Exception {
+        Running leader = leader();
+        return nodes().stream().filter(one -> !one.equals(leader)).findFirst().orElseThrow();
+    }
+
+    /** Returns an administrative client for the leader. */
+    public NodeClient admin() throws Exception {
+        return new NodeClient(leader().node.address(), Login.of(encryption));
+    }
+
+    /** Partitions a node from all others, or heals that. */
+    public void isolate(Running node, boolean isolated) throws IOException {
+        for (Running one : nodes()) {
+            List<String> others = nodes().stream()
+                    .filter(other -> isolated && one.equals(node) != other.equals(node))
+                    .map(other -> other.node.status().getNode())
+                    .toList();
+            try (NodeClient admin = new NodeClient(one.node.address(), Login.of(encryption))) {
+                admin.cutOff(others);
+            }
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        InParallel.close(running.values());
+        running.clear();
+    }
+}
