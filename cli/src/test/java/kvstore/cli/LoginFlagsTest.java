@@ -31,7 +31,7 @@ class LoginFlagsTest {
             certs user admin                     | those of certificates
             users add shop --write shop:*        | without *
             users add a/b                        | a user's name has
-            cluster set disk-full 3%             | only disk-warn and disk-refuse
+            cluster set disk-full 3%             | only disk-warn, disk-refuse and etcd-history
             serve --plain-too                    | add --certs DIR
             node --new --log xml                 | text or json
             --connect 127.0.0.1 --user a get k   | KV_PASSWORD

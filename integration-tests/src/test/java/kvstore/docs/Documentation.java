@@ -61,6 +61,7 @@ final class Documentation {
                         "week9-cluster",
                         "week10-production",
                         "week11-transactions",
+                        "week12-etcd",
                         "benchmarks",
                         "crash-lab",
                         "site",

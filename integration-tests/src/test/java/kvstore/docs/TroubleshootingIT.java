@@ -34,6 +34,7 @@ class TroubleshootingIT {
             "week7-raft",
             "week9-cluster",
             "week10-production",
+            "week12-etcd",
             "cli",
             "course",
             "crash-lab",

@@ -30,7 +30,16 @@ public final class History {
      *
      * @param through the last revision that was examined
      */
-    public record Page(List<Event> events, long through) {}
+    public record Page(List<Event> events, long through) {
+        /** Returns the serialized size of the events. */
+        public long bytes() {
+            long bytes = 0;
+            for (Event event : events) {
+                bytes += event.getSerializedSize();
+            }
+            return bytes;
+        }
+    }
 
     private History(KeySpace keys, KeySpan span, boolean withPrevious) {
         this.keys = keys;

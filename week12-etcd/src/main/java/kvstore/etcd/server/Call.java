@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.v3.ResponseHeader;
 import kvstore.etcd.watch.Responder;
 import kvstore.net.Caller;
 import kvstore.net.link.Callbacks;
@@ -31,6 +32,7 @@ final class Call<R extends Message> implements Responder<R> {
     private final Caller caller;
     private final CallMemory.Reservation memory;
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
+    private ResponseHeader lastHeader = ResponseHeader.getDefaultInstance();
     private boolean hasSentHeaders;
 
     /** Receives the events of a call, on its thread. An exception fails the call. */
@@ -141,9 +143,22 @@ final class Call<R extends Message> implements Responder<R> {
     }
 
     @Override
+    public ResponseHeader header(long revision) {
+        if (lastHeader.getRevision() != revision) {
+            lastHeader = dispatcher.identity().header(revision);
+        }
+        return lastHeader;
+    }
+
+    /** Sends a response whose header has only the revision. */
+    void respond(R response) {
+        send(dispatcher.identity().stamp(response));
+    }
+
+    @Override
     public void send(R response) {
         sendHeaders();
-        transport.sendMessage(dispatcher.identity().stamp(response));
+        transport.sendMessage(response);
         memory.awaitClient();
     }
 

@@ -190,7 +190,7 @@ final class CoordinationService {
             call.checkRead(queue);
             if (!step.leader.isEmpty() && !step.leader.get(0).equals(lastSent)) {
                 lastSent = step.leader.get(0);
-                call.send(LeaderResponse.newBuilder()
+                call.respond(LeaderResponse.newBuilder()
                         .setHeader(KeySpace.header(step.revision))
                         .setKv(lastSent)
                         .build());

@@ -119,7 +119,7 @@ final class Dispatcher extends HandlerRegistry {
             call.budget().hold(CALL_BYTES + 2L * request.getSerializedSize()); // a copy is in the log entry
             call.when(service.call(request, call), response -> {
                 call.holdOnly(response.getSerializedSize());
-                call.send(response);
+                call.respond(response);
                 call.finish();
                 latencyOf(request).addSince(begun);
             });

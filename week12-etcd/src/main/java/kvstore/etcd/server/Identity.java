@@ -15,10 +15,10 @@ final class Identity {
     private final long clusterId;
     private final long memberId;
     private final LongSupplier term;
-    private volatile Stamp stamp = new Stamp(-1, ByteString.EMPTY);
+    private volatile Stamp stamp = new Stamp(ResponseHeader.getDefaultInstance(), ByteString.EMPTY);
 
-    /** @param bytes the encoding of a response that has only a header with the IDs and the term */
-    private record Stamp(long term, ByteString bytes) {}
+    /** @param bytes the encoding of a response that has only this header */
+    private record Stamp(ResponseHeader header, ByteString bytes) {}
 
     Identity(NodeStatus node, LongSupplier term) {
         this.clusterId = idOf(node.getCluster());
@@ -31,6 +31,28 @@ final class Identity {
         return UUID.nameUUIDFromBytes(id.getBytes(StandardCharsets.UTF_8)).getMostSignificantBits() >>> 1;
     }
 
+    /** Returns the header for a revision. */
+    ResponseHeader header(long revision) {
+        return current().header.toBuilder().setRevision(revision).build();
+    }
+
+    private Stamp current() {
+        Stamp current = stamp;
+        long now = term.getAsLong();
+        if (current.bytes.isEmpty() || current.header.getRaftTerm() != now) {
+            ResponseHeader header = ResponseHeader.newBuilder()
+                    .setClusterId(clusterId)
+                    .setMemberId(memberId)
+                    .setRaftTerm(now)
+                    .build();
+            current = new Stamp(
+                    header,
+                    CompactionResponse.newBuilder().setHeader(header).build().toByteString());
+            stamp = current;
+        }
+        return current;
+    }
+
     long memberId() {
         return memberId;
     }
@@ -38,21 +60,8 @@ final class Identity {
     /** Adds the IDs and the Raft term to a response of any type. Each has its header in field 1, so they can be merged. */
     @SuppressWarnings("unchecked") // a message's builder builds the same type
     <R extends Message> R stamp(R response) {
-        Stamp current = stamp;
-        long now = term.getAsLong();
-        if (current.term != now) {
-            ResponseHeader header = ResponseHeader.newBuilder()
-                    .setClusterId(clusterId)
-                    .setMemberId(memberId)
-                    .setRaftTerm(now)
-                    .build();
-            current = new Stamp(
-                    now,
-                    CompactionResponse.newBuilder().setHeader(header).build().toByteString());
-            stamp = current;
-        }
         try {
-            return (R) response.toBuilder().mergeFrom(current.bytes).build();
+            return (R) response.toBuilder().mergeFrom(current().bytes).build();
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("not an etcd response: " + response.getClass(), e);
         }

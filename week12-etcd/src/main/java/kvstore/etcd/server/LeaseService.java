@@ -76,7 +76,7 @@ final class LeaseService {
         @Override
         public void onReady() {
             while (!inFlight.isEmpty() && inFlight.element().isDone()) {
-                call.send(inFlight.remove().join());
+                call.respond(inFlight.remove().join());
             }
             if (isHalfClosed && inFlight.isEmpty()) {
                 call.finish();

@@ -4,6 +4,7 @@ import java.util.concurrent.Executor;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.v3.ResponseHeader;
 
 /**
  * The server's side of a streaming call.
@@ -15,6 +16,10 @@ public interface Responder<R> extends Executor {
     /** Returns whether the client has read nearly all earlier responses. */
     boolean isReady();
 
+    /** Returns a complete header, which the responses of many watches can share. */
+    ResponseHeader header(long revision);
+
+    /** Sends a response whose header is from {@link #header}. */
     void send(R response);
 
     /** Lets the transport deliver one more request. */

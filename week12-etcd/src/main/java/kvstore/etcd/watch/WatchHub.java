@@ -59,6 +59,11 @@ public final class WatchHub {
     /** The last revision of which all subscriptions have been notified. */
     private long revision;
 
+    /** The latest result of {@link #cached}. Watches of one span are woken together, and need the same page. */
+    private @Nullable Lookup lastLookup;
+
+    private record Lookup(KeySpan span, long from, History.Page page) {}
+
     /** A position in the history of a span. Its fields are guarded by the hub. */
     public static final class Subscription {
         private final KeySpan span;
@@ -141,6 +146,15 @@ public final class WatchHub {
         if (subscription.next < cachedFrom) {
             return null;
         }
+        Lookup last = lastLookup;
+        if (last == null || last.from != subscription.next || !last.span.equals(subscription.span)) {
+            last = new Lookup(subscription.span, subscription.next, filterCache(subscription));
+            lastLookup = last;
+        }
+        return last.page;
+    }
+
+    private History.Page filterCache(Subscription subscription) {
         List<Event> events = new ArrayList<>();
         long bytes = 0;
         for (Map.Entry<Long, List<Event>> next :
@@ -282,6 +296,7 @@ public final class WatchHub {
 
     private void advanceTo(long target) {
         revision = target;
+        lastLookup = null;
         awaitingAdvance.forEach(Runnable::run);
         awaitingAdvance.clear();
     }

@@ -16,9 +16,7 @@ import java.util.function.BooleanSupplier;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.History;
-import kvstore.etcd.mvcc.KeySpace;
 import kvstore.etcd.mvcc.KeySpan;
-import kvstore.etcd.v3.Event;
 import kvstore.etcd.v3.WatchCreateRequest;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
@@ -101,10 +99,11 @@ public final class WatchStream {
                 schedule();
             }));
             watchers.put(watcher.id, watcher);
-            client.send(watcher.response(current).setCreated(true).build());
+            client.send(
+                    watcher.response(client.header(current)).setCreated(true).build());
         } catch (EtcdException e) {
             client.send(WatchResponse.newBuilder()
-                    .setHeader(KeySpace.header(current))
+                    .setHeader(client.header(current))
                     .setWatchId(NO_ID)
                     .setCreated(true)
                     .setCanceled(true)
@@ -140,7 +139,7 @@ public final class WatchStream {
         watchers.remove(watcher.id);
         hub.unsubscribe(Objects.requireNonNull(subscriptions.remove(watcher)));
         due.remove(watcher);
-        client.send(watcher.response(replica.revision())
+        client.send(watcher.response(client.header(replica.revision()))
                 .setCanceled(true)
                 .setCompactRevision(compactRevision)
                 .setCancelReason(reason)
@@ -191,10 +190,7 @@ public final class WatchStream {
             return true;
         }
         try {
-            client.budget()
-                    .hold(page.events().stream()
-                            .mapToLong(Event::getSerializedSize)
-                            .sum());
+            client.budget().hold(page.bytes());
             deliver(watcher, page);
             return true;
         } catch (EtcdException e) {
@@ -256,7 +252,7 @@ public final class WatchStream {
         if (!isAuthorized(watcher)) {
             return;
         }
-        for (WatchResponse response : watcher.responses(page)) {
+        for (WatchResponse response : watcher.responses(page, client.header(page.through()))) {
             watcher.isIdle = false;
             client.send(response);
         }
@@ -287,7 +283,7 @@ public final class WatchStream {
         if (reached.isPresent()) {
             progressWanted = 0;
             client.send(WatchResponse.newBuilder()
-                    .setHeader(KeySpace.header(reached.getAsLong()))
+                    .setHeader(client.header(reached.getAsLong()))
                     .setWatchId(NO_ID)
                     .build());
         }
@@ -298,8 +294,8 @@ public final class WatchStream {
         for (Watcher watcher : List.copyOf(watchers.values())) {
             if (client.isReady() && isAuthorized(watcher) && watcher.wantsProgress && watcher.isIdle) {
                 hub.progress(List.of(Objects.requireNonNull(subscriptions.get(watcher))), 0, wakeUp)
-                        .ifPresent(revision ->
-                                client.send(watcher.response(revision).build()));
+                        .ifPresent(revision -> client.send(
+                                watcher.response(client.header(revision)).build()));
             }
             watcher.isIdle = true;
         }

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import kvstore.etcd.mvcc.EtcdLimits;
 import kvstore.etcd.mvcc.History;
-import kvstore.etcd.mvcc.KeySpace;
 import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.v3.Event;
+import kvstore.etcd.v3.ResponseHeader;
 import kvstore.etcd.v3.WatchCreateRequest;
 import kvstore.etcd.v3.WatchResponse;
 
@@ -38,14 +38,14 @@ final class Watcher {
     }
 
     /** Returns a response of this watch that has no events yet. */
-    WatchResponse.Builder response(long revision) {
-        return WatchResponse.newBuilder().setHeader(KeySpace.header(revision)).setWatchId(id);
+    WatchResponse.Builder response(ResponseHeader header) {
+        return WatchResponse.newBuilder().setHeader(header).setWatchId(id);
     }
 
     /** Returns the responses for a page: none if all its events are filtered out, and several only as fragments. */
-    List<WatchResponse> responses(History.Page page) {
+    List<WatchResponse> responses(History.Page page, ResponseHeader header) {
         List<WatchResponse> responses = new ArrayList<>(1);
-        WatchResponse.Builder response = response(page.through());
+        WatchResponse.Builder response = response(header);
         long bytes = 0;
         for (Event event : page.events()) {
             if (event.getType() == Event.EventType.PUT ? withPuts : withDeletions) {
@@ -54,7 +54,7 @@ final class Watcher {
                         : event;
                 if (allowsFragments && bytes > 0 && bytes + sent.getSerializedSize() > EtcdLimits.MAX_REQUEST_BYTES) {
                     responses.add(response.setFragment(true).build());
-                    response = response(page.through());
+                    response = response(header);
                     bytes = 0;
                 }
                 response.addEvents(sent);

@@ -15,9 +15,11 @@ import java.util.List;
 import java.util.Queue;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.KeySpace;
 import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.testing.Requests;
+import kvstore.etcd.v3.ResponseHeader;
 import kvstore.etcd.v3.WatchProgressRequest;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
@@ -66,6 +68,11 @@ class WatchStreamTest {
         @Override
         public boolean isReady() {
             return isReading;
+        }
+
+        @Override
+        public ResponseHeader header(long revision) {
+            return KeySpace.header(revision);
         }
 
         @Override

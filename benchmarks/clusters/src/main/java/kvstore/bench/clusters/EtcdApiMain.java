@@ -22,8 +22,8 @@ public final class EtcdApiMain {
     private static final int IN_FLIGHT = 64;
     private static final int WATCHERS = 1_000;
 
-    /** Enough for the JIT compilers of four JVMs on two processors. */
-    private static final int WARM_UP_ROUNDS = 3;
+    /** Enough for the JIT compilers of four JVMs on two processors. etcd takes part in the last one. */
+    private static final int WARM_UP_ROUNDS = 6;
 
     private EtcdApiMain() {}
 
@@ -69,7 +69,7 @@ public final class EtcdApiMain {
                 for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
                     for (Map.Entry<String, Workload> row : workloads().entrySet()) {
                         for (EtcdApiClient client :
-                                round < 0 ? List.of(ours) : StoreRound.order(List.of(ours, etcd), round)) {
+                                round < -1 ? List.of(ours) : StoreRound.order(List.of(ours, etcd), round)) {
                             double rate = row.getValue().run(client, time);
                             System.err.printf(
                                     Locale.ROOT,
