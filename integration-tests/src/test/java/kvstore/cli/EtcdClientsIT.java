@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import kvstore.ports.FreePorts;
 import kvstore.programs.Programs;
@@ -121,22 +120,23 @@ class EtcdClientsIT {
             Programs.skip("Patroni", "there is no " + POSTGRESQL + "; integration-tests/install-tools installs it");
         }
         Files.setPosixFilePermissions(home, PosixFilePermissions.fromString("rwxrwxrwx")); // for the user postgres
-        Map<String, Integer> ports = Map.of("pg1", FreePorts.one(), "pg2", FreePorts.one());
+        int first = FreePorts.one();
+        int second = FreePorts.one();
         try (Daemons daemons = new Daemons(home)) {
             try {
-                daemons.start("pg1", patroni(home, "pg1", ports.get("pg1")));
-                daemons.await("pg1", () -> sql(home, ports.get("pg1"), "create table fruit as select 'fig' as name"));
-                daemons.start("pg2", patroni(home, "pg2", ports.get("pg2")));
-                daemons.await("pg2", () -> sql(home, ports.get("pg2"), "select from fruit"));
+                daemons.start("pg1", patroni(home, "pg1", first));
+                daemons.await("pg1", () -> sql(home, first, "create table fruit as select 'fig' as name"));
+                daemons.start("pg2", patroni(home, "pg2", second));
+                daemons.await("pg2", () -> sql(home, second, "select from fruit"));
                 daemons.await("pg2", () -> daemons.log("pg2").contains("following a leader (pg1)"));
 
                 daemons.kill("pg1", postmaster(home, "pg1"));
 
-                daemons.await("pg2", () -> sql(home, ports.get("pg2"), "insert into fruit values ('plum')"));
+                daemons.await("pg2", () -> sql(home, second, "insert into fruit values ('plum')"));
                 assertThat(run(etcdctl("get", "/service/shop/leader", "--print-value-only")))
                         .isEqualTo("pg2\n");
             } finally {
-                for (String name : ports.keySet()) {
+                for (String name : List.of("pg1", "pg2")) {
                     Stream.of(postmaster(home, name)).forEach(ProcessHandle::destroyForcibly);
                 }
             }

@@ -50,9 +50,7 @@ final class StoredKeys {
     /** Truncates a key that is too long to exist, but not so far that it compares differently with any stored key. */
     static byte[] head(ByteString key) {
         int length = Math.min(key.size(), EtcdLimits.MAX_KEY_BYTES + 1);
-        ByteBuffer stored = start(HEAD, length);
-        key.substring(0, length).copyTo(stored);
-        return stored.array();
+        return endingWith(start(HEAD, length).array(), key.substring(0, length));
     }
 
     static byte[] change(long revision, int position) {
@@ -71,9 +69,13 @@ final class StoredKeys {
     }
 
     static byte[] attachment(long lease, ByteString key) {
-        ByteBuffer stored = start(ATTACHMENT, Long.BYTES + key.size()).putLong(lease);
-        key.copyTo(stored);
-        return stored.array();
+        return endingWith(
+                start(ATTACHMENT, Long.BYTES + key.size()).putLong(lease).array(), key);
+    }
+
+    private static byte[] endingWith(byte[] stored, ByteString key) {
+        key.copyTo(stored, stored.length - key.size());
+        return stored;
     }
 
     static byte[] deadline(long millis, long lease) {

@@ -186,14 +186,14 @@ final class Backend implements Replica, Closeable {
         run(attempt, isIdempotent, result);
         return result.isDone()
                 ? result
-                : result.orTimeout(timeoutNanos, TimeUnit.NANOSECONDS).exceptionally(this::explain);
+                : result.orTimeout(timeoutNanos, TimeUnit.NANOSECONDS)
+                        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(failure)));
     }
 
-    private <T> T explain(Throwable failure) {
-        if (failure instanceof TimeoutException) {
-            throw (host.leader().isEmpty() ? EtcdError.NO_LEADER : EtcdError.TIMEOUT).exception();
-        }
-        throw new CompletionException(failure);
+    private Throwable explain(Throwable failure) {
+        return failure instanceof TimeoutException
+                ? (host.leader().isEmpty() ? EtcdError.NO_LEADER : EtcdError.TIMEOUT).exception()
+                : failure;
     }
 
     private <T> void run(Supplier<CompletableFuture<T>> attempt, boolean isIdempotent, CompletableFuture<T> result) {

@@ -223,7 +223,7 @@ public final class RandomRequests {
     }
 
     private long leaseId() {
-        long id = 1 + random.nextInt(LEASES);
+        long id = 1L + random.nextInt(LEASES);
         return id == LEASES ? -id : id;
     }
 

@@ -38,7 +38,7 @@ public final class Requests {
         return text.endsWith("/") ? KeySpan.prefix(bytes(text)) : KeySpan.only(bytes(text));
     }
 
-    /** @param keys one key, or a prefix that ends with a slash */
+    /** Returns a read of one key, or of a prefix that ends with a slash. */
     public static RangeRequest.Builder get(String keys) {
         return RangeRequest.newBuilder()
                 .setKey(span(keys).key())
