@@ -13,10 +13,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.KeyPairGenerator;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -73,6 +75,16 @@ final class Kubernetes implements AutoCloseable {
                 .sslContext(tls)
                 .proxy(HttpClient.Builder.NO_PROXY)
                 .build();
+        byte[] accountKey = KeyPairGenerator.getInstance("RSA")
+                .generateKeyPair()
+                .getPrivate()
+                .getEncoded();
+        Files.write(
+                directory.resolve("accounts.key"),
+                List.of(
+                        "-----BEGIN PRIVATE KEY-----",
+                        Base64.getMimeEncoder().encodeToString(accountKey),
+                        "-----END PRIVATE KEY-----"));
         Files.writeString(directory.resolve("tokens"), token + ",admin,admin,system:masters\n");
         Files.writeString(directory.resolve("kubeconfig"), """
                 {"apiVersion": "v1", "kind": "Config", "current-context": "test",
@@ -95,7 +107,6 @@ final class Kubernetes implements AutoCloseable {
             daemons.kill(SERVER);
         }
         isStarted = true;
-        Path key = certificates.resolve("127.0.0.1/tls.key");
         List<String> command = new ArrayList<>(List.of(
                 PROGRAMS.resolve(SERVER).toString(),
                 "--etcd-servers=" + String.join(",", etcd),
@@ -107,11 +118,11 @@ final class Kubernetes implements AutoCloseable {
                 "--secure-port=" + port,
                 "--endpoint-reconciler-type=none",
                 "--tls-cert-file=" + certificates.resolve("127.0.0.1/tls.crt"),
-                "--tls-private-key-file=" + key,
+                "--tls-private-key-file=" + certificates.resolve("127.0.0.1/tls.key"),
                 "--token-auth-file=tokens",
                 "--service-account-issuer=https://127.0.0.1",
-                "--service-account-key-file=" + key,
-                "--service-account-signing-key-file=" + key,
+                "--service-account-key-file=accounts.key",
+                "--service-account-signing-key-file=accounts.key",
                 "--service-cluster-ip-range=192.0.2.0/24", // reserved for documentation; nothing connects to it
                 "--disable-admission-plugins=ServiceAccount",
                 "--event-ttl=" + EVENT_TTL.toSeconds() + "s"));

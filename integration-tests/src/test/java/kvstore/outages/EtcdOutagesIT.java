@@ -71,6 +71,6 @@ class EtcdOutagesIT {
         }
         assertThat(expiries).isPositive();
         assertThat(cluster.checksums()).hasSize(1);
-        System.out.printf("the etcd API: %d calls, %d expired leases, %s%n", calls, expiries, outages);
+        System.out.println("the etcd API: " + calls + " calls, " + expiries + " expired leases, " + outages);
     }
 }
