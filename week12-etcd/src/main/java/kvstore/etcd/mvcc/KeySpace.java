@@ -130,7 +130,7 @@ public final class KeySpace {
     }
 
     private boolean visit(ByteString key, KeyVersion head, long revision, KeyVisitor visitor) throws IOException {
-        KeyVersion version = versionAt(head, revision);
+        KeyVersion version = revision == LATEST ? head : versionAt(head, revision);
         return !isLive(version) || visitor.visit(key, version);
     }
 
