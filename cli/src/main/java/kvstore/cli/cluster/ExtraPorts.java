@@ -7,8 +7,8 @@ import java.util.List;
 import kvstore.net.Address;
 
 /**
- * The Redis, etcd or HTTP ports of a local cluster, at a fixed offset from each node's client port. Unless the user chose the
- * ports, a node whose port is in use runs without that protocol.
+ * The Redis, etcd or HTTP ports of a local cluster, at a fixed offset from each node's client port. Unless the user
+ * chose the ports, a node whose port is in use runs without that protocol.
  */
 final class ExtraPorts {
     private final String protocol;

@@ -38,7 +38,8 @@ import kvstore.io.Disk;
  *     release refuses the backup instead of restoring it without those keys
  */
 record Backup(UUID cluster, String software, List<Group> groups, boolean hasEtcd) {
-    private static final int FORMAT_VERSION = 2;
+    private static final int WITH_ETCD = 2;
+    private static final int FORMAT_VERSION = WITH_ETCD;
     private static final int MAX_BYTES = 256 << 20;
     private static final Pattern FORMAT = Pattern.compile("kvstore backup format ([0-9]{1,9})\n.*", Pattern.DOTALL);
     private static final String UUID_FORM = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
@@ -102,7 +103,7 @@ record Backup(UUID cluster, String software, List<Group> groups, boolean hasEtcd
     }
 
     byte[] encode() {
-        StringBuilder lines = new StringBuilder("kvstore backup format " + (hasEtcd ? FORMAT_VERSION : 1) + "\ncluster "
+        StringBuilder lines = new StringBuilder("kvstore backup format " + (hasEtcd ? WITH_ETCD : 1) + "\ncluster "
                 + cluster + "\nsoftware " + software + "\n");
         for (Group group : groups) {
             lines.append("group ")
@@ -144,7 +145,7 @@ record Backup(UUID cluster, String software, List<Group> groups, boolean hasEtcd
                 UUID.fromString(parts.group(1)),
                 parts.group(2),
                 groups(path, parts.group(3)),
-                text.startsWith("kvstore backup format " + FORMAT_VERSION));
+                text.startsWith("kvstore backup format " + WITH_ETCD));
     }
 
     private static List<Group> groups(Path path, String lines) throws CorruptionException {

@@ -130,6 +130,7 @@ public final class KeySpace {
     }
 
     private boolean visit(ByteString key, KeyVersion head, long revision, KeyVisitor visitor) throws IOException {
+        // Writes need no past version, so the exercise "put" can be solved before "version-at".
         KeyVersion version = revision == LATEST ? head : versionAt(head, revision);
         return !isLive(version) || visitor.visit(key, version);
     }

@@ -36,6 +36,7 @@ import kvstore.etcd.v3.TxnResponse;
 import kvstore.etcd.watch.Replica;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.Failures;
 import kvstore.net.link.Workers;
 import kvstore.net.v1.Failure.Reason;
 
@@ -204,7 +205,7 @@ final class Backend implements Replica, Closeable {
             return;
         }
         Callbacks.whenDone(attempt.get(), result, (value, failure) -> {
-            Throwable cause = failure == null ? null : causeOf(failure);
+            Throwable cause = failure == null ? null : Failures.unwrap(failure);
             Reason reason = cause instanceof RefusedException refused ? refused.reason() : null;
             if (cause == null) {
                 result.complete(value);
@@ -217,10 +218,6 @@ final class Backend implements Replica, Closeable {
                         (reason == Reason.DISK_FULL ? EtcdError.NO_SPACE : EtcdError.LEADER_FAILED).exception());
             }
         });
-    }
-
-    static Throwable causeOf(Throwable failure) {
-        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 
     @Override

@@ -26,6 +26,7 @@ import kvstore.io.Reasons;
 import kvstore.net.Caller;
 import kvstore.net.Durations;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.production.metrics.RequestMetrics;
 import kvstore.production.node.Supervision;
@@ -227,7 +228,7 @@ final class Dispatcher extends HandlerRegistry {
 
     /** Counts a failure, and returns the status for the client. */
     Status report(Throwable failure) {
-        Throwable cause = Backend.causeOf(failure);
+        Throwable cause = Failures.unwrap(failure);
         if (cause instanceof RejectedExecutionException) {
             cause = EtcdError.STOPPED.exception();
         }

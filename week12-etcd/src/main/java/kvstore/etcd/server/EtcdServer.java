@@ -22,6 +22,7 @@ import kvstore.etcd.v3.CompactionResponse;
 import kvstore.etcd.watch.WatchHub;
 import kvstore.net.Address;
 import kvstore.net.link.Encryption;
+import kvstore.net.link.Failures;
 import kvstore.net.link.GrpcHttpPort;
 import kvstore.net.link.Workers;
 import kvstore.production.node.Supervision;
@@ -123,7 +124,7 @@ public final class EtcdServer implements Closeable {
             boolean wasDoneByAnother =
                     e.getCause() instanceof EtcdException rejected && rejected.is(EtcdError.COMPACTED);
             if (!wasDoneByAnother) {
-                throw new IOException(Backend.causeOf(e).getMessage(), e);
+                throw new IOException(Failures.unwrap(e).getMessage(), e);
             }
         }
     }

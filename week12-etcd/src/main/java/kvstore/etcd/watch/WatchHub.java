@@ -215,8 +215,7 @@ public final class WatchHub {
             try {
                 publish(from, replica.read(new CacheBudget(), keys -> History.read(keys, KeySpan.ALL, from, true)));
             } catch (IOException | RuntimeException e) {
-                // A revision is too large to cache, or compacted. Each watch reads for itself and reports its own
-                // error.
+                // A revision is compacted or too large to cache. Each watch reads it and reports its own error.
                 LOG.debug("revisions {} to {} are not cached", from, applied, e);
                 skipTo(applied);
             }

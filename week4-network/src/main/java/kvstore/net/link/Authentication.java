@@ -123,7 +123,7 @@ public final class Authentication implements ServerInterceptor {
     /** Limits the memory that unauthenticated callers can consume, if TLS is enabled. */
     ServerBuilder<?> limitStrangers(ServerBuilder<?> server) {
         return protection.encryption().isOn()
-                ? server.addStreamTracerFactory(new HealthCheckLimits(this::connectionOf))
+                ? server.addStreamTracerFactory(new UnauthenticatedCallLimits(this::connectionOf))
                 : server;
     }
 

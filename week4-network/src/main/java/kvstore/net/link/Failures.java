@@ -72,7 +72,8 @@ public class Failures {
         };
     }
 
-    private static Throwable unwrap(Throwable thrown) {
+    /** Returns the failure of a future without the {@link CompletionException} that a dependent stage adds. */
+    public static Throwable unwrap(Throwable thrown) {
         return thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
     }
 

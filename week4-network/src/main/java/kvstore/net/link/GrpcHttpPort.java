@@ -72,8 +72,8 @@ public final class GrpcHttpPort implements Closeable {
         this.http = protocol.http;
         this.loops =
                 NetworkThread.group(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), "kv-" + protocol.name);
-        // gRPC's handshake timeout and pings would close HTTP/1 connections. HttpDetector and TCP keepalive replace
-        // them.
+        // gRPC's handshake timeout and pings would close HTTP/1 connections.
+        // HttpDetector and TCP keepalive replace them.
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
@@ -89,7 +89,7 @@ public final class GrpcHttpPort implements Closeable {
                 .directExecutor();
         for (String methods : protocol.openMethods) {
             builder.addStreamTracerFactory(
-                    new HealthCheckLimits(call -> call.get(CONNECTION), methods, MAX_OPEN_REQUEST_BYTES));
+                    new UnauthenticatedCallLimits(call -> call.get(CONNECTION), methods, MAX_OPEN_REQUEST_BYTES));
         }
         this.server = builder.build();
         try {

@@ -26,8 +26,8 @@ import kvstore.net.v1.Write;
  * Reads and changes a cluster's {@link Settings} for an operator.
  *
  * <p>An older release cannot read a log with settings, transactions or etcd commands. The first of each is therefore
- * written only after every member has reported support. Each node then raises its directory's format, so that an older release refuses to
- * start with a clear error.
+ * written only after every member has reported support. Each node then raises its directory's format, so that an older
+ * release refuses to start with a clear error.
  *
  * <p><b>Threads.</b> Thread-safe; the methods block.
  */

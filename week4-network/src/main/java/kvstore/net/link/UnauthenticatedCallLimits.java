@@ -11,30 +11,34 @@ import kvstore.net.Guard;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the memory used by health checks, which are unauthenticated. gRPC has a single message size limit for all
- * calls, sized for the largest value. This class closes a connection whose health checks are too large or too numerous.
+ * Limits the memory used by calls that need no credentials, such as health checks. gRPC has a single message size limit
+ * for all calls, sized for the largest value. This class closes a connection if such calls are too large or too numerous.
  *
  * <p><b>Threads.</b> Any.
  */
-final class HealthCheckLimits extends ServerStreamTracer.Factory {
-    /** The limit on the wire. A request holds only a service name, but a compressed one may expand a thousandfold. */
-    private static final int MAX_BYTES = 128;
+final class UnauthenticatedCallLimits extends ServerStreamTracer.Factory {
+    /** The limit on the wire. A health check holds only a name, but a compressed one may expand a thousandfold. */
+    private static final int MAX_HEALTH_CHECK_BYTES = 128;
 
     private static final int MAX_CALLS = 100;
-    private static final AttributeKey<Integer> CALLS = AttributeKey.valueOf("kvstore.health-checks");
+    private static final AttributeKey<Integer> CALLS = AttributeKey.valueOf("kvstore.unauthenticated-calls");
     private static final ServerStreamTracer NO_LIMIT = new ServerStreamTracer() {};
 
     private final Function<Attributes, @Nullable Channel> connections;
     private final String methods;
     private final int maxBytes;
 
-    /** @param connections returns the connection of a call, or {@code null} if it is closed */
-    HealthCheckLimits(Function<Attributes, @Nullable Channel> connections) {
-        this(connections, Guard.HEALTH, MAX_BYTES);
+    /**
+     * Limits health checks.
+     *
+     * @param connections returns the connection of a call, or {@code null} if it is closed
+     */
+    UnauthenticatedCallLimits(Function<Attributes, @Nullable Channel> connections) {
+        this(connections, Guard.HEALTH, MAX_HEALTH_CHECK_BYTES);
     }
 
-    /** Applies the same limits to other unauthenticated calls, whose method names have the given prefix. */
-    HealthCheckLimits(Function<Attributes, @Nullable Channel> connections, String methods, int maxBytes) {
+    /** Limits the calls whose method names have the given prefix. */
+    UnauthenticatedCallLimits(Function<Attributes, @Nullable Channel> connections, String methods, int maxBytes) {
         this.connections = connections;
         this.methods = methods;
         this.maxBytes = maxBytes;
@@ -45,7 +49,7 @@ final class HealthCheckLimits extends ServerStreamTracer.Factory {
         return method.startsWith(methods) ? new Check() : NO_LIMIT;
     }
 
-    /** The tracer of one health check. Runs on the connection's network thread. */
+    /** The tracer of one call. Runs on the connection's network thread. */
     private final class Check extends ServerStreamTracer {
         private @Nullable Channel connection;
         private long bytes;
