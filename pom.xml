@@ -22,6 +22,7 @@
     <module>week9-cluster</module>
     <module>week10-production</module>
     <module>week11-transactions</module>
+    <module>etcd-protocol</module>
     <module>week12-etcd</module>
     <module>embedded</module>
     <module>client</module>
@@ -167,6 +168,11 @@
       <dependency>
         <groupId>kvstore</groupId>
         <artifactId>week10-production</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>etcd-protocol</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -26,6 +26,10 @@
       <groupId>kvstore</groupId>
       <artifactId>week10-production</artifactId>
     </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>etcd-protocol</artifactId>
+    </dependency>
     <!-- The JSON mapping of the gateway. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
@@ -50,18 +54,6 @@
           <execution>
             <id>test-class-path</id>
             <phase>generate-test-resources</phase>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>protocol</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
           </execution>
         </executions>
       </plugin>
