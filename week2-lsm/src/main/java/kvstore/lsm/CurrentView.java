@@ -38,7 +38,7 @@ final class CurrentView {
         }
     }
 
-    /** Returns the current view without retaining it. The caller must not read its table files. */
+    /** Returns the current view without retaining it. The caller must not read its entries. */
     ReadView peek() {
         return view;
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An immutable, reference-counted view of the store (a SuperVersion in RocksDB): the active memtable, the frozen
  * memtables and the tables, each newest first. When the view has been replaced and its last reader releases it, it
- * releases its tables.
+ * releases its memtables and tables.
  *
  * <p>A reader must acquire the view before it reads the visible sequence number. In the opposite order it might look
  * for old versions in a view whose memtables have already been flushed, and tables keep only the newest version.
@@ -51,6 +51,10 @@ final class ReadView {
         this.tables = tables;
         this.flushedOperation = flushedOperation;
         tables.retain();
+        active.retain();
+        for (FrozenMemtable full : frozen) {
+            full.memtable().retain();
+        }
     }
 
     /** Returns the view that results from freezing the active memtable. */
@@ -91,6 +95,10 @@ final class ReadView {
     void release() {
         if (references.decrementAndGet() == 0) {
             tables.release();
+            active.release();
+            for (FrozenMemtable full : frozen) {
+                full.memtable().release();
+            }
             if (released != null) {
                 released.run();
             }

@@ -74,8 +74,11 @@ abstract class Arena {
     /** Allocates the array of a chunk and registers it for the address. Called under the lock. */
     abstract void addChunk(int address, int units);
 
+    /** Returns the full chunks to their {@link ChunkPool}. No address of this arena may be used afterwards. */
+    abstract void recycle();
+
     /**
-     * Allocates one or more zero-filled units and returns their address.
+     * Allocates one or more units and returns their address.
      *
      * @throws IllegalStateException if the address space is exhausted
      */

@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
- * An arena of ints, for all data that threads link concurrently. JDK 22 and later support atomic access to the elements
+ * An arena of zero-filled ints, for all data that threads link concurrently. JDK 22 and later support atomic access to the elements
  * of an {@code int[]}, but no longer to ints within a {@code byte[]}.
  *
  * <p><b>Threads.</b> Chunks are looked up through a plain field. That is safe because a thread that reads an address
@@ -19,6 +19,8 @@ final class IntArena extends Arena {
     private static final int HEADER = HEADER_BYTES / Integer.BYTES;
     private static final int FULL_SHIFT = Integer.numberOfTrailingZeros(FULL_CHUNK);
     private static final int FIRST_LEADING_ZEROS = Integer.numberOfLeadingZeros(FIRST_CHUNK);
+    private static final int POOLED_LENGTH = FULL_CHUNK - HEADER;
+    private static final ChunkPool<int[]> POOL = new ChunkPool<>();
 
     private int[][] chunks = new int[SMALL_CHUNKS][];
 
@@ -69,7 +71,22 @@ final class IntArena extends Arena {
         if (slot >= chunks.length) {
             chunks = Arrays.copyOf(chunks, Math.max(2 * chunks.length, slot + 1));
         }
-        chunks[slot] = new int[units];
+        int[] reused = units == POOLED_LENGTH ? POOL.poll() : null;
+        if (reused != null) {
+            Arrays.fill(reused, 0); // a new node's links must be null
+        }
+        chunks[slot] = reused == null ? new int[units] : reused;
+    }
+
+    @Override
+    void recycle() {
+        int[][] used = chunks;
+        chunks = new int[0][];
+        for (int[] chunk : used) {
+            if (chunk != null && chunk.length == POOLED_LENGTH) {
+                POOL.add(chunk);
+            }
+        }
     }
 
     private static int slot(int address) {

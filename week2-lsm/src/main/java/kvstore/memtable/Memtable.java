@@ -1,5 +1,6 @@
 package kvstore.memtable;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.explain.Trace;
@@ -34,6 +35,7 @@ public final class Memtable implements VersionSink {
     private final SkipList list;
     private final ReadLane lane;
     private final KeyFilter filter;
+    private final AtomicInteger references = new AtomicInteger();
 
     public Memtable() {
         this(KeyFilter.NONE);
@@ -165,6 +167,22 @@ public final class Memtable implements VersionSink {
     public RangeTombstones deletedRanges(long sequence) {
         MemtableRanges.Version deleted = ranges.at(sequence);
         return deleted == null ? RangeTombstones.EMPTY : deleted.union();
+    }
+
+    /** Adds a reference. A memtable that is never retained is simply garbage collected. */
+    public void retain() {
+        references.incrementAndGet();
+    }
+
+    /**
+     * Removes a reference. The last one passes the memory on to later memtables, so all reads must have finished. Only
+     * the sizes and counts remain available.
+     */
+    public void release() {
+        if (references.decrementAndGet() == 0) {
+            words.recycle();
+            values.recycle();
+        }
     }
 
     /** Returns the heap usage of the memtable, which grows in whole chunks. */

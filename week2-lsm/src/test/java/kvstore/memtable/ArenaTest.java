@@ -26,6 +26,9 @@ class ArenaTest {
             sizes.add(units);
         }
 
+        @Override
+        void recycle() {}
+
         long sum() {
             return sizes.stream().mapToLong(Integer::longValue).sum();
         }

@@ -146,10 +146,15 @@ public final class DiskWorker {
         measured.add(
                 "scans of 51 keys/s", read(store, Workload.SEEKRANDOM, 1, 300).perSecond());
         read(store, Workload.READHOT, MANY_THREADS, 400); // caches a working set
+        hotGets(store, "before a full scan", 600);
         measured.add("full scan, keys/s", read(store, Workload.READSEQ, 1, 500).perSecond());
+        hotGets(store, "after that scan", 700);
+    }
+
+    private void hotGets(Subject store, String when, long seed) throws Exception {
         long before = ioBytes(READ);
-        read(store, Workload.READHOT, 1, 400);
-        measured.add("MB of hot keys reread after that scan", (ioBytes(READ) - before) / 1e6);
+        long gets = read(store, Workload.READHOT, 1, seed).operations();
+        measured.add("KB read from disk per hot get " + when, (ioBytes(READ) - before) / 1e3 / gets);
     }
 
     /** @param seed differs between calls, so that a workload does not find its keys cached by the previous one */

@@ -1,0 +1,38 @@
+package kvstore.memtable;
+
+import java.lang.ref.WeakReference;
+import java.util.Deque;
+import java.util.concurrent.ConcurrentLinkedDeque;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A free list of full-size arena chunks, shared by all memtables of the process.
+ *
+ * <p>A memtable outlives several young collections, so a copying collector would move each new chunk at least once,
+ * while all threads are paused. A reused chunk is already in the old generation. The pool holds its chunks weakly, so
+ * the collector still reclaims them when it needs the memory.
+ *
+ * <p><b>Threads.</b> Thread-safe.
+ *
+ * @param <T> the array type of the chunks
+ */
+final class ChunkPool<T> {
+    private final Deque<WeakReference<T>> free = new ConcurrentLinkedDeque<>();
+
+    /** Removes and returns a chunk, which still has its old contents. Returns {@code null} if there is none. */
+    @Nullable
+    T poll() {
+        for (WeakReference<T> next = free.pollLast(); next != null; next = free.pollLast()) {
+            T chunk = next.get();
+            if (chunk != null) {
+                return chunk;
+            }
+        }
+        return null;
+    }
+
+    /** Adds a chunk, which the caller must not access again. */
+    void add(T chunk) {
+        free.addLast(new WeakReference<>(chunk));
+    }
+}
