@@ -5,8 +5,13 @@ import kvstore.codec.Crc32c;
 import kvstore.codec.LittleEndian;
 import kvstore.io.AppendFile;
 
-/** Buffered output for a table file, with a running checksum. */
+/**
+ * Buffered output for a table file, with a running checksum and incremental fsyncs, like RocksDB's {@code
+ * bytes_per_sync}. The fsync of a whole table would occupy the disk for long enough to stall the writers' log.
+ */
 final class TableOutput {
+    static final int MAX_UNSYNCED_BYTES = 4 << 20;
+
     private static final int FIRST_BUFFER_BYTES = 64 << 10;
     private static final int BUFFER_BYTES = AppendFile.LARGE_PIECE_BYTES;
 
@@ -15,6 +20,7 @@ final class TableOutput {
     private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
     private final byte[] number = new byte[Long.BYTES];
     private int filled;
+    private long syncedBytes;
 
     /** The fill level at which the buffer is flushed. */
     private int limit = FIRST_BUFFER_BYTES;
@@ -74,8 +80,16 @@ final class TableOutput {
             done += part;
             if (filled == limit) {
                 flush();
+                syncIfDue();
                 beginLargePiece();
             }
+        }
+    }
+
+    private void syncIfDue() throws IOException {
+        if (file.size() - syncedBytes >= MAX_UNSYNCED_BYTES) {
+            file.force();
+            syncedBytes = file.size();
         }
     }
 

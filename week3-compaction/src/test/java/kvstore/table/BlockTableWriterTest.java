@@ -145,6 +145,26 @@ class BlockTableWriterTest {
     }
 
     @Test
+    void fsyncsALargeTableWhileWritingIt() throws IOException {
+        BlockTableWriter writer = new BlockTableWriter(file, TableFormatTest.EXAMPLE_OPTIONS, 10_000);
+
+        addLargeValue(writer, "a");
+        addLargeValue(writer, "b");
+
+        assertThat(file.size() - file.syncedBytes).isLessThanOrEqualTo(TableOutput.MAX_UNSYNCED_BYTES);
+    }
+
+    @Test
+    void cannotBeFinishedAfterAFailedFsync() throws IOException {
+        BlockTableWriter writer = new BlockTableWriter(file, TableFormatTest.EXAMPLE_OPTIONS, 10_000);
+        file.fsyncFails = true;
+        assertThatThrownBy(() -> addLargeValue(writer, "a")).isInstanceOf(IOException.class);
+        file.fsyncFails = false; // a later fsync can succeed although the pages were dropped
+
+        assertThatThrownBy(writer::finish).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
     void refusesAFileThatIsNotEmpty() throws IOException {
         file.append(new byte[1], 0, 1);
 
@@ -156,10 +176,17 @@ class BlockTableWriterTest {
         writer.add(Tables.bytes(key), 0, key.length(), Tables.bytes("v"), 0, 1);
     }
 
-    /** A real file whose writes fail on demand. */
+    private static void addLargeValue(BlockTableWriter writer, String key) throws IOException {
+        byte[] value = new byte[TableOutput.MAX_UNSYNCED_BYTES + AppendFile.LARGE_PIECE_BYTES];
+        writer.add(Tables.bytes(key), 0, key.length(), value, 0, value.length);
+    }
+
+    /** A real file whose writes and fsyncs fail on demand. */
     private static final class FailingFile implements AppendFile {
         private final AppendFile file;
         private boolean fails;
+        private boolean fsyncFails;
+        private long syncedBytes;
 
         FailingFile(AppendFile file) {
             this.file = file;
@@ -180,7 +207,11 @@ class BlockTableWriterTest {
 
         @Override
         public void force() throws IOException {
+            if (fsyncFails) {
+                throw new IOException("input/output error");
+            }
             file.force();
+            syncedBytes = file.size();
         }
 
         @Override

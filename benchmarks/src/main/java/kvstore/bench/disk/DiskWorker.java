@@ -145,16 +145,17 @@ public final class DiskWorker {
     private void scans(Subject store) throws Exception {
         measured.add(
                 "scans of 51 keys/s", read(store, Workload.SEEKRANDOM, 1, 300).perSecond());
-        read(store, Workload.READHOT, MANY_THREADS, 400); // caches a working set
-        hotGets(store, "before a full scan", 600);
+        readHot(store, MANY_THREADS, 400); // caches a working set
         measured.add("full scan, keys/s", read(store, Workload.READSEQ, 1, 500).perSecond());
-        hotGets(store, "after that scan", 700);
+        long before = ioBytes(READ);
+        readHot(store, 1, 400);
+        measured.add("MB of hot keys reread after that scan", (ioBytes(READ) - before) / 1e6);
     }
 
-    private void hotGets(Subject store, String when, long seed) throws Exception {
-        long before = ioBytes(READ);
-        long gets = read(store, Workload.READHOT, 1, seed).operations();
-        measured.add("KB read from disk per hot get " + when, (ioBytes(READ) - before) / 1e3 / gets);
+    /** Gets from a thousandth of the keys. The usual hundredth lies in more blocks than fit in memory. */
+    private OperationTimer.Outcome readHot(Subject store, int threads, long seed) throws Exception {
+        Plan tenth = planOf(plan.count() / 10, plan.valueBytes(), threads, seed);
+        return new WorkloadLoops(tenth, keys).read(Workload.READHOT, store, Long.MAX_VALUE);
     }
 
     /** @param seed differs between calls, so that a workload does not find its keys cached by the previous one */
