@@ -41,6 +41,10 @@ final class UsageErrors implements IParameterExceptionHandler {
                 && !unmatched.getUnmatched().isEmpty()) {
             return unknown(unmatched.getUnmatched().get(0), command);
         }
+        List<String> skipped = command.getUnmatchedArguments();
+        if (!skipped.isEmpty() && skipped.get(0).startsWith("--")) {
+            return unknown(skipped.get(0), command); // its value may have been taken for a parameter
+        }
         if (mistake instanceof MissingParameterException missing
                 && !missing.getMissing().isEmpty()) {
             return missing(missing.getMissing().get(0), command);

@@ -13,6 +13,7 @@ class UsageErrorsTest {
     @ValueSource(
             strings = {
                 "scan --limit x|--limit takes a whole number, not 'x'",
+                "cluster start --folder x|unknown option '--folder'",
                 "compare --num 99999999999|--num takes a smaller number, not '99999999999'",
                 "compare --num|--num needs a value: --num N",
                 "inspect|inspect needs FILE",
