@@ -37,6 +37,27 @@ class ArenaTest {
     private final Ledger arena = new Ledger();
 
     @Test
+    void aRecycledChunkOfIntsIsZeroFilledAgain() {
+        int ints = 64;
+        int allocations = 3 * Arena.FULL_CHUNK_BYTES / (ints * Integer.BYTES);
+        IntArena first = new IntArena();
+        for (int i = 0; i < allocations; i++) {
+            int address = first.allocate(ints);
+            int[] chunk = first.chunk(address);
+            chunk[IntArena.index(chunk, address)] = 1;
+        }
+        first.recycle();
+
+        IntArena second = new IntArena();
+        int staleInts = 0;
+        for (int i = 0; i < allocations; i++) {
+            staleInts += second.get(second.allocate(ints));
+        }
+
+        assertThat(staleInts).isZero();
+    }
+
+    @Test
     void chunksDoubleUpToAFullOneAndStayThereTheLargeOnesWithTheirHeaders() {
         for (int i = 0; i < 16 * 4096; i++) {
             arena.allocate(256);
