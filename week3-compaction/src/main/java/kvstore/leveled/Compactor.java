@@ -39,8 +39,11 @@ final class Compactor {
     private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(IDLE_MILLIS);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-    /** A store that is never idle flushes its range deletions at this interval, however slowly its memtable fills. */
-    private static final long RANGE_FLUSH_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /**
+     * The interval at which deletions are flushed, however slowly the memtable fills. The idle flush does not suffice:
+     * a store may never be idle, and a few small deletes do not count as a {@linkplain #noteWrite write}.
+     */
+    private static final long DELETION_FLUSH_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final LevelTables tables;
     private final CompactionPicker picker;
@@ -60,7 +63,7 @@ final class Compactor {
     private boolean waitsAfterFailure;
     private long flushedSinceWrite;
     private long retryAt;
-    private long lastRangeFlushNanos = System.nanoTime();
+    private long lastDeletionFlushNanos = System.nanoTime();
 
     private volatile boolean stopping;
     private volatile boolean stopped;
@@ -123,7 +126,7 @@ final class Compactor {
         background.wake();
     }
 
-    /** Records a write, which postpones idle compactions. */
+    /** Records a write, which postpones idle compactions. Small writes are reported only every few kilobytes. */
     void noteWrite() {
         lastWriteNanos = System.nanoTime();
     }
@@ -307,20 +310,17 @@ final class Compactor {
             }
             finish(request, null);
         }
-        Optional<Work> cleanup = reclaimer.next(current).or(this::forExpiry).or(this::forUnflushedRanges);
+        Optional<Work> cleanup = reclaimer.next(current).or(this::forExpiry).or(this::forUnflushedDeletions);
         return cleanup.isPresent() ? cleanup.get() : whenIdle(levels);
     }
 
-    private Optional<Work> forUnflushedRanges() {
+    private Optional<Work> forUnflushedDeletions() {
         long now = System.nanoTime();
-        if (!tables.mayHaveRanges()) {
-            lastRangeFlushNanos = now;
-        }
-        if (now - lastRangeFlushNanos < RANGE_FLUSH_NANOS) {
+        if (now - lastDeletionFlushNanos < DELETION_FLUSH_NANOS) {
             return Optional.empty();
         }
-        lastRangeFlushNanos = now;
-        return Optional.of(new Work(tables::flushRanges, "flushing range deletions"));
+        lastDeletionFlushNanos = now;
+        return Optional.of(new Work(tables::flushDeletions, "flushing deletions"));
     }
 
     private Optional<Work> forExpiry() {

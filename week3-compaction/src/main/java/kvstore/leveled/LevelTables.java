@@ -55,6 +55,9 @@ final class LevelTables implements TableLayer {
     /** An idle store flushes its memtable once the memtable exceeds 1/n of its size limit; this value is n. */
     private static final int WORTH_A_FLUSH = 16;
 
+    /** Less space than this is not worth flushing a memtable early. */
+    private static final long MIN_SHADOWED_BYTES = 1 << 20;
+
     /**
      * With shared memory, a memtable's filter is sized for at most this fraction (1/n) of the free memtable budget.
      * Filters are allocated at full size up front, and when many stores share memory, few memtables grow large.
@@ -321,11 +324,14 @@ final class LevelTables implements TableLayer {
         }
     }
 
-    /** Flushes the memtable if it has range deletions, whose space is reclaimed only after a flush. */
-    void flushRanges() throws IOException {
+    /**
+     * Flushes the memtable if it has range deletions, or may shadow more than its own capacity. Their space is
+     * reclaimed only after a flush.
+     */
+    void flushDeletions() throws IOException {
         Above store = above;
         if (store != null) {
-            store.flushBeyond(Long.MAX_VALUE);
+            store.flushBeyond(Math.max(memtableBytes, MIN_SHADOWED_BYTES));
         }
     }
 
@@ -414,7 +420,7 @@ final class LevelTables implements TableLayer {
     }
 
     /** Returns whether the store has ever had a range deletion. */
-    boolean mayHaveRanges() {
+    private boolean mayHaveRanges() {
         return directory.mayHaveRangeTombstones();
     }
 

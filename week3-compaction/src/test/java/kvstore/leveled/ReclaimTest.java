@@ -16,6 +16,7 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TimeSource;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,22 @@ class ReclaimTest {
             }
             store.compact(KeyRange.all());
             for (int i = 0; i < KEYS; i++) {
+                store.delete(key(i));
+            }
+
+            Eventually.isTrue(() -> stat(store, "table_size") == 0);
+        }
+    }
+
+    @Test
+    @LongTest
+    void smallDeletesAfterAPauseFreeTheSpaceOfLargeValues() throws Exception {
+        try (KeyValueStore store = open(options.withMemtableBytes(1_500_000))) {
+            for (int i = 0; i < 2 * KEYS; i++) {
+                store.put(key(i), value(i));
+            }
+            Eventually.isTrue(() -> stat(store, "table_entries") == 2 * KEYS); // the idle flush has run
+            for (int i = 0; i < 2 * KEYS; i++) {
                 store.delete(key(i));
             }
 
