@@ -51,10 +51,7 @@ final class ReadView {
         this.tables = tables;
         this.flushedOperation = flushedOperation;
         tables.retain();
-        active.retain();
-        for (FrozenMemtable full : frozen) {
-            full.memtable().retain();
-        }
+        memtables().forEach(Memtable::retain);
     }
 
     /** Returns the view that results from freezing the active memtable. */
@@ -95,10 +92,7 @@ final class ReadView {
     void release() {
         if (references.decrementAndGet() == 0) {
             tables.release();
-            active.release();
-            for (FrozenMemtable full : frozen) {
-                full.memtable().release();
-            }
+            memtables().forEach(Memtable::release);
             if (released != null) {
                 released.run();
             }

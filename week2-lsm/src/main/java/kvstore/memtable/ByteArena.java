@@ -11,8 +11,7 @@ final class ByteArena extends Arena {
     private static final int FULL_SHIFT = Integer.numberOfTrailingZeros(FULL_CHUNK_BYTES);
     private static final int LINE_BYTES = 64;
     private static final int FIRST_LEADING_ZEROS = Integer.numberOfLeadingZeros(FIRST_CHUNK_BYTES);
-    private static final int POOLED_LENGTH = FULL_CHUNK_BYTES - HEADER_BYTES;
-    private static final ChunkPool<byte[]> POOL = new ChunkPool<>();
+    private static final ChunkPool<byte[]> POOL = new ChunkPool<>(FULL_CHUNK_BYTES - HEADER_BYTES);
 
     private byte[][] chunks = new byte[SMALL_CHUNKS][];
 
@@ -63,19 +62,13 @@ final class ByteArena extends Arena {
         if (slot >= chunks.length) {
             chunks = Arrays.copyOf(chunks, Math.max(2 * chunks.length, slot + 1));
         }
-        byte[] reused = units == POOLED_LENGTH ? POOL.poll() : null; // add() overwrites all that it allocates
+        byte[] reused = POOL.poll(units); // add() overwrites all that it allocates
         chunks[slot] = reused == null ? new byte[units] : reused;
     }
 
     @Override
     void recycle() {
-        byte[][] used = chunks;
-        chunks = new byte[0][];
-        for (byte[] chunk : used) {
-            if (chunk != null && chunk.length == POOLED_LENGTH) {
-                POOL.add(chunk);
-            }
-        }
+        POOL.takeAll(chunks);
     }
 
     private static int slot(int address) {

@@ -1,6 +1,8 @@
 package kvstore.memtable;
 
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Array;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +20,19 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChunkPool<T> {
     private final Deque<WeakReference<T>> free = new ConcurrentLinkedDeque<>();
+    private final int chunkLength;
 
-    /** Removes and returns a chunk, which still has its old contents. Returns {@code null} if there is none. */
+    /** @param chunkLength the array length of a full-size chunk; chunks of other lengths are not pooled */
+    ChunkPool(int chunkLength) {
+        this.chunkLength = chunkLength;
+    }
+
+    /** Removes and returns a chunk of a length, with its old contents. Returns {@code null} if there is none. */
     @Nullable
-    T poll() {
+    T poll(int length) {
+        if (length != chunkLength) {
+            return null;
+        }
         for (WeakReference<T> next = free.pollLast(); next != null; next = free.pollLast()) {
             T chunk = next.get();
             if (chunk != null) {
@@ -31,8 +42,13 @@ final class ChunkPool<T> {
         return null;
     }
 
-    /** Adds a chunk, which the caller must not access again. */
-    void add(T chunk) {
-        free.addLast(new WeakReference<>(chunk));
+    /** Adds the full-size chunks of an arena and clears its slots, so that a late read fails. */
+    void takeAll(T[] slots) {
+        for (T chunk : slots) {
+            if (chunk != null && Array.getLength(chunk) == chunkLength) {
+                free.addLast(new WeakReference<>(chunk));
+            }
+        }
+        Arrays.fill(slots, null);
     }
 }

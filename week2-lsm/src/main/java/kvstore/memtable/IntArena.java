@@ -19,8 +19,7 @@ final class IntArena extends Arena {
     private static final int HEADER = HEADER_BYTES / Integer.BYTES;
     private static final int FULL_SHIFT = Integer.numberOfTrailingZeros(FULL_CHUNK);
     private static final int FIRST_LEADING_ZEROS = Integer.numberOfLeadingZeros(FIRST_CHUNK);
-    private static final int POOLED_LENGTH = FULL_CHUNK - HEADER;
-    private static final ChunkPool<int[]> POOL = new ChunkPool<>();
+    private static final ChunkPool<int[]> POOL = new ChunkPool<>(FULL_CHUNK - HEADER);
 
     private int[][] chunks = new int[SMALL_CHUNKS][];
 
@@ -71,7 +70,7 @@ final class IntArena extends Arena {
         if (slot >= chunks.length) {
             chunks = Arrays.copyOf(chunks, Math.max(2 * chunks.length, slot + 1));
         }
-        int[] reused = units == POOLED_LENGTH ? POOL.poll() : null;
+        int[] reused = POOL.poll(units);
         if (reused != null) {
             Arrays.fill(reused, 0); // a new node's links must be null
         }
@@ -80,13 +79,7 @@ final class IntArena extends Arena {
 
     @Override
     void recycle() {
-        int[][] used = chunks;
-        chunks = new int[0][];
-        for (int[] chunk : used) {
-            if (chunk != null && chunk.length == POOLED_LENGTH) {
-                POOL.add(chunk);
-            }
-        }
+        POOL.takeAll(chunks);
     }
 
     private static int slot(int address) {
