@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import kvstore.cluster.state.Directories;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
 import kvstore.production.s3.Bucket;
@@ -66,7 +67,7 @@ public final class BackupBucket extends BackupTarget {
         files.list(FILES + "/");
         Path directory = scratch.resolve("backup-" + UUID.randomUUID());
         disk.createDirectories(directory);
-        return new StagingArea(this, directory, () -> {});
+        return new StagingArea(this, directory, () -> Directories.remove(disk, directory));
     }
 
     @Override

@@ -81,7 +81,20 @@ public final class BackupDirectory extends BackupTarget {
             removeInterrupted();
             Path directory = path.resolve(UNFINISHED + UUID.randomUUID());
             disk.createDirectories(directory);
-            return new StagingArea(this, directory, disk.lock(directory.resolve(LOCK)));
+            Closeable inUse = disk.lock(directory.resolve(LOCK));
+            return new StagingArea(this, directory, () -> removeStaging(directory, inUse));
+        }
+    }
+
+    /**
+     * Releases the lock of a staging directory before deleting it, because Windows keeps an open file in its directory.
+     * The target's lock prevents another backup from deleting the same directory concurrently.
+     */
+    @SuppressWarnings("try") // the lock is held, never referenced
+    private void removeStaging(Path directory, Closeable inUse) throws IOException {
+        inUse.close();
+        try (Closeable ignored = lock()) {
+            Directories.remove(disk, directory);
         }
     }
 

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import kvstore.CorruptionException;
-import kvstore.cluster.state.Directories;
 import kvstore.io.Disk;
 import kvstore.table.BlockTableVerifier;
 
@@ -22,7 +21,7 @@ import kvstore.table.BlockTableVerifier;
 final class StagingArea implements Closeable {
     private final BackupTarget backups;
     private final Path path;
-    private final Closeable lock;
+    private final Closeable removal;
 
     /** The received files, keyed by SHA-256. */
     private final Map<String, Arrived> arrived = new HashMap<>();
@@ -32,10 +31,11 @@ final class StagingArea implements Closeable {
 
     private record Arrived(Path path, long size) {}
 
-    StagingArea(BackupTarget backups, Path path, Closeable lock) {
+    /** @param removal deletes the directory when this object is closed */
+    StagingArea(BackupTarget backups, Path path, Closeable removal) {
         this.backups = backups;
         this.path = path;
-        this.lock = lock;
+        this.removal = removal;
     }
 
     Path path() {
@@ -114,8 +114,6 @@ final class StagingArea implements Closeable {
     /** Deletes the staging directory and the files still in it. */
     @Override
     public void close() throws IOException {
-        try (lock) {
-            Directories.remove(disk(), path);
-        }
+        removal.close();
     }
 }

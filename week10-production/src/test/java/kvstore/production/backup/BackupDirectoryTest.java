@@ -15,6 +15,8 @@ import kvstore.CorruptionException;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.io.Disk;
+import kvstore.io.ForwardingDisk;
 import kvstore.io.RealDisk;
 import kvstore.io.sim.CrashState;
 import kvstore.io.sim.DiskHistory;
@@ -119,6 +121,28 @@ class BackupDirectoryTest {
             assertThat(next.path()).exists();
         }
         assertThat(backups.names()).isEmpty();
+    }
+
+    /** Windows cannot delete a directory that contains an open file. */
+    @Test
+    void stagingDirectoryIsUnlockedBeforeItIsDeleted() throws IOException {
+        Disk deletingOnlyUnlockedFiles = new ForwardingDisk(RealDisk.instance()) {
+            @Override
+            public void delete(Path file) throws IOException {
+                lock(file).close();
+                super.delete(file);
+            }
+
+            @Override
+            public void deleteDirectory(Path empty) throws IOException {
+                RealDisk.instance().deleteDirectory(empty);
+            }
+        };
+        StagingArea staging = new BackupDirectory(directory, deletingOnlyUnlockedFiles).begin();
+
+        staging.close();
+
+        assertThat(staging.path()).doesNotExist();
     }
 
     @Test
