@@ -24,7 +24,7 @@ class LogInspectorTest {
 
         assertThat(lines)
                 .containsExactly(
-                        "log /data/wal.log: 163 bytes, format 1",
+                        "log " + LogHarness.LOG + ": 163 bytes, format 1",
                         "log number 7, first sequence 1, synced_to 0, header checksum ok",
                         "offset 36: record: sequence 1, operations 2, synced_to 0, checksums ok",
                         "  put user:1 = Alice",

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -27,6 +28,7 @@ import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -161,9 +163,14 @@ class LeveledStoreTest {
         try (KeyValueStore store = open(SMALL)) {
             put(store, "key", "another value");
             store.flush();
-            assertThat(tableFiles()).containsExactly("sstable_0.db");
+            String newTable = Collections.max(tableFiles());
+            if (!OS.WINDOWS.isCurrentOs()) { // Windows may keep the name of a deleted file while it is open
+                assertThat(newTable).isEqualTo("sstable_0.db");
+            }
+
             snapshot.close();
-            assertThat(tableFiles()).containsExactly("sstable_0.db");
+
+            assertThat(tableFiles()).containsExactly(newTable);
         }
         try (KeyValueStore store = open(SMALL)) {
             assertThat(store.get("key".getBytes(UTF_8))).isEqualTo("another value".getBytes(UTF_8));

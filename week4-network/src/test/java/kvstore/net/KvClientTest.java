@@ -201,10 +201,10 @@ class KvClientTest {
 
     @Test
     void operationsOnServerFilesAreRejected() {
-        assertThatThrownBy(() -> client.checkpoint(Path.of("/copy")))
+        assertThatThrownBy(() -> client.checkpoint(Path.of("copy")))
                 .isInstanceOf(UnsupportedOperationException.class)
                 .hasMessageContaining("its files are the server's")
-                .hasMessageEndingWith("directory=/copy");
+                .hasMessageEndingWith("directory=copy");
         assertThatThrownBy(client::picture)
                 .isInstanceOf(UnsupportedOperationException.class)
                 .hasMessageContaining("stats()");

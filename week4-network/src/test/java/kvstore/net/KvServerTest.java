@@ -141,8 +141,9 @@ class KvServerTest {
 
         assertThatThrownBy(() -> KvClient.connect("127.0.0.1:" + free + ",127.0.0.1:" + free))
                 .isInstanceOf(IOException.class)
-                .hasMessage("no server answers at 127.0.0.1:" + free
-                        + " (Connection refused); check the address, and start the" + " server if it is not running");
+                .hasMessageMatching("no server answers at 127\\.0\\.0\\.1:" + free
+                        + " \\(Connection refused(: [\\w ]+)?\\)" // Windows adds a detail
+                        + "; check the address, and start the server if it is not running");
     }
 
     @Test
