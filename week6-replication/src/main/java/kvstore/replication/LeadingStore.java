@@ -219,9 +219,11 @@ public final class LeadingStore implements LocalStore {
         Lineage lineage = lineage();
         long last = replicated.position();
         ReplicationState state = replicated.state();
+        // Only an older standby can lack the store's format, which is read from disk.
+        int format = request.getFormat() < DivergenceCheck.FORMAT ? replicated.format() : DivergenceCheck.FORMAT;
         Optional<Refusal> refusal = state != null && state.role() != Role.LEADER
                 ? Optional.of(DivergenceCheck.replaced(state))
-                : DivergenceCheck.refusal(request, replicated.format(), lineage, last);
+                : DivergenceCheck.refusal(request, format, lineage, last);
         if (refusal.isPresent()) {
             if (refusal.get().getReason() == Reason.REPLACED && request.getEpoch() > 0) {
                 abdicate(request.getSuccessor());
