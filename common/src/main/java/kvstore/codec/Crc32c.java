@@ -1,6 +1,6 @@
 package kvstore.codec;
 
-import java.util.Locale;
+import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
 /**
@@ -42,6 +42,6 @@ public final class Crc32c {
 
     /** Formats a checksum for messages, such as {@code 0x1A2B3C4D}. */
     public static String toString(int checksum) {
-        return String.format(Locale.ROOT, "0x%08X", checksum);
+        return "0x" + HexFormat.of().withUpperCase().toHexDigits(checksum);
     }
 }

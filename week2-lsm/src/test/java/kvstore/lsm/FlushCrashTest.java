@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Tests power cuts during a flush. */
 @Timeout(600)
 class FlushCrashTest {
+    private static final StorageEngine ENGINE = StorageEngine.named("lsm");
     private static final Path DIRECTORY = Path.of("/data");
     private static final List<String> KEYS = List.of("apple", "fig", "kiwi", "plum");
 
@@ -313,13 +314,12 @@ class FlushCrashTest {
     }
 
     private static KeyValueStore open(Disk disk, Durability durability, StoreListener listener) throws IOException {
-        return StorageEngine.named("lsm")
-                .open(
-                        DIRECTORY,
-                        StoreOptions.defaults()
-                                .withDisk(disk)
-                                .withDurability(durability)
-                                .withMemtableBytes(StoreOptions.MIN_MEMTABLE_BYTES)
-                                .withListener(listener));
+        return ENGINE.open(
+                DIRECTORY,
+                StoreOptions.defaults()
+                        .withDisk(disk)
+                        .withDurability(durability)
+                        .withMemtableBytes(StoreOptions.MIN_MEMTABLE_BYTES)
+                        .withListener(listener));
     }
 }

@@ -1,6 +1,7 @@
 package kvstore.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * In-memory model of a store. Tables map keys to versions, with negative versions for tombstones. It runs the
@@ -154,7 +156,7 @@ final class ModelStore {
     private void apply(Edit edit) {
         levels = levels.with(edit);
         contents.keySet()
-                .retainAll(levels.tables().stream().map(TableInfo::number).toList());
+                .retainAll(levels.tables().stream().map(TableInfo::number).collect(Collectors.toSet()));
     }
 
     private NavigableMap<Integer, Long> contentsOf(TableInfo table) {
@@ -170,9 +172,9 @@ final class ModelStore {
         for (TableInfo table : levels.tables()) {
             contentsOf(table).forEach((key, version) -> {
                 Long newer = found.putIfAbsent(key, version);
-                assertThat(newer == null || Math.abs(newer) > Math.abs(version))
-                        .as("version %s of key %s lies below %s, in %s", version, key, newer, table)
-                        .isTrue();
+                if (newer != null && Math.abs(newer) <= Math.abs(version)) { // an assertion per entry is too slow
+                    fail("version %s of key %s lies below %s, in %s", version, key, newer, table);
+                }
             });
         }
         found.values().removeIf(version -> version < 0);
