@@ -67,7 +67,7 @@ class PlantedBugsIT {
         PlantedBug.all().forEach(bug -> bugs.put(bug.name(), bug));
         String what = "it is one of " + String.join(", ", bugs.keySet());
         List<PlantedBug> chosen = CaseFilter.of(Setting.BUG, bugs, String::equals, what);
-        return (Setting.BUG.text().isPresent() ? chosen : Sample.oneIn(28, 2, chosen)).stream();
+        return (Setting.BUG.text().isPresent() ? chosen : Sample.oneIn(28, chosen)).stream();
     }
 
     @ParameterizedTest
