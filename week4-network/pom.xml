@@ -9,11 +9,6 @@
   <artifactId>week4-network</artifactId>
   <name>Week 4: server and client</name>
 
-  <properties>
-    <!-- Another module builds in parallel and uses the other processor. -->
-    <tests.forks>1</tests.forks>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>

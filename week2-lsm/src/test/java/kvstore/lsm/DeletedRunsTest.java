@@ -91,6 +91,7 @@ class DeletedRunsTest {
     }
 
     @Test
+    @LongTest
     void aKeyPutIntoARunIsVisibleDespiteConcurrentScans() throws Exception {
         try (KeyValueStore store = open()) {
             for (int i = 0; i < 100; i++) {

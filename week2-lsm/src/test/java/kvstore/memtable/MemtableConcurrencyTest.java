@@ -99,6 +99,7 @@ class MemtableConcurrencyTest {
     }
 
     @Test
+    @LongTest
     void readersSeeAStillViewWhileWritersWork() throws Exception {
         int before = 2000;
         for (int i = 0; i < before; i++) {

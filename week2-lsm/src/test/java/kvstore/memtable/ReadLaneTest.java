@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -83,6 +84,7 @@ class ReadLaneTest {
     }
 
     @Test
+    @LongTest
     void aLaneThatWasMadeAtAnyTimeHidesNothing() {
         long seed = Setting.seed();
         Random random = new Random(seed);

@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import kvstore.KeyRange;
+import kvstore.repeat.LongTest;
 import kvstore.sorted.EntryCursor;
 import kvstore.sorted.Tombstone;
 import org.jspecify.annotations.Nullable;
@@ -121,6 +122,7 @@ class SsTableTest {
     }
 
     @Test
+    @LongTest
     void aValueOfTheMostLengthIsFound() throws IOException {
         byte[] value = new byte[64 << 20];
         new Random(1).nextBytes(value);
