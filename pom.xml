@@ -582,7 +582,8 @@
               <phase>none</phase>
               <configuration>
                 <!-- Libraries are relocated to avoid clashes with those of an application that has this jar on its class path. The
-                     exceptions have native code bound to class names: LZ4, Zstandard and part of JLine. -->
+                     exceptions have native code bound to class names: LZ4, Zstandard and part of JLine. The first matching rule
+                     applies. Avoid "excludes" and "rawString" here: they are evaluated for every name, which doubles the time. -->
                 <relocations>
                   <relocation>
                     <pattern>com.github.benmanes</pattern>
@@ -606,9 +607,9 @@
                     <shadedPattern>kvjar.io.grpc.netty.shaded.io.netty</shadedPattern>
                   </relocation>
                   <relocation>
-                    <pattern>META-INF/io.netty.versions.properties</pattern>
-                    <shadedPattern>META-INF/io.grpc.netty.shaded.io.netty.versions.properties</shadedPattern>
-                    <rawString>true</rawString>
+                    <!-- Matches io.netty.versions.properties; a pattern cannot contain a literal dot. -->
+                    <pattern>META-INF/io</pattern>
+                    <shadedPattern>META-INF/kvjar/io</shadedPattern>
                   </relocation>
                   <relocation>
                     <pattern>io.perfmark</pattern>
@@ -647,11 +648,12 @@
                     <shadedPattern>kvjar.org.commonmark</shadedPattern>
                   </relocation>
                   <relocation>
+                    <pattern>org.jline.nativ</pattern>
+                    <shadedPattern>org.jline.nativ</shadedPattern>
+                  </relocation>
+                  <relocation>
                     <pattern>org.jline</pattern>
                     <shadedPattern>kvjar.org.jline</shadedPattern>
-                    <excludes>
-                      <exclude>org.jline.nativ.**</exclude>
-                    </excludes>
                   </relocation>
                   <relocation>
                     <pattern>org.reactivestreams</pattern>

@@ -53,8 +53,7 @@ class KvJarIT {
         String pinned = Files.readString(KvProcess.launcher().resolveSibling("pom.xml"))
                 .replaceFirst("(?s).*<netty.version>([^<]+)<.*", "$1");
 
-        assertThat(text("META-INF/io.grpc.netty.shaded.io.netty.versions.properties"))
-                .contains(".version=" + pinned);
+        assertThat(text("META-INF/kvjar/io.netty.versions.properties")).contains(".version=" + pinned);
         assertThat(classes())
                 .contains("kvjar/io/grpc/netty/shaded/io/netty/handler/codec/http2/Http2FrameCodec.class")
                 .as("classes that only gRPC's own copy of Netty has")
