@@ -62,24 +62,19 @@ public final class EtcdApiMain {
             etcdNodes.start();
             try (EtcdApiClient ours = new EtcdApiClient(ourNodes.startWithEtcd(NODES));
                     EtcdApiClient etcd = new EtcdApiClient(etcdNodes.endpoints())) {
-                Map<EtcdApiClient, String> names = Map.of(ours, ourNodes.name(), etcd, "etcd " + etcd.version());
-                RatioTable table = new RatioTable(names.get(ours), names.get(etcd));
+                String etcdName = "etcd " + etcd.version();
+                RatioTable table = new RatioTable(ourNodes.name(), etcdName);
                 ours.load();
                 etcd.load();
                 for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
                     for (Map.Entry<String, Workload> row : workloads().entrySet()) {
                         for (EtcdApiClient client :
                                 round < -1 ? List.of(ours) : StoreRound.order(List.of(ours, etcd), round)) {
+                            String name = client.equals(ours) ? ourNodes.name() : etcdName;
                             double rate = row.getValue().run(client, time);
-                            System.err.printf(
-                                    Locale.ROOT,
-                                    "round %d, %s, %s: %.0f%n",
-                                    round,
-                                    names.get(client),
-                                    row.getKey(),
-                                    rate);
+                            System.err.printf(Locale.ROOT, "round %d, %s, %s: %.0f%n", round, name, row.getKey(), rate);
                             if (round >= 0) {
-                                table.add(row.getKey(), names.get(client), rate);
+                                table.add(row.getKey(), name, rate);
                             }
                         }
                     }
