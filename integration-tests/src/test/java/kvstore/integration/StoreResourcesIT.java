@@ -17,6 +17,7 @@ import kvstore.StoreResources;
 import kvstore.WriteBatch;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
 import kvstore.watch.StoreEvent;
 import kvstore.watch.StoreListener;
 import org.junit.jupiter.api.Test;
@@ -116,16 +117,17 @@ class StoreResourcesIT {
     }
 
     @Test
-    void idleStoreReleasesItsMemoryToOthers() throws IOException {
+    void idleStoreReleasesItsMemoryToOthers() throws Exception {
         try (LocalStore quiet = open("quiet", options);
-                LocalStore busy = open("busy", options)) {
+                LocalStore second = open("second", options);
+                LocalStore third = open("third", options)) {
             write(quiet, 0, 10_000);
+            write(second, 0, 9_000);
             assertThat(quiet.flushedOperation()).isZero();
 
-            while (quiet.flushedOperation() == 0) {
-                write(busy, 0, 1000);
-            }
+            write(third, 0, 9_000); // now memory is low, and the idle store has the largest memtable
 
+            Eventually.isTrue(() -> quiet.flushedOperation() > 0);
             assertThat(quiet.get(key(0, 9_999))).hasSize(100);
         }
     }
