@@ -1,10 +1,9 @@
 package kvstore.io.sim;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -39,17 +38,18 @@ final class CrashKinds {
 
     private final DiskHistory history;
     private final int count;
-    private final List<Integer> pending;
+    private final int[] pending;
 
     CrashKinds(DiskHistory history, int count) {
         this.history = history;
         this.count = count;
-        this.pending = history.pendingAfter(count);
+        this.pending =
+                history.pendingAfter(count).stream().mapToInt(Integer::intValue).toArray();
     }
 
     /** Returns the distinct states. A state that has several names is included once. */
     List<CrashState> all(int randomStates) {
-        Set<Map<Integer, SurvivingData>> seen = new HashSet<>();
+        Set<Survivals> seen = new HashSet<>();
         List<CrashState> states = everyName(randomStates);
         states.removeIf(state -> !seen.add(state.pending()));
         return states;
@@ -118,7 +118,7 @@ final class CrashKinds {
     }
 
     private CrashState state(String kind, int operation, int at) {
-        Map<Integer, SurvivingData> survivals = switch (kind) {
+        Survivals survivals = switch (kind) {
             case "none" -> whole(i -> false);
             case "all" -> whole(i -> true);
             case "names" -> whole(i -> !isAppend(i));
@@ -145,28 +145,31 @@ final class CrashKinds {
         };
     }
 
-    private Map<Integer, SurvivingData> whole(IntPredicate survives) {
-        Map<Integer, SurvivingData> survivals = new HashMap<>();
-        for (int operation : pending) {
-            survivals.put(operation, survives.test(operation) ? SurvivingData.WHOLE : SurvivingData.LOST);
-        }
-        return survivals;
+    /** Returns the outcome in which each pending operation survives either completely or not at all. */
+    Survivals whole(IntPredicate survives) {
+        return new Survivals(pending, i -> wholeIf(survives.test(i)));
     }
 
-    private Map<Integer, SurvivingData> withOne(IntPredicate others, int operation, SurvivingData survival) {
-        if (!pending.contains(operation)) {
+    private static SurvivingData wholeIf(boolean survives) {
+        return survives ? SurvivingData.WHOLE : SurvivingData.LOST;
+    }
+
+    private Survivals withOne(IntPredicate others, int operation, SurvivingData survival) {
+        if (!isPending(operation)) {
             throw new IllegalArgumentException("is durable, or not there, after " + count + ": operation=" + operation);
         }
-        Map<Integer, SurvivingData> survivals = whole(others);
-        survivals.put(operation, survival);
-        return survivals;
+        return new Survivals(pending, i -> i == operation ? survival : wholeIf(others.test(i)));
+    }
+
+    private boolean isPending(int operation) {
+        return Arrays.binarySearch(pending, operation) >= 0;
     }
 
     /**
      * Returns the operation number, after checking that a pending operation is an append longer than {@code at} bytes.
      */
     private int append(int operation, int at) {
-        if (pending.contains(operation)
+        if (isPending(operation)
                 && !(history.operations().get(operation) instanceof DiskOperation.Append append
                         && at < append.length())) {
             throw new IllegalArgumentException("writes no byte number " + at + ": operation=" + operation);
@@ -174,15 +177,10 @@ final class CrashKinds {
         return operation;
     }
 
-    private Map<Integer, SurvivingData> random(int seed) {
+    private Survivals random(int seed) {
         SplittableRandom random = new SplittableRandom(31L * count + seed);
         int lostPercent = random.nextInt(101);
-        Map<Integer, SurvivingData> survivals = new HashMap<>();
-        for (int operation : pending) {
-            boolean lost = random.nextInt(100) < lostPercent;
-            survivals.put(operation, lost ? SurvivingData.LOST : oneWay(operation, random));
-        }
-        return survivals;
+        return new Survivals(pending, i -> random.nextInt(100) < lostPercent ? SurvivingData.LOST : oneWay(i, random));
     }
 
     private SurvivingData oneWay(int operation, SplittableRandom random) {

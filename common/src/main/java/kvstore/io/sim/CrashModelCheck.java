@@ -49,11 +49,9 @@ public record CrashModelCheck(List<String> objections, long asWritten, long lost
         Judge(DiskHistory history, int certain, Path directory) {
             this.directory = directory;
             List<DiskOperation> operations = history.operations();
-            Map<Integer, SurvivingData> nothingOf = new HashMap<>();
-            history.pendingAfter(certain).forEach(number -> nothingOf.put(number, SurvivingData.LOST));
-            this.durable = history.treeAfter(certain, nothingOf);
-            this.all = history.treeAfter(operations.size(), Map.of());
-            new TreeSet<>(nothingOf.keySet()).forEach(number -> note(operations.get(number)));
+            this.durable = history.treeAfter(certain, new CrashKinds(history, certain).whole(operation -> false));
+            this.all = history.treeAfter(operations.size(), Survivals.NONE_PENDING);
+            history.pendingAfter(certain).forEach(number -> note(operations.get(number)));
             operations.subList(certain, operations.size()).forEach(this::note);
         }
 

@@ -1,6 +1,5 @@
 package kvstore.io.sim;
 
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -11,13 +10,13 @@ public final class CrashState {
     private final DiskHistory history;
     private final int operationCount;
     private final String kind;
-    private final Map<Integer, SurvivingData> pending;
+    private final Survivals pending;
 
-    CrashState(DiskHistory history, int operationCount, String kind, Map<Integer, SurvivingData> pending) {
+    CrashState(DiskHistory history, int operationCount, String kind, Survivals pending) {
         this.history = history;
         this.operationCount = operationCount;
         this.kind = kind;
-        this.pending = Map.copyOf(pending);
+        this.pending = pending;
     }
 
     /** Returns the number of operations before the power failure. */
@@ -25,13 +24,13 @@ public final class CrashState {
         return operationCount;
     }
 
-    Map<Integer, SurvivingData> pending() {
+    Survivals pending() {
         return pending;
     }
 
     /** Describes what survived of an operation, such as {@code lost} or {@code torn at 5}; empty if it was durable. */
     public Optional<String> fateOf(int operation) {
-        return Optional.ofNullable(pending.get(operation)).map(SurvivingData::toString);
+        return pending.of(operation).map(SurvivingData::toString);
     }
 
     /** Returns a new disk in this state, fully durable and without locks or faults. */

@@ -93,7 +93,7 @@ public final class DiskHistory {
     /** Returns the disk as left by {@code kill -9} after {@code count} operations; see {@link SimulatedDisk#killed}. */
     public SimulatedDisk killedAfter(int count) {
         checkCount(count);
-        return new SimulatedDisk(base, treeAfter(count, Map.of()), operations.subList(0, count));
+        return new SimulatedDisk(base, treeAfter(count, Survivals.NONE_PENDING), operations.subList(0, count));
     }
 
     void checkCount(int count) {
@@ -103,17 +103,11 @@ public final class DiskHistory {
     }
 
     /** Applies the first {@code count} operations, including only the surviving parts of the pending ones. */
-    FileTree treeAfter(int count, Map<Integer, SurvivingData> pending) {
-        int whole = count;
-        for (Map.Entry<Integer, SurvivingData> entry : pending.entrySet()) {
-            if (!entry.getValue().equals(SurvivingData.WHOLE)) {
-                whole = Math.min(whole, entry.getKey());
-            }
-        }
-        int milestone = whole / MILESTONE;
+    FileTree treeAfter(int count, Survivals pending) {
+        int milestone = pending.wholePrefix(count) / MILESTONE;
         FileTree tree = copyOfMilestone(milestone);
         for (int i = milestone * MILESTONE; i < count; i++) {
-            SurvivingData survival = pending.getOrDefault(i, SurvivingData.WHOLE);
+            SurvivingData survival = pending.of(i).orElse(SurvivingData.WHOLE);
             if (!survival.lost()) {
                 operations.get(i).applyTo(tree, survival);
             }
