@@ -32,7 +32,7 @@ final class Corruptions {
         return IntStream.range(0, sound.length * Byte.SIZE).mapToObj(bit -> {
             byte[] bytes = sound.clone();
             bytes[bit / Byte.SIZE] ^= (byte) (1 << (bit % Byte.SIZE));
-            String place = String.format(Locale.ROOT, "offset %d bit %d", bit / Byte.SIZE, bit % Byte.SIZE);
+            String place = "offset " + bit / Byte.SIZE + " bit " + bit % Byte.SIZE;
             return Corruption.of(CorruptionKind.FLIPPED, specimen, file, place, bytes);
         });
     }
@@ -42,11 +42,7 @@ final class Corruptions {
         byte[] sound = specimen.image().bytes(file);
         return IntStream.range(0, sound.length)
                 .mapToObj(length -> Corruption.of(
-                        CorruptionKind.CUT,
-                        specimen,
-                        file,
-                        String.format(Locale.ROOT, "to %d bytes", length),
-                        Arrays.copyOf(sound, length)));
+                        CorruptionKind.CUT, specimen, file, "to " + length + " bytes", Arrays.copyOf(sound, length)));
     }
 
     /** Appends zeros, random bytes, or a second copy of the file. */

@@ -35,7 +35,8 @@ public final class DamageLaboratory {
             DamageCheck examination = new DamageCheck(specimen);
             // Uses forEach: an iterator over nested streams would buffer all corrupted copies at once.
             Corruptions.of(specimen, seed)
-                    .filter(injury -> describe(specimen, injury).contains(only))
+                    .filter(injury ->
+                            only.isEmpty() || describe(specimen, injury).contains(only))
                     .filter(injury -> passed[0]++ % interval == 0)
                     .forEach(injury -> report.add(specimen, injury, examine(examination, injury)));
         }
