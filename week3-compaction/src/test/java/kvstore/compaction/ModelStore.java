@@ -28,7 +28,7 @@ final class ModelStore {
 
     private CompactionPicker picker;
     private final Map<Long, NavigableMap<Integer, Long>> contents = new HashMap<>();
-    private final NavigableMap<Integer, Long> truth = new TreeMap<>();
+    private final Map<Integer, Long> truth = new HashMap<>();
     private NavigableMap<Integer, Long> memtable = new TreeMap<>();
     private Levels levels = Levels.empty();
     private long lastNumber;
@@ -167,8 +167,8 @@ final class ModelStore {
      * Returns the contents visible to a reader. The first table with a key wins; asserts that no later table has a
      * newer version.
      */
-    private NavigableMap<Integer, Long> visible() {
-        NavigableMap<Integer, Long> found = new TreeMap<>(memtable);
+    private Map<Integer, Long> visible() {
+        Map<Integer, Long> found = new HashMap<>(memtable);
         for (TableInfo table : levels.tables()) {
             contentsOf(table).forEach((key, version) -> {
                 Long newer = found.putIfAbsent(key, version);
