@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import kvstore.programs.ShortLivedJvm;
 import kvstore.repeat.Setting;
 
 /**
@@ -59,12 +59,7 @@ final class Program implements AutoCloseable {
      * @param variables environment variables, which the nodes inherit
      */
     Program(Path directory, Map<String, String> variables) throws IOException, InterruptedException {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Xshare:auto",
-                "-Xmx128m"));
+        List<String> command = ShortLivedJvm.command("-Xshare:auto", "-Xmx128m");
         Optional<String> other = Setting.JAR.text();
         Path run = ROOT.resolve("cli/target/run");
         if (other.isEmpty()) {
@@ -84,8 +79,7 @@ final class Program implements AutoCloseable {
         builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
                 .redirectError(ProcessBuilder.Redirect.DISCARD);
-        // For the nodes, which exit before the C2 compiler would pay off.
-        builder.environment().put("JDK_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
+        builder.environment().put("JDK_JAVA_OPTIONS", String.join(" ", ShortLivedJvm.OPTIONS)); // for the nodes
         builder.environment().putAll(variables);
         process = builder.start();
     }

@@ -40,6 +40,7 @@ import kvstore.net.Address;
 import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
 import kvstore.production.settings.SettingsClient;
+import kvstore.programs.ShortLivedJvm;
 import org.jspecify.annotations.Nullable;
 
 /** Three node processes, which are ended when this object is closed. */
@@ -131,12 +132,7 @@ final class NodesOfTest implements AutoCloseable {
             throw new IOException("kv --version has failed");
         }
         Path run = ROOT.resolve("cli/target/run");
-        List<String> program = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Dkv.log.ratis=true"));
+        List<String> program = ShortLivedJvm.command("-Xmx256m", "-Dkv.log.ratis=true");
         try (DirectoryStream<Path> archives = Files.newDirectoryStream(run, "*.jsa")) {
             archives.forEach(archive -> program.add("-XX:SharedArchiveFile=" + archive));
         }

@@ -17,6 +17,7 @@ import kvstore.cluster.v1.GroupStatus;
 import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
 import kvstore.programs.Programs;
+import kvstore.programs.ShortLivedJvm;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -37,8 +38,6 @@ class RollingUpgradeIT {
     /** How long a client retries a request. An election may be slow on a busy machine. */
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
-    private static final String JAVA =
-            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final int PORTS = 210;
 
     @TempDir
@@ -120,14 +119,8 @@ class RollingUpgradeIT {
     }
 
     private static NodeProcesses program(Path jar) {
-        return new NodeProcesses(List.of(
-                JAVA,
-                "-Xmx256m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
-                "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4",
-                "-jar",
-                jar.toString()));
+        return new NodeProcesses(ShortLivedJvm.command(
+                "-Xmx256m", "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4", "-jar", jar.toString()));
     }
 
     private Path nodes() {

@@ -3,9 +3,9 @@ package kvstore.realworld;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import kvstore.programs.ShortLivedJvm;
 
 /** The exit status and output of a finished child process. */
 record ChildProcess(int status, String output) {
@@ -46,16 +46,8 @@ record ChildProcess(int status, String output) {
 
     /** Builds a Java command line with the given class path. */
     static List<String> javaWith(String classPath, Class<?> main, String... arguments) {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xshare:auto",
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-Xmx256m",
-                "-ea",
-                "-cp",
-                classPath,
-                main.getName()));
+        List<String> command =
+                ShortLivedJvm.command("-Xshare:auto", "-Xmx256m", "-ea", "-cp", classPath, main.getName());
         command.addAll(List.of(arguments));
         return command;
     }

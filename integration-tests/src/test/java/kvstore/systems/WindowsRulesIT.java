@@ -2,10 +2,9 @@ package kvstore.systems;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import kvstore.programs.ShortLivedJvm;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -20,17 +19,14 @@ class WindowsRulesIT {
 
     @Test
     void theEnginesKeepTheirPromisesUnderTheRulesOfWindows() throws Exception {
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        List<String> command = ShortLivedJvm.command(
                 "-ea",
                 "-Xmx768m",
-                "-XX:+UseSerialGC",
-                "-XX:TieredStopAtLevel=1",
                 "-Dkvstore.sim.windows=true",
                 "-Dkvstore.seed=" + Setting.seed(),
                 "-cp",
                 System.getProperty("java.class.path"),
-                "kvstore.soak.TestProcess"));
+                "kvstore.soak.TestProcess");
         Stream.concat(ALWAYS.stream(), Sample.isLarge() ? IN_LABORATORY.stream() : Stream.empty())
                 .forEach(test -> command.add("kvstore.integration." + test));
 

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.programs.ShortLivedJvm;
 
 /**
  * A fresh Wine prefix with a JDK and a copy of this repository in {@code C:\my repository}. This machine's files are on
@@ -116,8 +117,8 @@ final class Wine {
 
     /** Runs Java without the launcher. */
     ProcessResult java(String... arguments) throws IOException, InterruptedException {
-        ProcessBuilder java =
-                command(JDK.resolve("bin/java.exe").toString(), "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+        ProcessBuilder java = command(JDK.resolve("bin/java.exe").toString());
+        java.command().addAll(ShortLivedJvm.OPTIONS);
         java.command().addAll(List.of(arguments));
         return ProcessResult.of(java.directory(repository().toFile()), "");
     }
@@ -146,7 +147,7 @@ final class Wine {
         variables.put("WINEPATH", "C:\\temp");
         variables.put("LC_ALL", "C.UTF-8");
         variables.put("JAVA_HOME", windows(JDK));
-        variables.put("KV_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+        variables.put("KV_JAVA_OPTS", String.join(" ", ShortLivedJvm.OPTIONS));
         return command;
     }
 

@@ -14,7 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
+import kvstore.programs.ShortLivedJvm;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Assumptions;
@@ -54,18 +54,10 @@ class ViewIT {
     }
 
     private static List<String> command(String... arguments) {
-        return Stream.concat(
-                        Stream.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
-                                "-XX:TieredStopAtLevel=1",
-                                "-XX:+UseSerialGC",
-                                "-Xmx256m",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                "kvstore.cli.Main"),
-                        Stream.of(arguments))
-                .toList();
+        List<String> command =
+                ShortLivedJvm.command("-Xmx256m", "-cp", System.getProperty("java.class.path"), "kvstore.cli.Main");
+        command.addAll(List.of(arguments));
+        return command;
     }
 
     @AfterAll

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
+import kvstore.programs.ShortLivedJvm;
 
 /**
  * Builds and tests versions of a module in which one task has another solution. Only the changed files are compiled;
@@ -55,16 +56,13 @@ final class WrongBodyHarness implements Closeable {
                 StandardLocation.CLASS_PATH,
                 Stream.concat(reference.stream(), libraries.stream()).toList());
         Path own = Path.of("target", "test-classes").toAbsolutePath();
-        tests = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+        tests = new ProcessBuilder(ShortLivedJvm.command(
                         "-ea",
                         "-Xmx768m",
-                        "-XX:+UseSerialGC",
-                        "-XX:TieredStopAtLevel=1",
                         "-cp",
                         joined(Stream.concat(libraries.stream().filter(path -> !isOurs(path)), Stream.of(own))
                                 .toList()),
-                        LoadedTests.class.getName())
+                        LoadedTests.class.getName()))
                 .directory(root.resolve(exercises.week().module()).toFile())
                 .redirectError(directory.resolve("output").toFile())
                 .start();

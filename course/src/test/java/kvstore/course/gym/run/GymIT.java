@@ -11,11 +11,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.stream.Stream;
 import kvstore.cli.process.ProcessState;
 import kvstore.course.gym.Failure;
 import kvstore.course.gym.SentMessage;
 import kvstore.course.gym.TransactionSettings;
+import kvstore.programs.ShortLivedJvm;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
@@ -231,18 +231,9 @@ class GymIT {
 
     private Gym.Result run(String workload, List<Fault> faults, Links links, Duration convergence, String... node)
             throws Exception {
-        List<String> command = Stream.concat(
-                        Stream.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString(),
-                                "-XX:+UseSerialGC",
-                                "-XX:TieredStopAtLevel=1",
-                                "-Xmx64m",
-                                "-cp",
-                                System.getProperty("java.class.path"),
-                                "kvstore.course.gym.nodes.ExampleNode"),
-                        Stream.of(node))
-                .toList();
+        List<String> command = ShortLivedJvm.command(
+                "-Xmx64m", "-cp", System.getProperty("java.class.path"), "kvstore.course.gym.nodes.ExampleNode");
+        command.addAll(List.of(node));
         List<String> nodes = List.of("n1", "n2", "n3");
         try (RunDirectory files = RunDirectory.open(directory.resolve("run"), nodes)) {
             return new Gym(setup(workload, nodes, faults, links, convergence, 150, command), files).run();
