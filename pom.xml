@@ -911,8 +911,8 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- Static analysis, run by ".ci/run"; it takes a minute or two. It uses javac internals, so it needs the project's JDK, 17. "mvn
-         spotless:apply" fixes the formatting. Each compilation reloads the analyzers and ends before the C2 compiler would pay off, so
+    <!-- Static analysis, run by ".ci/analyze". It uses javac internals, so it needs the project's JDK, 17. "mvn spotless:apply" fixes the
+         formatting. Without that script, each compilation reloads the analyzers and ends before the C2 compiler would pay off, so
          .mvn/jvm.config disables C2, which halves the time, and skips bytecode verification of the tools, which saves another sixth. -->
     <profile>
       <id>static-analysis</id>
