@@ -35,6 +35,10 @@ import org.junit.jupiter.api.Timeout;
 @SuppressWarnings("NullAway.Init")
 class UnaryCallsTest {
     private static final int CALLS = 300;
+
+    /** An upper bound on the calls that run before the client reads; the exact number depends on flow control. */
+    private static final int MAX_UNREAD = 100;
+
     private static final Request GET =
             Request.newBuilder().setGet(Get.getDefaultInstance()).build();
 
@@ -97,7 +101,7 @@ class UnaryCallsTest {
 
     @Test
     void onlySomeAreDoneForAClientThatReadsNothing() {
-        assertThat(service.asked).hasSizeBetween(1, 100);
+        assertThat(service.asked).hasSizeBetween(1, MAX_UNREAD);
 
         ManagedChannel other = connect();
         try {
@@ -119,12 +123,12 @@ class UnaryCallsTest {
     @Test
     @LongTest
     void callCancelledWhileQueuedDoesNotRun() throws Exception {
-        int before = service.asked.size();
-        calls.subList(before, CALLS - 1).forEach(call -> call.cancel("the user has left", null));
+        calls.subList(MAX_UNREAD, CALLS - 1).forEach(call -> call.cancel("the user has left", null));
+        callInVain();
 
         calls.forEach(call -> call.request(2));
 
-        Eventually.isTrue(() -> replies.get() == before + 1);
-        assertThat(service.asked).hasSize(before + 1);
+        Eventually.isTrue(() -> replies.get() == MAX_UNREAD + 1);
+        assertThat(service.asked).hasSize(MAX_UNREAD + 1);
     }
 }
