@@ -499,8 +499,7 @@
             <!-- Some of these tests keep one processor busy, and others wait for a disk, an election or a browser. -->
             <forkCount>3</forkCount>
             <reuseForks>${tests.share.jvm}</reuseForks>
-            <!-- File system order might run one of the slowest classes last, leaving a processor idle. Alphabetically, docs and integration
-                 come before the faster realworld, threads and view. -->
+            <!-- File system order might run one of the slowest classes last, leaving a processor idle. -->
             <runOrder>alphabetical</runOrder>
             <forkedProcessTimeoutInSeconds>3600</forkedProcessTimeoutInSeconds>
           </configuration>

@@ -184,6 +184,9 @@
             </goals>
             <configuration>
               <excludedGroups>races | alone | ${excludedGroups}</excludedGroups>
+              <!-- Runs the operator tests beside the simulations instead of the outage tests. A cluster under load uses the processor for
+                   as long as it runs, so clusters that slow each other down need more processor time in total. -->
+              <runOrder>reversealphabetical</runOrder>
             </configuration>
           </execution>
           <!-- Runs after the tests of all modules; see the class. -->
