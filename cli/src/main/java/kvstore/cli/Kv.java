@@ -48,16 +48,18 @@ public final class Kv {
 
     /** Builds the tree with all commands. */
     static CommandLine commandLine(CommandContext context) {
-        return commandLine(context, new String[0]);
+        return commandLine(context, new String[] {"--help"});
     }
 
     /**
      * Builds the tree with only the command that the arguments name, or with all commands, for suggestions, if none
-     * matches.
+     * matches. The shell needs no command.
      */
     private static CommandLine commandLine(CommandContext context, String[] arguments) {
         CommandLine root = new CommandLine(new ShellCommand(context));
-        new Commands(context).addTo(root, CommandWord.in(arguments, root.getCommandSpec()));
+        if (!CommandWord.opensShell(arguments, root.getCommandSpec())) {
+            new Commands(context).addTo(root, CommandWord.in(arguments, root.getCommandSpec()));
+        }
 
         HelpPages.arrange(root);
 

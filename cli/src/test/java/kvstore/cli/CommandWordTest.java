@@ -2,6 +2,7 @@ package kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,5 +33,22 @@ class CommandWordTest {
     @ValueSource(strings = {"--verbose", "--help get", "--version get", "--no-such-option get", "--data", "--data get"})
     void ambiguousArgumentsYieldNoCommand(String arguments) {
         assertThat(CommandWord.in(arguments.split(" ", -1), root)).isEmpty();
+    }
+
+    @Test
+    void noArgumentsOpenTheShell() {
+        assertThat(CommandWord.opensShell(new String[0], root)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--verbose", "--data get", "--data=get", "-d get --verbose"})
+    void optionsWithoutACommandOpenTheShell(String arguments) {
+        assertThat(CommandWord.opensShell(arguments.split(" ", -1), root)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"get", "--verbose get", "--help", "--version", "--no-such-option", "--data"})
+    void commandsHelpAndMistakesDoNotOpenTheShell(String arguments) {
+        assertThat(CommandWord.opensShell(arguments.split(" ", -1), root)).isFalse();
     }
 }
