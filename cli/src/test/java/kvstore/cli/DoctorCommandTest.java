@@ -1,7 +1,7 @@
 package kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -120,7 +120,7 @@ class DoctorCommandTest {
     @Test
     @LongTest
     void directoryOpenToAllUsersIsReported() throws IOException {
-        assumeThat(temporary.getFileSystem().supportedFileAttributeViews()).contains("posix");
+        assumeTrue(temporary.getFileSystem().supportedFileAttributeViews().contains("posix"));
         Files.createDirectory(data);
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxrwxrwx"));
 

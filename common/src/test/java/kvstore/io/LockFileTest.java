@@ -3,8 +3,8 @@ package kvstore.io;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
 import static org.assertj.core.api.InstanceOfAssertFactories.type;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.BufferedReader;
 import java.io.Closeable;
@@ -133,7 +133,7 @@ class LockFileTest {
 
     @Test
     void readingTheFileInTheOwnerProcessKeepsTheLock() throws Exception {
-        assumeThat(LockOwner.canBeSeen()).isTrue();
+        assumeTrue(LockOwner.canBeSeen());
         Path file = directory.resolve("LOCK");
 
         try (Closeable lock = disk.lock(file)) {
@@ -182,7 +182,7 @@ class LockFileTest {
 
     @Test
     void unloadedApplicationDoesNotKeepItsLock() throws IOException {
-        assumeThat(LockOwner.canBeSeen()).isTrue();
+        assumeTrue(LockOwner.canBeSeen());
         Path file = directory.toRealPath().resolve("LOCK");
         LockEntry.enter(file).orElseThrow().locked();
 
@@ -191,7 +191,7 @@ class LockFileTest {
 
     @Test
     void stalePidNeitherLocksNorIsReported() throws Exception {
-        assumeThat(LockOwner.canBeSeen()).isTrue();
+        assumeTrue(LockOwner.canBeSeen());
         Path file = directory.resolve("LOCK");
         String another = ProcessHandle.current().parent().orElseThrow().pid() + "\n";
         Files.writeString(file, another);

@@ -3,7 +3,7 @@ package kvstore.io;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.EOFException;
 import java.io.IOException;
@@ -97,7 +97,7 @@ class RealDiskTest {
     @Test
     void aFileSystemThatCannotFsyncADirectoryIsNamed() {
         Path processes = Path.of("/proc");
-        assumeThat(processes.resolve("self")).exists();
+        assumeTrue(Files.exists(processes.resolve("self")));
 
         assertThatThrownBy(() -> disk.forceDirectory(processes))
                 .isInstanceOf(IOException.class)

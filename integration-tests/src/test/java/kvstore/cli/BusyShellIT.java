@@ -2,7 +2,7 @@ package kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +25,7 @@ class BusyShellIT {
 
     @Test
     void secondInterruptEndsTheShellAndWhatWasWrittenIsThere() throws Exception {
-        assumeThat(PseudoTerminal.isThere()).isTrue();
+        assumeTrue(PseudoTerminal.isThere());
         KvProcess kv = new KvProcess(directory);
         kv.shell("mkfifo pipe");
         Files.writeString(directory.resolve("lines.kv"), "PUT a 1\nPUT b " + "x".repeat(MORE_THAN_A_PIPE_HOLDS));

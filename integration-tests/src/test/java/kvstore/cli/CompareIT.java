@@ -1,7 +1,7 @@
 package kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ class CompareIT {
 
     @Test
     void interruptedByCtrlCItLeavesNothingBehind() throws Exception {
-        assumeThat(PseudoTerminal.isThere()).isTrue();
+        assumeTrue(PseudoTerminal.isThere());
         Path temporary = Files.createDirectory(directory.resolve("temporary"));
         KvProcess kv = new KvProcess(directory).variable("KV_JAVA_OPTS", "-Djava.io.tmpdir=" + temporary);
         try (PseudoTerminal terminal = PseudoTerminal.start(kv, "compare --engines map --num 1000000")) {
@@ -60,7 +60,7 @@ class CompareIT {
     }
 
     private String onTerminal(String setting, String command) throws Exception {
-        assumeThat(PseudoTerminal.isThere()).isTrue();
+        assumeTrue(PseudoTerminal.isThere());
         KvProcess.Ended ended = new KvProcess(directory)
                 .variable("KV_JAVA_OPTS", "-XX:TieredStopAtLevel=1") // too short-lived for C2 to pay off
                 .shell("script -qec '" + setting + " \"$KV\" " + command + "' /dev/null");

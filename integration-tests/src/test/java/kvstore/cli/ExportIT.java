@@ -1,8 +1,9 @@
 package kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ class ExportIT {
      */
     @Test
     void exportToStandardOutputGoesBetweenWhatOthersWriteThere() throws Exception {
-        assumeThat(Path.of("/proc/self/fd")).exists();
+        assumeTrue(Files.exists(Path.of("/proc/self/fd")));
         KvProcess kv = new KvProcess(directory);
         kv.kv("put", "a", "1");
 

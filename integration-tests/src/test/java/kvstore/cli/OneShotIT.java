@@ -1,7 +1,7 @@
 package kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -121,7 +121,7 @@ class OneShotIT {
 
     @Test
     void outputThatCannotBeWrittenIsStatusFourAndOneLine() throws Exception {
-        assumeThat(Files.exists(Path.of("/dev/full"))).isTrue();
+        assumeTrue(Files.exists(Path.of("/dev/full")));
         KvProcess kv = new KvProcess(directory);
         kv.kv("put", "a", "1");
 

@@ -1,7 +1,7 @@
 package kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -30,7 +30,7 @@ class ShellIT {
 
     @BeforeEach
     void start() throws Exception {
-        assumeThat(PseudoTerminal.isThere()).isTrue();
+        assumeTrue(PseudoTerminal.isThere());
         terminal = PseudoTerminal.start(new KvProcess(directory).variable("LC_ALL", "C.UTF-8"));
         terminal.awaitPrompt();
     }

@@ -1,7 +1,7 @@
 package kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Path;
 import kvstore.repeat.LongTest;
@@ -69,7 +69,7 @@ class TranscriptIT {
 
     /** Returns the pseudo-terminal's output from the first line of the banner to the last response. */
     private String onTerminal(String locale) throws Exception {
-        assumeThat(PseudoTerminal.isThere()).isTrue();
+        assumeTrue(PseudoTerminal.isThere());
         try (PseudoTerminal terminal = PseudoTerminal.start(new KvProcess(directory).variable("LC_ALL", locale))) {
             for (String command : COMMANDS.lines().toList()) {
                 terminal.awaitPrompt();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -329,12 +330,10 @@ class ChaptersTest {
 
     private static Set<String> statedPromises() throws IOException {
         Set<String> stated = new LinkedHashSet<>();
-        for (Page page : Documentation.pages()) {
-            if (Documentation.name(page).startsWith("docs/contracts/")) {
-                STATED_PROMISE
-                        .matcher(Files.readString(page.file()))
-                        .results()
-                        .forEach(match -> stated.add(match.group(1)));
+        try (DirectoryStream<Path> pages =
+                Files.newDirectoryStream(Documentation.root().resolve("docs/contracts"), "*.md")) {
+            for (Path page : pages) {
+                STATED_PROMISE.matcher(Files.readString(page)).results().forEach(match -> stated.add(match.group(1)));
             }
         }
         return stated;

@@ -4,7 +4,7 @@ import static kvstore.integration.Engines.bytes;
 import static kvstore.integration.Engines.contents;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -378,7 +378,7 @@ class ExpiryIT {
     @DisplayName("a compaction, or a log rewrite in map, reclaims the space of expired entries")
     @LongTest
     void theSpaceIsFreed() throws Exception {
-        assumeThat(engine.name()).isNotEqualTo("lsm"); // the lsm engine never compacts
+        assumeTrue(!engine.name().equals("lsm")); // the lsm engine never compacts
         long maxBytes = 0;
         for (int round = 0; round < 50; round++) {
             for (int i = 0; i < 50; i++) {

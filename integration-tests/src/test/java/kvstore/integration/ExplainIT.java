@@ -2,7 +2,7 @@ package kvstore.integration;
 
 import static kvstore.integration.Engines.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -134,7 +134,7 @@ class ExplainIT {
 
     @Test
     void negativeFilterSkipsTheBlockRead() throws IOException {
-        assumeThat(engine.name()).isEqualTo("leveled");
+        assumeTrue(engine.name().equals("leveled"));
         twoTablesAndAMemtable();
 
         List<Explanation> ruledOut = new ArrayList<>();
@@ -166,7 +166,7 @@ class ExplainIT {
 
     @Test
     void aBlockIsReadOnceAndThenComesFromTheCache() throws IOException {
-        assumeThat(engine.name()).isEqualTo("leveled");
+        assumeTrue(engine.name().equals("leveled"));
         twoTablesAndAMemtable();
         close();
         open();
@@ -276,7 +276,7 @@ class ExplainIT {
     }
 
     private void assumeTables() {
-        assumeThat(engine.name()).as("has tables").isNotEqualTo("map");
+        assumeTrue(!engine.name().equals("map"), "has tables");
     }
 
     private static Explanation explainGet(Reader reader, String key) throws IOException {

@@ -32,7 +32,7 @@ class BloomFilterTest {
 
             for (byte[] key : keys) {
                 assertThat(filter.mayContain(key))
-                        .as("%d bits, key %s; seed %d", bitsPerKey, Arrays.toString(key), seed)
+                        .as(() -> bitsPerKey + " bits, key " + Arrays.toString(key) + "; seed " + seed)
                         .isTrue();
             }
         }

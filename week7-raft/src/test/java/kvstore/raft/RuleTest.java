@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,8 +21,11 @@ class RuleTest {
     @ParameterizedTest
     @EnumSource
     void eachRuleIsNamedInTheOneLineThatKeepsIt(Rule rule) throws IOException {
+        Pattern reference = Pattern.compile("\\bRule\\." + rule.name() + "\\b");
+
         assertThat(lines(CODE, Integer.MAX_VALUE))
-                .filteredOn(line -> line.matches(".*\\bRule\\." + rule.name() + "\\b.*"))
+                .filteredOn(line -> line.contains(rule.name()))
+                .filteredOn(reference.asPredicate())
                 .hasSize(1);
     }
 

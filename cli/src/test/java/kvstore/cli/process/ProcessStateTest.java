@@ -1,6 +1,6 @@
 package kvstore.cli.process;
 
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.waiting.Eventually;
@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 class ProcessStateTest {
     @Test
     void psDetectsAPausedProcessWithoutProcfs() throws Exception {
-        assumeThat(PathLookup.has("ps", System.getenv("PATH"))).isTrue();
+        assumeTrue(PathLookup.has("ps", System.getenv("PATH")));
         Process waiting = new ProcessBuilder("cat").start();
         try {
             NodeProcesses.signal("STOP", waiting.toHandle());

@@ -2,7 +2,7 @@ package kvstore.cli.terminal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +82,7 @@ class AtomicFileTest {
 
     @Test
     void openDescriptorIsWrittenToAndNotReplaced() throws IOException {
-        assumeThat(Path.of("/proc/self/fd")).exists();
+        assumeTrue(Files.exists(Path.of("/proc/self/fd")));
         Path link = Files.createSymbolicLink(temporary.resolve("link"), Path.of("/proc/self/fd/1"));
 
         assertThat(Destination.of(link).isStream()).isTrue();
