@@ -42,6 +42,8 @@
     <!-- Test JVM options. A small heap exposes leaks. Using only the C1 compiler halves the time, because most tests finish before C2 would
          pay off, and skipping bytecode verification shortens the start of each JVM. -->
     <test.jvm.speed>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.speed>
+    <!-- Appended for JVMs that compute for minutes in the laboratory profile, which enables C2 for them. -->
+    <test.jvm.sustained />
     <test.jvm.args>-Xms256m -Xmx768m -Dfile.encoding=UTF-8 ${test.jvm.speed}</test.jvm.args>
     <!-- For race tests, which need the reorderings of the C2 compiler. -->
     <races.jvm.args>-Xmx768m -Dfile.encoding=UTF-8</races.jvm.args>
@@ -886,6 +888,8 @@
         <excludedGroups>nothing</excludedGroups>
         <tests.skip.long>false</tests.skip.long>
         <tests.share.jvm>false</tests.share.jvm>
+        <!-- C2 inlines little, which shortens its own work. -->
+        <test.jvm.sustained>-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600</test.jvm.sustained>
       </properties>
       <build>
         <pluginManagement>

@@ -61,4 +61,15 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <argLine>${test.jvm.args} ${test.jvm.sustained}</argLine>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

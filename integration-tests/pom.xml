@@ -9,6 +9,11 @@
   <artifactId>integration-tests</artifactId>
   <name>Integration tests</name>
 
+  <properties>
+    <!-- Starts with the CLI tests, which wait for the launcher to create its CDS archive. -->
+    <others.order>alphabetical</others.order>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
@@ -146,11 +151,11 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The tests named *IT run after packaging. Those tagged "races" or "alone" are all long tests. -->
+      <!-- The tests named *IT run after packaging. Those with a tag that has its own execution are all long tests. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- A test selected by name matches only one of the three executions; NamedTestsRan checks that it matched one. -->
+          <!-- A test selected by name matches only one of the executions; NamedTestsRan checks that it matched one. -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
         </configuration>
         <executions>
@@ -176,6 +181,21 @@
               <forkCount>1</forkCount>
             </configuration>
           </execution>
+          <!-- Wine occupies one JVM and leaves half a processor idle. The simulations run in the other, and share its compiled code. -->
+          <execution>
+            <id>wine-and-simulations</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <skip>${tests.skip.long}</skip>
+              <groups>wine | simulation</groups>
+              <argLine>${test.jvm.args} ${test.jvm.sustained}</argLine>
+              <forkCount>2</forkCount>
+              <reuseForks>true</reuseForks>
+              <runOrder>reversealphabetical</runOrder>
+            </configuration>
+          </execution>
           <execution>
             <id>others</id>
             <goals>
@@ -183,10 +203,8 @@
               <goal>verify</goal>
             </goals>
             <configuration>
-              <excludedGroups>races | alone | ${excludedGroups}</excludedGroups>
-              <!-- Runs the operator tests beside the simulations instead of the outage tests. A cluster under load uses the processor for
-                   as long as it runs, so clusters that slow each other down need more processor time in total. -->
-              <runOrder>reversealphabetical</runOrder>
+              <excludedGroups>races | alone | wine | simulation | ${excludedGroups}</excludedGroups>
+              <runOrder>${others.order}</runOrder>
             </configuration>
           </execution>
           <!-- Runs after the tests of all modules; see the class. -->
@@ -207,4 +225,15 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>laboratory</id>
+      <properties>
+        <!-- Runs the operator tests after the outage tests instead of beside them. A cluster under load uses the processor for as long
+             as it runs, so clusters that slow each other down need more processor time in total. -->
+        <others.order>reversealphabetical</others.order>
+      </properties>
+    </profile>
+  </profiles>
 </project>

@@ -61,6 +61,7 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
+          <argLine>${test.jvm.args} ${test.jvm.sustained}</argLine>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <forkCount>${tests.forks}</forkCount>
           <reuseForks>true</reuseForks>

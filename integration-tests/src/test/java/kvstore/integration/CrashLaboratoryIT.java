@@ -21,6 +21,7 @@ import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Timeout(600)
 @LongTest
+@Tag("simulation")
 class CrashLaboratoryIT {
     private static final int THREADS = 2;
     private static final int STATES_LSM = Sample.of(2_500, 30_000);

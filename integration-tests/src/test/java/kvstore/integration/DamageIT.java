@@ -25,6 +25,7 @@ import kvstore.repeat.Setting;
 import kvstore.repeat.TestCommand;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * whose description contains the text.
  */
 @LongTest
+@Tag("simulation")
 class DamageIT {
     private static final int SCALE = Setting.SCALE.number(1);
     private static final String ONLY = Setting.DAMAGE.text().orElse("");

@@ -25,12 +25,14 @@ import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Model-based test: random operations on a store and on a {@link TreeMap} must return the same results. */
 @LongTest
+@Tag("simulation")
 class EngineModelIT {
     private static final Path DIRECTORY = Path.of("/data");
     private static final int ROUNDS = Sample.of(1, 4, 12);

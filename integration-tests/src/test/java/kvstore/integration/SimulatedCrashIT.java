@@ -20,6 +20,7 @@ import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * CrashLaboratoryIT}.
  */
 @LongTest
+@Tag("simulation")
 class SimulatedCrashIT {
     private static final int STATES_FOR_EACH_OPERATION = Sample.of(2, 5, 10);
     private static final int SECOND_CRASHES_FOR_EACH_STATE = 3;

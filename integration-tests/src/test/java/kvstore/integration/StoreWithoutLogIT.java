@@ -25,6 +25,7 @@ import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** {@link Durability#NONE}, which has no log, before and after every other durability mode. */
 @Timeout(1_200)
 @LongTest
+@Tag("simulation")
 class StoreWithoutLogIT {
     private static final StorageEngine ENGINE = StorageEngine.named("leveled");
     private static final Path STORE = Path.of("/data");

@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The program with a JDK for Windows, under Wine. */
 @LongTest
-@Tag("alone") // all sockets go through one process of Wine, which the nodes of other tests would starve
+@Tag("wine") // all sockets go through one process of Wine, which the nodes of other tests would starve
 @Timeout(1_200)
 @SuppressWarnings("NullAway.Init")
 class WindowsIT {
