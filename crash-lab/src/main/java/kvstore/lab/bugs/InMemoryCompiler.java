@@ -18,10 +18,17 @@ import javax.tools.JavaFileManager;
 import javax.tools.JavaFileObject;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 /** Compiles source strings to bytecode in memory, against the class path of the running program. */
 final class InMemoryCompiler {
+    /**
+     * Shared by all compilations, because indexing the jars takes longer than compiling one file. It stays open, like
+     * the class path itself. Guarded by the class lock.
+     */
+    private static @Nullable JavaFileManager classPath;
+
     private InMemoryCompiler() {}
 
     /**
@@ -30,21 +37,23 @@ final class InMemoryCompiler {
      * @param sources source text by file path
      * @return bytecode by class name, including nested classes
      */
-    static Map<String, byte[]> compile(String bug, Map<String, String> sources) throws IOException {
+    static synchronized Map<String, byte[]> compile(String bug, Map<String, String> sources) throws IOException {
         JavaCompiler compiler = Optional.ofNullable(ToolProvider.getSystemJavaCompiler())
                 .orElseThrow(
                         () -> new BugNotPlantedException(bug, "this Java has no compiler; a JDK is needed, not a JRE"));
         DiagnosticCollector<JavaFileObject> messages = new DiagnosticCollector<>();
         Map<String, ByteArrayOutputStream> classes = new HashMap<>();
-        try (JavaFileManager files = new Classes(compiler.getStandardFileManager(messages, null, null), classes)) {
-            List<Source> units = sources.entrySet().stream()
-                    .map(source -> new Source(source.getKey(), withNamesOfLibraries(source.getValue())))
-                    .toList();
-            List<String> options =
-                    List.of("-proc:none", "-nowarn", "-classpath", System.getProperty("java.class.path", ""));
-            if (!compiler.getTask(null, files, messages, options, null, units).call()) {
-                throw new BugNotPlantedException(bug, "the changed source does not compile: " + errors(messages));
-            }
+        if (classPath == null) {
+            classPath = compiler.getStandardFileManager(null, null, null);
+        }
+        List<Source> units = sources.entrySet().stream()
+                .map(source -> new Source(source.getKey(), withNamesOfLibraries(source.getValue())))
+                .toList();
+        List<String> options =
+                List.of("-proc:none", "-nowarn", "-classpath", System.getProperty("java.class.path", ""));
+        if (!compiler.getTask(null, new Classes(classPath, classes), messages, options, null, units)
+                .call()) {
+            throw new BugNotPlantedException(bug, "the changed source does not compile: " + errors(messages));
         }
         Map<String, byte[]> compiled = new HashMap<>();
         classes.forEach((name, bytes) -> compiled.put(name, bytes.toByteArray()));
