@@ -71,8 +71,11 @@ class RollingUpgradeIT {
     private LocalCluster beginWithTheReleasedProgram() throws Exception {
         String port = Integer.toString(FreePorts.firstOf(PORTS));
         Path log = directory.resolve("start.log");
-        Process start =
-                program(RELEASED).start(List.of("cluster", "start", "--data", nodes().toString(), "--port", port), log);
+        String forTheNodes = "JDK_JAVA_OPTIONS=" + String.join(" ", ShortLivedJvm.OPTIONS);
+        List<String> command = new ArrayList<>(List.of("env", forTheNodes));
+        command.addAll(command(RELEASED));
+        Process start = new NodeProcesses(command)
+                .start(List.of("cluster", "start", "--data", nodes().toString(), "--port", port), log);
         assertThat(start.waitFor()).as(Files.readString(log)).isZero();
         return new LocalCluster(nodes(), program(RELEASED));
     }
@@ -119,8 +122,12 @@ class RollingUpgradeIT {
     }
 
     private static NodeProcesses program(Path jar) {
-        return new NodeProcesses(ShortLivedJvm.command(
-                "-Xmx256m", "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4", "-jar", jar.toString()));
+        return new NodeProcesses(command(jar));
+    }
+
+    private static List<String> command(Path jar) {
+        return ShortLivedJvm.command(
+                "-Xmx256m", "-Djava.util.concurrent.ForkJoinPool.common.parallelism=4", "-jar", jar.toString());
     }
 
     private Path nodes() {
