@@ -42,9 +42,10 @@
     <!-- Test JVM options. A small heap exposes leaks. Using only the C1 compiler halves the time, because most tests finish before C2 would
          pay off, and skipping bytecode verification shortens the start of each JVM. -->
     <test.jvm.speed>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.speed>
-    <!-- Appended for JVMs that compute for minutes in the laboratory profile, which enables C2 for them. -->
+    <test.jvm.args>-Xms256m -Xmx768m -Dfile.encoding=UTF-8 ${test.jvm.speed} ${test.jvm.extra}</test.jvm.args>
+    <!-- Modules whose large samples compute for minutes set the first property to the second, with which the laboratory enables C2. -->
+    <test.jvm.extra />
     <test.jvm.sustained />
-    <test.jvm.args>-Xms256m -Xmx768m -Dfile.encoding=UTF-8 ${test.jvm.speed}</test.jvm.args>
     <!-- For race tests, which need the reorderings of the C2 compiler. -->
     <races.jvm.args>-Xmx768m -Dfile.encoding=UTF-8</races.jvm.args>
 

@@ -9,6 +9,10 @@
   <artifactId>course</artifactId>
   <name>Course: exercises, quizzes and simulators</name>
 
+  <properties>
+    <test.jvm.extra>${test.jvm.sustained}</test.jvm.extra>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>

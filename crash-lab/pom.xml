@@ -12,6 +12,7 @@
   <properties>
     <!-- Another module builds in parallel and uses the other processor. -->
     <tests.forks>1</tests.forks>
+    <test.jvm.extra>${test.jvm.sustained}</test.jvm.extra>
   </properties>
 
   <dependencies>
@@ -61,15 +62,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>${test.jvm.args} ${test.jvm.sustained}</argLine>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 </project>

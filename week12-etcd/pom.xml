@@ -9,6 +9,10 @@
   <artifactId>week12-etcd</artifactId>
   <name>Week 12: etcd's API</name>
 
+  <properties>
+    <test.jvm.extra>${test.jvm.sustained}</test.jvm.extra>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
@@ -61,7 +65,6 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <argLine>${test.jvm.args} ${test.jvm.sustained}</argLine>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <forkCount>${tests.forks}</forkCount>
           <reuseForks>true</reuseForks>
