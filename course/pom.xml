@@ -9,10 +9,6 @@
   <artifactId>course</artifactId>
   <name>Course: exercises, quizzes and simulators</name>
 
-  <properties>
-    <test.jvm.extra>${test.jvm.sustained}</test.jvm.extra>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>

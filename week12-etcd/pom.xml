@@ -61,13 +61,18 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Tests that start real nodes are named *IT. -->
+      <!-- Tests that start real nodes are named *IT. Those marked @Execution(CONCURRENT) run in parallel. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           <forkCount>${tests.forks}</forkCount>
           <reuseForks>true</reuseForks>
+          <properties>
+            <configurationParameters>junit.jupiter.execution.parallel.enabled = true
+              junit.jupiter.execution.parallel.config.strategy = fixed
+              junit.jupiter.execution.parallel.config.fixed.parallelism = 2</configurationParameters>
+          </properties>
         </configuration>
         <executions>
           <execution>

@@ -9,10 +9,6 @@
   <artifactId>week3-compaction</artifactId>
   <name>Week 3: compaction, filters, compression</name>
 
-  <properties>
-    <test.jvm.extra>${test.jvm.sustained}</test.jvm.extra>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>

@@ -12,7 +12,6 @@
   <properties>
     <!-- Another module builds in parallel and uses the other processor. -->
     <tests.forks>1</tests.forks>
-    <test.jvm.extra>${test.jvm.sustained}</test.jvm.extra>
   </properties>
 
   <dependencies>

@@ -20,8 +20,11 @@ import kvstore.etcd.v3.WatchResponse;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Sends the same random requests to a real etcd and to this store, and compares every response and event. {@link
@@ -31,10 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
 class SameAsEtcdIT {
     private static final int REQUESTS_PER_ROUND = 500;
 
-    @Test
-    void everyResponseAndEventIsTheSame(@TempDir Path directory) throws Exception {
-        RandomRequests requests = new RandomRequests(Setting.seed());
-        int rounds = Sample.of(10, 200);
+    /** A sequence sends one request at a time and mostly waits, so two run concurrently, each with its own servers. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    @Execution(ExecutionMode.CONCURRENT)
+    void everyResponseAndEventIsTheSame(int sequence, @TempDir Path directory) throws Exception {
+        RandomRequests requests = new RandomRequests(Setting.seed() + sequence);
+        int rounds = Sample.of(5, 100);
         long events = 0;
         try (RealEtcd real = RealEtcd.start(directory);
                 EtcdClient etcd = EtcdClient.to(real.url());
@@ -43,7 +49,8 @@ class SameAsEtcdIT {
                 events += runRound(requests, etcd, cluster.leader().client());
             }
         }
-        System.out.printf("the same as etcd: %d requests, %d events%n", rounds * REQUESTS_PER_ROUND, events);
+
+        System.out.println("the same as etcd: " + rounds * REQUESTS_PER_ROUND + " requests, " + events + " events");
         assertThat(events).isGreaterThan(rounds);
     }
 
