@@ -9,6 +9,11 @@
   <artifactId>week2-lsm</artifactId>
   <name>Week 2: memtable, SSTables, LSM store</name>
 
+  <properties>
+    <!-- Threads race on the skip list here. -->
+    <test.jvm.args>${races.jvm.args}</test.jvm.args>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
@@ -55,14 +60,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>laboratory</id>
-      <properties>
-        <!-- Threads race on the skip list here. -->
-        <test.jvm.args>${races.jvm.args}</test.jvm.args>
-      </properties>
-    </profile>
-  </profiles>
 </project>
