@@ -1,32 +1,23 @@
 package kvstore.cluster.contacts;
 
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 
 /**
  * The timeouts and delays of a cluster node. Timeouts for responses and failovers are derived from the election
- * timeout: they grow with it, but never fall below their defaults.
+ * timeout: they grow with it, but never fall below their defaults. The others are {@linkplain TimingOption options}.
+ *
+ * <p>Short polling and batching delays are constants of the classes that use them, as are the times on which all
+ * replicas must agree, such as the expiry of client sessions.
  *
  * <p>Timing affects availability only, never safety, and the nodes of a cluster may use different values.
  *
  * @param electionTimeout the minimum time without a heartbeat after which a follower starts an election; from
  *     {@link #MIN_ELECTION_TIMEOUT} to {@link #MAX_ELECTION_TIMEOUT}
- * @param downTimeout how long a node must be unreachable, or a shard leaderless, before the balancer plans without it
- * @param warmUp how long a restarted node declines the leadership of shards, while its JIT compiler warms up
- * @param minLeaderTenure how long a shard's new leader waits before it transfers leadership to the preferred one,
- *     because each leader change briefly stalls the shard
- * @param transferRetryDelay the delay before that transfer is retried, because writes block during each attempt
- * @param maxShardStartInterval the longest interval between the starts of new shards; each start blocks the writes to
- *     its keys
- * @param cleanupDelay the delay before a new shard deletes the keys of other shards from its files
+ * @param overrides the options that differ from their defaults; each is between a millisecond and a day
  */
-public record ClusterTiming(
-        Duration electionTimeout,
-        Duration downTimeout,
-        Duration warmUp,
-        Duration minLeaderTenure,
-        Duration transferRetryDelay,
-        Duration maxShardStartInterval,
-        Duration cleanupDelay) {
+public record ClusterTiming(Duration electionTimeout, Map<TimingOption, Duration> overrides) {
     /**
      * The longest interval between a leader's heartbeats, whatever its election timeout, so that no follower times out
      * between two.
@@ -39,21 +30,16 @@ public record ClusterTiming(
     /** Lets a failover finish within the clients' default timeout of 30 seconds. */
     public static final Duration MAX_ELECTION_TIMEOUT = Duration.ofSeconds(5);
 
-    private static final Duration MAX_DELAY = Duration.ofDays(1);
+    /** A shorter time would be rounded to zero, which disables a socket's timeout. */
+    private static final Duration MIN_OPTION_VALUE = Duration.ofMillis(1);
+
+    private static final Duration MAX_OPTION_VALUE = Duration.ofDays(1);
     private static final Duration MIN_RESPONSE_TIMEOUT = Duration.ofSeconds(1);
 
-    public static final ClusterTiming DEFAULT = new ClusterTiming(
-            Duration.ofMillis(700),
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(3),
-            Duration.ofSeconds(30),
-            Duration.ofSeconds(10),
-            Duration.ofSeconds(5));
+    public static final ClusterTiming DEFAULT = new ClusterTiming(Duration.ofMillis(700), Map.of());
 
     /**
-     * @throws IllegalArgumentException if the election timeout is out of range, or another time is not positive or
-     *     longer than a day
+     * @throws IllegalArgumentException if the election timeout or an option is out of range
      */
     public ClusterTiming {
         if (electionTimeout.compareTo(MIN_ELECTION_TIMEOUT) < 0
@@ -61,34 +47,35 @@ public record ClusterTiming(
             throw new IllegalArgumentException("the election timeout must be between " + MIN_ELECTION_TIMEOUT.toMillis()
                     + "ms and " + MAX_ELECTION_TIMEOUT.toSeconds() + "s, not " + electionTimeout.toMillis() + "ms");
         }
-        checkDelay("downTimeout", downTimeout);
-        checkDelay("warmUp", warmUp);
-        checkDelay("minLeaderTenure", minLeaderTenure);
-        checkDelay("transferRetryDelay", transferRetryDelay);
-        checkDelay("maxShardStartInterval", maxShardStartInterval);
-        checkDelay("cleanupDelay", cleanupDelay);
+        overrides = Map.copyOf(overrides);
+        overrides.forEach(ClusterTiming::checkRange);
     }
 
-    private static void checkDelay(String name, Duration delay) {
-        if (delay.isNegative() || delay.isZero() || delay.compareTo(MAX_DELAY) > 0) {
-            throw new IllegalArgumentException(name + " must be positive and at most one day, not " + delay);
+    private static void checkRange(TimingOption option, Duration value) {
+        if (value.compareTo(MIN_OPTION_VALUE) < 0 || value.compareTo(MAX_OPTION_VALUE) > 0) {
+            throw new IllegalArgumentException(option + " must be between 1ms and 24h, not " + value);
         }
     }
 
     public ClusterTiming withElectionTimeout(Duration timeout) {
-        return new ClusterTiming(
-                timeout, downTimeout, warmUp, minLeaderTenure, transferRetryDelay, maxShardStartInterval, cleanupDelay);
+        return new ClusterTiming(timeout, overrides);
     }
 
-    public ClusterTiming withWarmUp(Duration time) {
-        return new ClusterTiming(
-                electionTimeout,
-                downTimeout,
-                time,
-                minLeaderTenure,
-                transferRetryDelay,
-                maxShardStartInterval,
-                cleanupDelay);
+    /** Returns a copy in which an option has the given value. */
+    public ClusterTiming with(TimingOption option, Duration value) {
+        Map<TimingOption, Duration> changed = new HashMap<>(overrides);
+        changed.put(option, value);
+        return new ClusterTiming(electionTimeout, changed);
+    }
+
+    /** Returns the value of an option, or its default. */
+    public Duration get(TimingOption option) {
+        return overrides.getOrDefault(option, option.defaultValue());
+    }
+
+    /** Returns whether more than an option's time has passed since the given {@link System#nanoTime}. */
+    public boolean hasElapsed(TimingOption option, long sinceNanos) {
+        return System.nanoTime() - sinceNanos > get(option).toNanos();
     }
 
     /**

@@ -1,5 +1,8 @@
 package kvstore.cluster.hosting;
 
+import static kvstore.cluster.contacts.TimingOption.CHECKSUM_INTERVAL;
+import static kvstore.cluster.contacts.TimingOption.CHECKSUM_RETRY_DELAY;
+
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -7,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.GroupMember;
@@ -27,8 +29,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConsistencyCheck {
     private static final Logger LOG = LoggerFactory.getLogger(ConsistencyCheck.class);
-    private static final long EVERY_NANOS = TimeUnit.HOURS.toNanos(6);
-    private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final GroupMember member;
     private final LeaderOnly leader;
@@ -59,12 +59,12 @@ public final class ConsistencyCheck {
         if (!member.leads()) {
             return;
         }
-        if (System.nanoTime() - lastNanos > EVERY_NANOS) {
+        if (member.timing().hasElapsed(CHECKSUM_INTERVAL, lastNanos)) {
             lastNanos = System.nanoTime();
             var unused = member.takeChecksum();
         }
         Checksum own = member.checksum();
-        if (own.getIndex() > compared && System.nanoTime() - triedNanos > AGAIN_NANOS) {
+        if (own.getIndex() > compared && member.timing().hasElapsed(CHECKSUM_RETRY_DELAY, triedNanos)) {
             compare(own);
             triedNanos = System.nanoTime();
         }

@@ -1,9 +1,10 @@
 package kvstore.cluster.hosting;
 
+import static kvstore.cluster.contacts.TimingOption.DISCOVERY_INTERVAL;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cluster.contacts.AddressBook;
@@ -24,7 +25,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class Discovery {
     private static final Logger LOG = LoggerFactory.getLogger(Discovery.class);
-    private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final NodeIdentity identity;
     private final HostedGroups groups;
@@ -45,7 +45,7 @@ public final class Discovery {
     public void look() {
         AddressBook addressBook = receiver.addressBook();
         addressBook.forget(this::isNoted);
-        if (System.nanoTime() - askedNanos < AGAIN_NANOS) {
+        if (!receiver.contacts().timing().hasElapsed(DISCOVERY_INTERVAL, askedNanos)) {
             return;
         }
         askedNanos = System.nanoTime();

@@ -1,9 +1,10 @@
 package kvstore.cluster.hosting;
 
+import static kvstore.cluster.contacts.TimingOption.REPLICA_FAILURE_TIMEOUT;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import kvstore.StoreOptions;
 import kvstore.cluster.group.GroupMember;
@@ -36,8 +37,6 @@ import org.slf4j.LoggerFactory;
 /** One replica on this node, with its Raft member, request service and periodic tasks. */
 public final class HostedGroup implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HostedGroup.class);
-
-    private static final long ENDS_WITHIN_NANOS = TimeUnit.SECONDS.toNanos(20);
 
     private final Path directory;
     private final RatisMember<?, ?> log;
@@ -96,7 +95,7 @@ public final class HostedGroup implements Closeable {
                     shared.receiver().partitions().check(from.getId());
                     SnapshotTransfer.fetch(
                             from,
-                            shared.receiver().contacts().login(),
+                            shared.receiver().contacts(),
                             group,
                             target,
                             disk,
@@ -163,7 +162,7 @@ public final class HostedGroup implements Closeable {
     boolean hasFailed() {
         return !member.isAlive()
                 && member.members().stream().anyMatch(known -> place.isSelf(known.getId()))
-                && System.nanoTime() - workedNanos > ENDS_WITHIN_NANOS;
+                && member.timing().hasElapsed(REPLICA_FAILURE_TIMEOUT, workedNanos);
     }
 
     public String id() {

@@ -1,5 +1,7 @@
 package kvstore.cluster.hosting;
 
+import static kvstore.cluster.contacts.TimingOption.CLEANUP_DELAY;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -225,7 +227,7 @@ public final class HostedGroups implements Closeable {
     /** Defers the cleanup while shards are starting, because it rewrites all data. */
     private void cleanLater(HostedGroup group) {
         var unused = cleaning.schedule(
-                () -> clean(group), first.member().timing().cleanupDelay().toMillis(), TimeUnit.MILLISECONDS);
+                () -> clean(group), first.member().timing().get(CLEANUP_DELAY).toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Reclaims the space used by keys of other shards. */

@@ -1,5 +1,8 @@
 package kvstore.cluster.hosting;
 
+import static kvstore.cluster.contacts.TimingOption.MIN_LEADER_TENURE;
+import static kvstore.cluster.contacts.TimingOption.TRANSFER_RETRY_DELAY;
+
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;
@@ -54,7 +57,7 @@ final class Relocation {
         if (group.member().term() != term) {
             term = group.member().term();
             handOverNanos = System.nanoTime()
-                    + group.member().timing().minLeaderTenure().toNanos();
+                    + group.member().timing().get(MIN_LEADER_TENURE).toNanos();
         }
         List<String> wanted = placed.get().getNodesList();
         Members now = group.voters().members();
@@ -62,7 +65,7 @@ final class Relocation {
             move(wanted, now);
         } else if (System.nanoTime() - handOverNanos > 0 && !isSelf(wanted.get(0))) {
             handOverNanos = System.nanoTime()
-                    + group.member().timing().transferRetryDelay().toNanos();
+                    + group.member().timing().get(TRANSFER_RETRY_DELAY).toNanos();
             if (!rests(wanted.get(0))) {
                 handOverTo(wanted.get(0));
             }

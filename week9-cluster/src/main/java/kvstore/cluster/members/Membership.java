@@ -39,13 +39,14 @@ public final class Membership {
     private final GroupMember member;
     private final Voters voters;
     private final LeaderOnly leader;
-    private final NameAssigner names = new NameAssigner(System::nanoTime);
+    private final NameAssigner names;
 
     public Membership(NodeIdentity identity, GroupMember member, Voters voters, LeaderOnly leader) {
         this.identity = identity;
         this.member = member;
         this.voters = voters;
         this.leader = leader;
+        this.names = new NameAssigner(member.timing(), System::nanoTime);
     }
 
     /** The replica moves that must finish before a membership change of a sharded cluster is complete. */

@@ -1,27 +1,29 @@
 package kvstore.cluster.members;
 
+import static kvstore.cluster.contacts.TimingOption.NAME_RESERVATION;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NewName;
 
 /** Assigns names to joining nodes. Runs on the leader, so that concurrent joiners get different names. Thread-safe. */
 public final class NameAssigner {
-    /** How long a name stays reserved. A node may need a long time to catch up and become a member. */
-    private static final long KEPT_NANOS = TimeUnit.HOURS.toNanos(1);
 
     private final Map<String, Long> givenNanos = new HashMap<>();
+    private final long reservationNanos;
     private final LongSupplier nanoTime;
 
-    public NameAssigner(LongSupplier nanoTime) {
+    public NameAssigner(ClusterTiming timing, LongSupplier nanoTime) {
+        this.reservationNanos = timing.get(NAME_RESERVATION).toNanos();
         this.nanoTime = nanoTime;
     }
 
@@ -46,7 +48,7 @@ public final class NameAssigner {
                     + " already; give this one another --name, or --replaces " + wanted
                     + " if that one does not come back");
         }
-        givenNanos.values().removeIf(given -> nanoTime.getAsLong() - given > KEPT_NANOS);
+        givenNanos.values().removeIf(given -> nanoTime.getAsLong() - given > reservationNanos);
         String name = Optional.of(wanted)
                 .filter(given -> !given.isEmpty())
                 .or(() -> leaving.map(member -> NodeIds.nameOf(member.getId())))

@@ -1,10 +1,12 @@
 package kvstore.cluster.members;
 
+import static kvstore.cluster.contacts.TimingOption.MEMBERSHIP_CHECK_DELAY;
+import static kvstore.cluster.contacts.TimingOption.MEMBERSHIP_CHECK_INTERVAL;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
@@ -21,17 +23,12 @@ import kvstore.cluster.v1.Member;
  */
 public final class OwnMembership {
 
-    /** Staleness after which the node checks whether it is still a member. */
-    private static final Duration FORGOTTEN = Duration.ofSeconds(10);
-
-    private static final long AGAIN_NANOS = TimeUnit.SECONDS.toNanos(3);
-
     private final Member self;
     private final GroupMember member;
     private final Membership membership;
     private final StalenessBound freshness;
     private final long startedNanos = System.nanoTime();
-    private long askedNanos = System.nanoTime() - AGAIN_NANOS;
+    private long nextCheckNanos = startedNanos;
 
     public OwnMembership(Member self, GroupMember member, Membership membership, StalenessBound freshness) {
         this.self = self;
@@ -100,11 +97,14 @@ public final class OwnMembership {
         Members members = member.configuration().members();
         // A replica that was removed while it was down never catches up, so its staleness stays unknown.
         Duration stale = freshness.staleness().orElseGet(() -> Duration.ofNanos(System.nanoTime() - startedNanos));
-        boolean doubtful = !member.isAlive() || !members.has(self.getId()) || stale.compareTo(FORGOTTEN) > 0;
-        if (!doubtful || System.nanoTime() - askedNanos < AGAIN_NANOS) {
+        boolean doubtful = !member.isAlive()
+                || !members.has(self.getId())
+                || stale.compareTo(member.timing().get(MEMBERSHIP_CHECK_DELAY)) > 0;
+        if (!doubtful || System.nanoTime() - nextCheckNanos < 0) {
             return false;
         }
-        askedNanos = System.nanoTime();
+        nextCheckNanos = System.nanoTime()
+                + member.timing().get(MEMBERSHIP_CHECK_INTERVAL).toNanos();
         List<GroupStatus> known = replicasAt(nodes.stream());
         // The leader may have joined after this node was removed.
         Stream<Member> newLeaders = known.stream()

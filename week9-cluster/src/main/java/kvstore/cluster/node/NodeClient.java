@@ -1,5 +1,7 @@
 package kvstore.cluster.node;
 
+import static kvstore.cluster.contacts.TimingOption.CALL_TIMEOUT;
+
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.HashMap;
@@ -82,10 +84,10 @@ public final class NodeClient extends PeerClient {
         NewName asked =
                 NewName.newBuilder().setWanted(wanted).setReplaces(replaces).build();
         JoinReply reply = ask(
-                ANSWER,
+                CALL_TIMEOUT,
                 node -> node.join(JoinRequest.newBuilder().setNewName(asked).build()));
         return reply.getNewName().isEmpty() // an older node does not assign names
-                ? new NameAssigner(System::nanoTime).give(reply.getMembersList(), asked)
+                ? new NameAssigner(timing, System::nanoTime).give(reply.getMembersList(), asked)
                 : reply.getNewName();
     }
 
@@ -131,7 +133,7 @@ public final class NodeClient extends PeerClient {
      */
     public void cutOff(List<String> nodes) throws IOException {
         CutOffRequest request = CutOffRequest.newBuilder().addAllNodes(nodes).build();
-        var unused = ask(ANSWER, node -> node.cutOff(request));
+        var unused = ask(CALL_TIMEOUT, node -> node.cutOff(request));
     }
 
     /** Returns the cluster's settings. The read is linearizable. */
@@ -159,7 +161,8 @@ public final class NodeClient extends PeerClient {
         for (NodeStatus status : statuses()) {
             if (status.getLogVersion() >= Settings.LOG_VERSION) {
                 try (NodeClient other = new NodeClient(status.getAddress(), login)) {
-                    var unused = other.ask(ANSWER, node -> node.noteBackup(NoteBackupRequest.getDefaultInstance()));
+                    var unused =
+                            other.ask(CALL_TIMEOUT, node -> node.noteBackup(NoteBackupRequest.getDefaultInstance()));
                 }
             }
         }
@@ -170,7 +173,7 @@ public final class NodeClient extends PeerClient {
      * which differs from its advertised address behind a forwarded port.
      */
     public List<NodeStatus> statuses() throws IOException {
-        NodeStatus own = status(ANSWER);
+        NodeStatus own = status(timing.get(CALL_TIMEOUT));
         Map<String, NodeStatus> all =
                 new HashMap<>(NodeStatuses.of(own.getGroups(0).getMembersList(), new Contacts(login)));
         all.put(own.getNode(), own.toBuilder().setAddress(address()).build());

@@ -1,5 +1,7 @@
 package kvstore.cluster.node;
 
+import static kvstore.cluster.contacts.TimingOption.CATCH_UP_TIMEOUT;
+
 import io.grpc.Context;
 import io.grpc.Status;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -66,9 +68,6 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
 
     /** Sentinel for "no minimum log index", since a new group may have no entries yet. */
     private static final long NO_ENTRY = -1;
-
-    /** How long to wait for this replica to catch up. After that the caller can try another node. */
-    private static final long CATCHES_UP_SECONDS = 30;
 
     /** The peers' open probe streams, which the peers never close themselves. */
     private final Set<StreamObserver<ConfirmReply>> askers = ConcurrentHashMap.newKeySet();
@@ -240,7 +239,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
 
     private static void awaitEntry(long index, GroupMember member) throws IOException, InterruptedException {
         try {
-            member.reach(index).get(CATCHES_UP_SECONDS, TimeUnit.SECONDS);
+            member.reach(index).get(member.timing().get(CATCH_UP_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException | ExecutionException e) {
             throw new IOException(
                     "this node is behind the others: it has entry " + member.applied() + " of the log, and not "

@@ -1,5 +1,10 @@
 package kvstore.cluster.peers;
 
+import static kvstore.cluster.contacts.TimingOption.CALL_TIMEOUT;
+import static kvstore.cluster.contacts.TimingOption.CHANGE_TIMEOUT;
+import static kvstore.cluster.contacts.TimingOption.JOIN_TIMEOUT;
+import static kvstore.cluster.contacts.TimingOption.LEAVE_TIMEOUT;
+
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -12,7 +17,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.Contacts;
+import kvstore.cluster.contacts.TimingOption;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
 import kvstore.cluster.v1.ChangeSettingRequest;
@@ -46,16 +53,6 @@ import kvstore.net.v1.Failure.Reason;
  * adds the administrative calls.
  */
 public class PeerClient implements Closeable {
-    /** Timeout of a join, during which the new node receives all data. */
-    private static final Duration JOINING = Duration.ofHours(12);
-
-    /** Timeout of a removal. In a sharded cluster, the node's replicas move to other nodes first. */
-    private static final Duration LEAVING = Duration.ofHours(1);
-
-    protected static final Duration ANSWER = Duration.ofSeconds(30);
-
-    /** Timeout of a change, which may have to wait for another change. */
-    private static final Duration CHANGE = Duration.ofMinutes(2);
 
     /** Status codes whose description is the node's own error message. */
     private static final Set<Status.Code> SAID = Set.of(Status.Code.UNAVAILABLE, Status.Code.FAILED_PRECONDITION);
@@ -64,14 +61,16 @@ public class PeerClient implements Closeable {
 
     private final String address;
     protected final Login login;
+    protected final ClusterTiming timing;
     private final ManagedChannel channel;
 
     /** Creates a client that connects to {@code host:port} on first use. */
     public PeerClient(String address, Login login) {
-        this(address, login, Channels.toNode(Address.parse(address), login));
+        this(address, login, ClusterTiming.DEFAULT, Channels.toNode(Address.parse(address), login));
     }
 
-    private PeerClient(String address, Login login, ManagedChannel channel) {
+    private PeerClient(String address, Login login, ClusterTiming timing, ManagedChannel channel) {
+        this.timing = timing;
         this.login = login;
         this.address = address;
         this.channel = channel;
@@ -83,7 +82,7 @@ public class PeerClient implements Closeable {
      * @throws IOException if the nodes are partitioned
      */
     public PeerClient(Member other, Contacts contacts) throws IOException {
-        this(other.getAddress(), contacts.login(), reachable(other, contacts));
+        this(other.getAddress(), contacts.login(), contacts.timing(), reachable(other, contacts));
     }
 
     private static ManagedChannel reachable(Member other, Contacts contacts) throws IOException {
@@ -111,7 +110,7 @@ public class PeerClient implements Closeable {
     }
 
     public TakeChecksumReply takeChecksum(TakeChecksumRequest request) throws IOException {
-        return ask(ANSWER, node -> node.takeChecksum(request));
+        return ask(CALL_TIMEOUT, node -> node.takeChecksum(request));
     }
 
     /** Returns the members of the cluster. */
@@ -121,7 +120,7 @@ public class PeerClient implements Closeable {
 
     public JoinReply join(JoinRequest request) throws IOException {
         try {
-            return ask(JOINING, node -> node.join(request));
+            return ask(JOIN_TIMEOUT, node -> node.join(request));
         } catch (RefusedException e) {
             throw e;
         } catch (IOException e) {
@@ -137,23 +136,23 @@ public class PeerClient implements Closeable {
     public void tellAddress(Member moved, String group) throws IOException {
         JoinRequest told =
                 JoinRequest.newBuilder().setMember(moved).setGroup(group).build();
-        var unused = ask(ANSWER, node -> node.join(told));
+        var unused = ask(CALL_TIMEOUT, node -> node.join(told));
     }
 
     public JoinReply leave(LeaveRequest request) throws IOException {
-        return ask(LEAVING, node -> node.leave(request));
+        return ask(LEAVE_TIMEOUT, node -> node.leave(request));
     }
 
     public MoveLeaderReply moveLeader(MoveLeaderRequest request) throws IOException {
-        return ask(CHANGE, node -> node.moveLeader(request));
+        return ask(CHANGE_TIMEOUT, node -> node.moveLeader(request));
     }
 
     public BalanceReply balance(BalanceRequest request) throws IOException {
-        return ask(CHANGE, node -> node.balance(request));
+        return ask(CHANGE_TIMEOUT, node -> node.balance(request));
     }
 
     public SettingsReply settings(GetSettingsRequest request) throws IOException {
-        return ask(ANSWER, node -> node.getSettings(request));
+        return ask(CALL_TIMEOUT, node -> node.getSettings(request));
     }
 
     /**
@@ -161,11 +160,11 @@ public class PeerClient implements Closeable {
      * won.
      */
     public SettingsReply changeSetting(ChangeSettingRequest request) throws IOException {
-        return ask(CHANGE, node -> node.changeSetting(request));
+        return ask(CHANGE_TIMEOUT, node -> node.changeSetting(request));
     }
 
     public ReadIndexReply readIndex(ReadIndexRequest request) throws IOException {
-        return ask(ANSWER, node -> node.readIndex(request));
+        return ask(CALL_TIMEOUT, node -> node.readIndex(request));
     }
 
     /** Returns the fingerprint of a file that the caller already has, so that the node need not send it again. */
@@ -187,9 +186,10 @@ public class PeerClient implements Closeable {
     }
 
     /** Makes a call with a deadline, and translates its failure. */
-    protected final <T> T ask(Duration timeout, Function<NodeGrpc.NodeBlockingStub, T> question) throws IOException {
+    protected final <T> T ask(TimingOption timeout, Function<NodeGrpc.NodeBlockingStub, T> question)
+            throws IOException {
         try {
-            return question.apply(stub().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS));
+            return question.apply(stub().withDeadlineAfter(timing.get(timeout).toMillis(), TimeUnit.MILLISECONDS));
         } catch (StatusRuntimeException e) {
             throw reason(e);
         }

@@ -1,5 +1,7 @@
 package kvstore.cluster.peers;
 
+import static kvstore.cluster.contacts.TimingOption.SNAPSHOT_STALL_TIMEOUT;
+
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.ManagedChannel;
@@ -15,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
+import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.SnapshotWriteException;
 import kvstore.cluster.state.Directories;
@@ -96,7 +99,7 @@ public final class SnapshotTransfer {
     public static void fetch(
             Member from, Login login, String group, Path target, Disk disk, CompletableFuture<?> cancelled)
             throws IOException {
-        fetch(from, login, group, target, disk, cancelled, () -> false);
+        fetch(from, new Contacts(login), group, target, disk, cancelled, () -> false);
     }
 
     /**
@@ -106,16 +109,17 @@ public final class SnapshotTransfer {
      */
     public static void fetch(
             Member from,
-            Login login,
+            Contacts contacts,
             String group,
             Path target,
             Disk disk,
             CompletableFuture<?> cancelled,
             BooleanSupplier hasOtherLeader)
             throws IOException {
-        ManagedChannel channel = Neighbour.channelTo(from, login);
+        ManagedChannel channel = Neighbour.channelTo(from, contacts.login());
         var unused = cancelled.thenRun(channel::shutdownNow);
-        StallDetector stall = StallDetector.start(hasOtherLeader, channel::shutdownNow);
+        StallDetector stall = StallDetector.start(
+                contacts.timing().get(SNAPSHOT_STALL_TIMEOUT), hasOtherLeader, channel::shutdownNow);
         try (stall) {
             Iterator<StateChunk> chunks = NodeGrpc.newBlockingStub(channel)
                     .fetchState(FetchStateRequest.newBuilder().setGroup(group).build());

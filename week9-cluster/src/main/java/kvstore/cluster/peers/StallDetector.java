@@ -1,5 +1,6 @@
 package kvstore.cluster.peers;
 
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -20,10 +21,10 @@ import kvstore.io.BackgroundThreads;
  * <p>Thread-safe.
  */
 final class StallDetector implements AutoCloseable {
-    private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(2);
     private static final Executor NEXT_CHECK =
             CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, BackgroundThreads.named("kvstore-stall"));
 
+    private final Duration timeout;
     private final BooleanSupplier hasOtherLeader;
     private final Runnable abort;
 
@@ -32,7 +33,8 @@ final class StallDetector implements AutoCloseable {
     private volatile boolean stalled;
     private volatile boolean closed;
 
-    private StallDetector(BooleanSupplier hasOtherLeader, Runnable abort) {
+    private StallDetector(Duration timeout, BooleanSupplier hasOtherLeader, Runnable abort) {
+        this.timeout = timeout;
         this.hasOtherLeader = hasOtherLeader;
         this.abort = abort;
     }
@@ -40,11 +42,12 @@ final class StallDetector implements AutoCloseable {
     /**
      * Starts periodic checks, which run until a stall is detected or the detector is closed.
      *
+     * @param timeout how long {@link #await} may block before the transfer counts as stalled
      * @param hasOtherLeader returns whether a node other than the sender is known to lead
      * @param abort called at most once; must unblock {@link #await}
      */
-    static StallDetector start(BooleanSupplier hasOtherLeader, Runnable abort) {
-        StallDetector detector = new StallDetector(hasOtherLeader, abort);
+    static StallDetector start(Duration timeout, BooleanSupplier hasOtherLeader, Runnable abort) {
+        StallDetector detector = new StallDetector(timeout, hasOtherLeader, abort);
         NEXT_CHECK.execute(detector::check);
         return detector;
     }
@@ -67,7 +70,7 @@ final class StallDetector implements AutoCloseable {
         if (closed) {
             return;
         }
-        if (waiting && System.nanoTime() - waitingSinceNanos > STALL_NANOS && hasOtherLeader.getAsBoolean()) {
+        if (waiting && System.nanoTime() - waitingSinceNanos > timeout.toNanos() && hasOtherLeader.getAsBoolean()) {
             stalled = true;
             abort.run();
         } else {

@@ -1,5 +1,9 @@
 package kvstore.cluster.placement;
 
+import static kvstore.cluster.contacts.TimingOption.DOWN_TIMEOUT;
+import static kvstore.cluster.contacts.TimingOption.MAINTENANCE_TIMEOUT;
+import static kvstore.cluster.contacts.TimingOption.MAX_SHARD_START_INTERVAL;
+
 import io.grpc.Context;
 import java.io.IOException;
 import java.util.List;
@@ -43,7 +47,6 @@ public final class Balancer implements Membership.CopyKeeper {
     /** The minimum {@link NodeStatus#getLogVersion} of a node that supports starting shards incrementally. */
     private static final int LOG_VERSION = 2;
 
-    private static final long FLUSH_SECONDS = 60;
     private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long PAUSE_MILLIS = 500;
 
@@ -81,7 +84,7 @@ public final class Balancer implements Membership.CopyKeeper {
         this.groups = groups;
         this.forwarder = forwarder;
         this.timing = groups.first().member().timing();
-        this.seen = new LastSeen(timing.downTimeout(), System::nanoTime);
+        this.seen = new LastSeen(timing.get(DOWN_TIMEOUT), System::nanoTime);
     }
 
     private HostedGroup first() {
@@ -136,7 +139,7 @@ public final class Balancer implements Membership.CopyKeeper {
                 Request.newBuilder().setFlush(Flush.getDefaultInstance()).build();
         forwarder
                 .ask(node.getAddress(), flush)
-                .orTimeout(FLUSH_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(timing.get(MAINTENANCE_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(slow -> null)
                 .join();
     }
@@ -148,7 +151,7 @@ public final class Balancer implements Membership.CopyKeeper {
                 .addAllGroups(placed)
                 .build();
         try {
-            first().member().place(next).get(FLUSH_SECONDS, TimeUnit.SECONDS);
+            first().member().place(next).get(timing.get(MAINTENANCE_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted while sharding the data", e);
@@ -216,7 +219,7 @@ public final class Balancer implements Membership.CopyKeeper {
         if (nanos
                 > Math.min(
                         REST_AFTER_BEGINNING * beginningNanos,
-                        timing.maxShardStartInterval().toNanos())) {
+                        timing.get(MAX_SHARD_START_INTERVAL).toNanos())) {
             begin(placement, placement.getGroupsList());
         }
     }

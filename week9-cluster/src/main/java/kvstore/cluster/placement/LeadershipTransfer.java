@@ -1,9 +1,11 @@
 package kvstore.cluster.placement;
 
+import static kvstore.cluster.contacts.TimingOption.LEADERSHIP_PAUSE;
+import static kvstore.cluster.contacts.TimingOption.WARM_UP;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.v1.Member;
@@ -26,7 +28,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeadershipTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(LeadershipTransfer.class);
-    private static final long RESTS_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     private final HostedGroups groups;
     private volatile long restsUntilNanos = System.nanoTime();
@@ -42,7 +43,7 @@ public final class LeadershipTransfer {
     public void warmUp() {
         if (groups.placement().getVersion() > 0) {
             restsUntilNanos = System.nanoTime()
-                    + groups.first().member().timing().warmUp().toNanos();
+                    + groups.first().member().timing().get(WARM_UP).toNanos();
         }
     }
 
@@ -59,7 +60,8 @@ public final class LeadershipTransfer {
         if (!ledHere || first.place().isSelf(moved.getLeader())) {
             return moved;
         }
-        restsUntilNanos = System.nanoTime() + RESTS_NANOS;
+        restsUntilNanos = System.nanoTime()
+                + first.member().timing().get(LEADERSHIP_PAUSE).toNanos();
         MoveLeaderReply.Builder all = moved.toBuilder();
         for (PlacedGroup placed : groups.placement().getGroupsList()) {
             Optional<HostedGroup> here = groups.find(placed.getGroup());

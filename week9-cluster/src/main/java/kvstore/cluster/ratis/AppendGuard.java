@@ -1,11 +1,14 @@
 package kvstore.cluster.ratis;
 
+import static kvstore.cluster.contacts.TimingOption.APPEND_TIMEOUT;
+
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import kvstore.cluster.contacts.ClusterTiming;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
@@ -35,17 +38,17 @@ import org.apache.ratis.util.function.CheckedSupplier;
  * <p><b>Threads.</b> Thread-safe. {@link #take} blocks.
  */
 final class AppendGuard {
-    /** Equals the leader's response timeout. */
-    private static final long TIMEOUT_SECONDS = 30;
 
     private final RaftServer server;
+    private final ClusterTiming timing;
     private final Semaphore turn = new Semaphore(1);
 
     /** The number of vote requests in progress. Ratis inspects the log first and changes the term only afterwards. */
     private final AtomicInteger votes = new AtomicInteger();
 
-    AppendGuard(RaftServer server) {
+    AppendGuard(RaftServer server, ClusterTiming timing) {
         this.server = server;
+        this.timing = timing;
     }
 
     /** Passes an AppendEntries request to Ratis. Completes with a response that is safe to send. */
@@ -137,7 +140,7 @@ final class AppendGuard {
 
     private void awaitTurn() throws IOException {
         try {
-            if (!turn.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+            if (!turn.tryAcquire(timing.get(APPEND_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IOException("this member is still writing earlier entries to its disk");
             }
         } catch (InterruptedException e) {

@@ -1,6 +1,7 @@
 package kvstore.cluster.ratis;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static kvstore.cluster.contacts.TimingOption.SOCKET_TIMEOUT;
 
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import java.util.zip.CRC32C;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.net.Address;
 import kvstore.net.link.BlockingConnection;
 import kvstore.net.link.Encryption;
@@ -43,15 +45,13 @@ final class Connection implements Closeable {
     private static final int CHECKED_FROM = 8;
     private static final int BUFFER_BYTES = 64 << 10;
 
-    /** Timeout for the rest of a message once its first byte has arrived. */
-    private static final int REST_MILLIS = 10_000;
-
     /** Bytes per socket write. Progress is recorded between writes, to detect a stalled peer. */
     private static final int PIECE_BYTES = 64 << 10;
 
     private final Socket socket;
     private final DataInputStream in;
     private final OutputStream out;
+    private final Duration socketTimeout;
     private boolean greeted;
 
     /** The {@code nanoTime} at which the current socket write started; 0 if none is in progress. */
@@ -74,7 +74,8 @@ final class Connection implements Closeable {
     }
 
     /** Wraps an established connection and sends the greeting. */
-    Connection(BlockingConnection wire) throws IOException {
+    Connection(BlockingConnection wire, ClusterTiming timing) throws IOException {
+        this.socketTimeout = timing.get(SOCKET_TIMEOUT);
         this.socket = wire.socket();
         socket.setTcpNoDelay(true);
         this.in = new DataInputStream(new BufferedInputStream(wire.in(), BUFFER_BYTES));
@@ -84,11 +85,12 @@ final class Connection implements Closeable {
     }
 
     /** Connects to another member. */
-    static Connection open(InetSocketAddress address, int timeoutMillis, Encryption encryption) throws IOException {
+    static Connection open(InetSocketAddress address, int timeoutMillis, Encryption encryption, ClusterTiming timing)
+            throws IOException {
         BlockingConnection wire = BlockingConnection.connect(
                 new Address(address.getHostString(), address.getPort()), Duration.ofMillis(timeoutMillis), encryption);
         try {
-            return new Connection(wire);
+            return new Connection(wire, timing);
         } catch (IOException | RuntimeException | Error e) {
             try (wire) {
                 throw e;
@@ -132,9 +134,9 @@ final class Connection implements Closeable {
     /**
      * Closes the connection if a write has been blocked for too long. The writing thread gets an {@link IOException}.
      */
-    void closeIfStuck(long timeoutNanos) throws IOException {
+    void closeIfStuck() throws IOException {
         long since = writingSinceNanos;
-        if (since != 0 && System.nanoTime() - since > timeoutNanos) {
+        if (since != 0 && System.nanoTime() - since > socketTimeout.toNanos()) {
             stuck = true;
             close();
         }
@@ -182,7 +184,7 @@ final class Connection implements Closeable {
 
     /** Reads a message whose first byte has arrived. */
     Received receive() throws IOException {
-        socket.setSoTimeout(REST_MILLIS);
+        socket.setSoTimeout((int) socketTimeout.toMillis());
         int length = in.readInt();
         if (length < 0 || length > MAX_MESSAGE_BYTES) {
             throw new IOException("a message has at most " + MAX_MESSAGE_BYTES + " bytes: messageBytes=" + length);

@@ -1,8 +1,11 @@
 package kvstore.cluster.ratis;
 
+import static kvstore.cluster.contacts.TimingOption.MAINTENANCE_TIMEOUT;
+import static kvstore.cluster.contacts.TimingOption.MAX_LOG_AGE;
+
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.concurrent.TimeUnit;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
 import org.apache.ratis.protocol.exceptions.TimeoutIOException;
@@ -19,7 +22,6 @@ import org.slf4j.LoggerFactory;
  */
 final class LogRetention {
     private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
-    private static final long ADMIN_MILLIS = 60_000;
 
     /** Maximum log size as a multiple of the memtable size: 128 MB with a node's 16 MB memtable. */
     private static final int MAX_MEMTABLES = 8;
@@ -32,7 +34,6 @@ final class LogRetention {
     /** Limited because Ratis keeps an in-memory record per entry. */
     private static final long MAX_ENTRIES_FOR_COPY = 200_000;
 
-    private static final long OLD_NANOS = TimeUnit.MINUTES.toNanos(5);
     private static final Disk DISK = RealDisk.instance(); // Ratis always uses the real file system
 
     private final Path directory;
@@ -40,12 +41,20 @@ final class LogRetention {
     private final RaftServer server;
     private final RatisMachine<?, ?> machine;
     private final long maxBytes;
+    private final ClusterTiming timing;
 
     private boolean hasMoreInTables;
     private long lastShortenedNanos = System.nanoTime();
 
     /** @param directory the directory of the Ratis log */
-    LogRetention(Path directory, Requests requests, RaftServer server, RatisMachine<?, ?> machine, long memtableBytes) {
+    LogRetention(
+            Path directory,
+            Requests requests,
+            RaftServer server,
+            RatisMachine<?, ?> machine,
+            long memtableBytes,
+            ClusterTiming timing) {
+        this.timing = timing;
         this.maxBytes = MAX_MEMTABLES * memtableBytes;
         this.directory = directory;
         this.requests = requests;
@@ -61,7 +70,7 @@ final class LogRetention {
         hasMoreInTables |= machine.hasMoreOnDisk();
         if (hasMoreInTables) {
             shorten();
-        } else if (machine.needsLog() && isTooLong(bytes(), maxBytes, System.nanoTime() - lastShortenedNanos)) {
+        } else if (machine.needsLog() && isTooLong(bytes(), maxBytes, System.nanoTime() - lastShortenedNanos, timing)) {
             machine.flush(); // the next call purges the log
         }
     }
@@ -77,8 +86,9 @@ final class LogRetention {
     }
 
     /** @param ageNanos the time since the last purge */
-    static boolean isTooLong(long bytes, long maxBytes, long ageNanos) {
-        return bytes > LONG_BYTES && (bytes > maxBytes || ageNanos > OLD_NANOS);
+    static boolean isTooLong(long bytes, long maxBytes, long ageNanos, ClusterTiming timing) {
+        return bytes > LONG_BYTES
+                && (bytes > maxBytes || ageNanos > timing.get(MAX_LOG_AGE).toNanos());
     }
 
     private long bytes() throws IOException {
@@ -87,7 +97,8 @@ final class LogRetention {
 
     private void shorten() throws IOException {
         try {
-            Requests.check(server.snapshotManagement(requests.snapshot(ADMIN_MILLIS)));
+            Requests.check(server.snapshotManagement(
+                    requests.snapshot(timing.get(MAINTENANCE_TIMEOUT).toMillis())));
             hasMoreInTables = false;
             lastShortenedNanos = System.nanoTime();
         } catch (TimeoutIOException e) {

@@ -1,5 +1,7 @@
 package kvstore.cluster.ratis;
 
+import static kvstore.cluster.contacts.TimingOption.APPEND_TIMEOUT;
+
 import java.io.IOException;
 import java.net.ConnectException;
 import java.util.ArrayList;
@@ -44,9 +46,6 @@ final class LogSender extends LogAppenderBase {
     private static final long COMMIT_NOTICE_MILLIS = 5;
 
     private static final long PAUSE_MILLIS = 100;
-
-    /** Response timeout, which allows for a slow disk. */
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** Batching delay for a follower that is not needed for the quorum. Skipped if the follower is far behind. */
     private static final long GATHERING_MILLIS = 3;
@@ -338,7 +337,7 @@ final class LogSender extends LogAppenderBase {
     private void awaitAnswer(Connection used) throws IOException {
         long started = System.nanoTime();
         while (!used.awaitMessage((int) Math.max(PAUSE_MILLIS, getHeartbeatWaitTimeMs()))) {
-            if (!isRunning() || System.nanoTime() - started > TIMEOUT_NANOS) {
+            if (!isRunning() || transport.timing().hasElapsed(APPEND_TIMEOUT, started)) {
                 throw new IOException("no answer");
             }
             sayThatThereIsALeader();
@@ -422,7 +421,7 @@ final class LogSender extends LogAppenderBase {
     private boolean isDown(IOException failure) {
         return failure instanceof ConnectException
                 || getFollower().getLastRpcResponseTime().elapsedTimeMs()
-                        > TimeUnit.NANOSECONDS.toMillis(TIMEOUT_NANOS);
+                        > transport.timing().get(APPEND_TIMEOUT).toMillis();
     }
 
     /** Keeps this sender running. Ratis would start a replacement, but ignore the acknowledgements that it receives. */

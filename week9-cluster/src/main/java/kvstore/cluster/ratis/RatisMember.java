@@ -1,7 +1,10 @@
 package kvstore.cluster.ratis;
 
+import static kvstore.cluster.contacts.TimingOption.REPLICA_CLOSE_TIMEOUT;
+
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -36,7 +39,6 @@ import org.slf4j.LoggerFactory;
 /** A Raft member implemented with Apache Ratis. Thread-safe. */
 public final class RatisMember<E, R> implements Consensus<E, R> {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMember.class);
-    private static final long ENDS_WITHIN_MILLIS = 60_000;
     private static final long CLOSING_MILLIS = 5;
 
     private final RaftServer server;
@@ -47,6 +49,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     private final Watermark watermark;
     private final LogRetention retention;
     private final ReadIndex reads;
+    private final Duration closeTimeout;
 
     private RatisMember(
             RaftServer server,
@@ -61,9 +64,10 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         this.machine = machine;
         this.watermark = watermark;
         this.retention = retention;
+        this.closeTimeout = timing.get(REPLICA_CLOSE_TIMEOUT);
         this.reads = new ReadIndex(this, timing.responseTimeout());
         this.log = new LogWriter<>(requests, server, division, machine);
-        this.configuration = new RatisMembership(requests, server, division, timing.responseTimeout(), () -> {
+        this.configuration = new RatisMembership(requests, server, division, timing, () -> {
             var unused = log.write(machine.nothing());
         });
     }
@@ -107,7 +111,8 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         try {
             start(server);
             Requests requests = new Requests(group, server.getId());
-            LogRetention retention = new LogRetention(files, requests, server, machine, options.memtableBytes());
+            LogRetention retention =
+                    new LogRetention(files, requests, server, machine, options.memtableBytes(), timing);
             RatisMember<E, R> member = new RatisMember<>(
                     server, server.getDivision(group), requests, machine, watermark, retention, timing);
             member.raiseWatermark(); // from now on, missing files are an error
@@ -340,7 +345,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     private void awaitClosed() throws IOException {
         long started = System.nanoTime();
         while (division.getInfo().getLifeCycleState() != LifeCycle.State.CLOSED
-                && System.nanoTime() - started < TimeUnit.MILLISECONDS.toNanos(ENDS_WITHIN_MILLIS)) {
+                && System.nanoTime() - started < closeTimeout.toNanos()) {
             RetryDelay.millis(CLOSING_MILLIS, "a group was closed");
         }
     }

@@ -1,8 +1,9 @@
 package kvstore.cluster.ratis;
 
+import static kvstore.cluster.contacts.TimingOption.RECONFIGURATION_TIMEOUT;
+
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -10,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.consensus.Configuration;
 import kvstore.consensus.Consensus;
@@ -43,31 +45,29 @@ final class RatisMembership {
     /** Delay between attempts, in which the blocked writes complete. */
     private static final long HAND_OVER_PAUSE_MILLIS = 100;
 
-    private static final long IN_PROGRESS_MILLIS = 10_000;
     private static final long PAUSE_MILLIS = 20;
     private static final long NEXT_ENTRY_MILLIS = 1_000;
 
     private final Requests requests;
     private final RaftServer server;
     private final RaftServer.Division division;
-    private final Duration transferTimeout;
+    private final ClusterTiming timing;
     private final Runnable something;
     private volatile @Nullable Known known;
 
     /**
-     * @param transferTimeout the timeout of one leadership transfer attempt, during which writes block
      * @param something proposes a no-op entry asynchronously
      */
     RatisMembership(
             Requests requests,
             RaftServer server,
             RaftServer.Division division,
-            Duration transferTimeout,
+            ClusterTiming timing,
             Runnable something) {
         this.requests = requests;
         this.server = server;
         this.division = division;
-        this.transferTimeout = transferTimeout;
+        this.timing = timing;
         this.something = something;
     }
 
@@ -130,7 +130,7 @@ final class RatisMembership {
                 Requests.check(answer(server.setConfigurationAsync(requests.members(arguments))));
                 return;
             } catch (ReconfigurationInProgressException e) { // the previous leader's change must finish first
-                if (System.nanoTime() - started > TimeUnit.MILLISECONDS.toNanos(IN_PROGRESS_MILLIS)) {
+                if (timing.hasElapsed(RECONFIGURATION_TIMEOUT, started)) {
                     throw e;
                 }
                 RetryDelay.millis(PAUSE_MILLIS, "the members were changed");
@@ -189,7 +189,9 @@ final class RatisMembership {
         transfer(null);
     }
 
+    /** Makes one attempt. Writes block until it succeeds or times out. */
     private void transfer(@Nullable RaftPeerId to) throws IOException {
-        Requests.check(server.transferLeadership(requests.leader(to, transferTimeout.toMillis())));
+        Requests.check(server.transferLeadership(
+                requests.leader(to, timing.responseTimeout().toMillis())));
     }
 }

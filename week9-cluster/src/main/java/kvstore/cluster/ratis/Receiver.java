@@ -1,5 +1,8 @@
 package kvstore.cluster.ratis;
 
+import static kvstore.cluster.contacts.TimingOption.IDLE_TIMEOUT;
+import static kvstore.cluster.contacts.TimingOption.REJECTION_TIMEOUT;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -19,6 +22,7 @@ import kvstore.cluster.contacts.AddressBook;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.contacts.Partitions;
+import kvstore.cluster.contacts.TimingOption;
 import kvstore.cluster.contacts.VotingRight;
 import kvstore.net.Address;
 import kvstore.net.Audit;
@@ -63,11 +67,6 @@ public final class Receiver implements Closeable {
 
     /** How long a vote request waits for its group to start. Shorter than the candidate's timeout. */
     private static final long BEGINS_WITHIN_MILLIS = 600;
-
-    /** Idle timeout. A leader sends heartbeats several times a second. */
-    private static final int SILENCE_MILLIS = 60_000;
-
-    private static final int STRANGER_MILLIS = 2_000;
 
     private final Map<RaftGroupId, RaftServer> servers = new ConcurrentHashMap<>();
     private final ServerSocket listening;
@@ -199,7 +198,7 @@ public final class Receiver implements Closeable {
             if (served.get() < MAX_CONNECTIONS) {
                 threads.newThread(() -> serve(socket)).start();
             } else {
-                try (Connection refused = new Connection(BlockingConnection.plain(socket))) {
+                try (Connection refused = new Connection(BlockingConnection.plain(socket), contacts.timing())) {
                     refused.refuse("this node has " + MAX_CONNECTIONS
                             + " connections from other nodes, which is the limit; check whether"
                             + " clients are connecting to the Raft port by mistake");
@@ -217,15 +216,15 @@ public final class Receiver implements Closeable {
         try (socket;
                 BlockingConnection wire =
                         BlockingConnection.accept(socket, contacts.login().encryption());
-                Connection connection = new Connection(wire)) {
+                Connection connection = new Connection(wire, contacts.timing())) {
             Optional<String> refusal = refusalOf(wire.claim());
             if (refusal.isEmpty()) {
                 serve(connection);
-            } else if (connection.awaitMessage(STRANGER_MILLIS)) {
+            } else if (connection.awaitMessage(millis(REJECTION_TIMEOUT))) {
                 Audit.refusal(
                         Caller.at(socket.getRemoteSocketAddress(), false, wire.claim()), "the log", refusal.get());
                 connection.refuse(refusal.get());
-                connection.discardFor(STRANGER_MILLIS);
+                connection.discardFor(millis(REJECTION_TIMEOUT));
             }
         } catch (IOException gone) {
             // The peer has stopped or is no longer the leader. It reconnects when it needs to.
@@ -245,10 +244,14 @@ public final class Receiver implements Closeable {
                         : "this port is for the nodes of the cluster; clients use the port that is 200 lower");
     }
 
+    private int millis(TimingOption option) {
+        return (int) contacts.timing().get(option).toMillis();
+    }
+
     private void serve(Connection connection) throws IOException {
         connections.add(connection);
         try {
-            while (!listening.isClosed() && connection.awaitMessage(SILENCE_MILLIS)) {
+            while (!listening.isClosed() && connection.awaitMessage(millis(IDLE_TIMEOUT))) {
                 handle(connection.receive(), connection);
             }
         } finally {

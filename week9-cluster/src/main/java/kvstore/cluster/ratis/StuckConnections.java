@@ -16,7 +16,6 @@ import org.slf4j.LoggerFactory;
  */
 final class StuckConnections {
     private static final Logger LOG = LoggerFactory.getLogger(StuckConnections.class);
-    private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long LOOK_MILLIS = 1_000;
 
     private static final Set<Connection> OPEN = ConcurrentHashMap.newKeySet();
@@ -41,7 +40,7 @@ final class StuckConnections {
     private static void look() {
         for (Connection connection : OPEN) {
             try {
-                connection.closeIfStuck(TIMEOUT_NANOS);
+                connection.closeIfStuck();
             } catch (IOException | RuntimeException e) { // an uncaught exception would cancel the schedule
                 LOG.debug("a connection did not close", e);
             }

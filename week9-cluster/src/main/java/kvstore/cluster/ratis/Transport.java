@@ -51,7 +51,11 @@ final class Transport implements RaftServerRpc {
         this.notes = notes;
         this.receiver = receiver;
         this.timing = receiver.contacts().timing();
-        this.entries = new AppendGuard(server);
+        this.entries = new AppendGuard(server, timing);
+    }
+
+    ClusterTiming timing() {
+        return timing;
     }
 
     AppendGuard entries() {
@@ -116,7 +120,8 @@ final class Transport implements RaftServerRpc {
         return Connection.open(
                 address,
                 (int) timing.connectTimeout().toMillis(),
-                receiver.contacts().login().encryption());
+                receiver.contacts().login().encryption(),
+                timing);
     }
 
     /** Persists this member's vote. Call before any peer learns of it. */

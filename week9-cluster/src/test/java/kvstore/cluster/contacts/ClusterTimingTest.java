@@ -1,5 +1,8 @@
 package kvstore.cluster.contacts;
 
+import static kvstore.cluster.contacts.TimingOption.APPEND_TIMEOUT;
+import static kvstore.cluster.contacts.TimingOption.CLEANUP_DELAY;
+import static kvstore.cluster.contacts.TimingOption.WARM_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -38,11 +41,24 @@ class ClusterTimingTest {
     }
 
     @ParameterizedTest
-    @ValueSource(longs = {-1, 0, 25})
-    void delayOutOfRangeIsRejectedByName(long hours) {
+    @ValueSource(strings = {"PT-1S", "PT0S", "PT0.0009S", "PT25H"})
+    void optionOutOfRangeIsRejectedByName(Duration value) {
         assertThatIllegalArgumentException()
-                .isThrownBy(() -> ClusterTiming.DEFAULT.withWarmUp(Duration.ofHours(hours)))
-                .withMessageStartingWith("warmUp must be positive and at most one day");
+                .isThrownBy(() -> ClusterTiming.DEFAULT.with(WARM_UP, value))
+                .withMessageStartingWith("WARM_UP must be between 1ms and 24h");
+    }
+
+    @Test
+    void eachChangeKeepsTheOtherValues() {
+        ClusterTiming timing = ClusterTiming.DEFAULT
+                .with(WARM_UP, Duration.ofSeconds(1))
+                .withElectionTimeout(Duration.ofSeconds(2))
+                .with(CLEANUP_DELAY, Duration.ofSeconds(3));
+
+        assertThat(timing.get(WARM_UP)).hasSeconds(1);
+        assertThat(timing.electionTimeout()).hasSeconds(2);
+        assertThat(timing.get(CLEANUP_DELAY)).hasSeconds(3);
+        assertThat(timing.get(APPEND_TIMEOUT)).hasSeconds(30);
     }
 
     private static ClusterTiming withElectionTimeout(long millis) {

@@ -1,6 +1,7 @@
 package kvstore.cluster.hosting;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static kvstore.cluster.contacts.TimingOption.WARM_UP;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -57,7 +58,7 @@ class ShardedClusterIT {
 
     @BeforeAll
     static void divide() throws Exception {
-        cluster = TestCluster.started(3, directory, TestCluster.STABLE.withWarmUp(Duration.ofHours(1)));
+        cluster = TestCluster.started(3, directory, TestCluster.STABLE.with(WARM_UP, Duration.ofHours(1)));
         cluster.add("n4");
         client = cluster.client();
         WriteBatch entries = new WriteBatch();

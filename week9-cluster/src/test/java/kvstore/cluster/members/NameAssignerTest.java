@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NewName;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ class NameAssignerTest {
             .toList();
 
     private final AtomicLong nanos = new AtomicLong();
-    private final NameAssigner names = new NameAssigner(nanos::get);
+    private final NameAssigner names = new NameAssigner(ClusterTiming.DEFAULT, nanos::get);
 
     private String give(String wanted, String replaces) {
         return names.give(

@@ -1,5 +1,10 @@
 package kvstore.cluster.node;
 
+import static kvstore.cluster.contacts.TimingOption.CLEANUP_DELAY;
+import static kvstore.cluster.contacts.TimingOption.MAX_SHARD_START_INTERVAL;
+import static kvstore.cluster.contacts.TimingOption.MIN_LEADER_TENURE;
+import static kvstore.cluster.contacts.TimingOption.TRANSFER_RETRY_DELAY;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -35,14 +40,11 @@ public final class TestCluster implements Closeable {
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
     /** The default election timeout, with short pauses between the steps of sharding and rebalancing. */
-    public static final ClusterTiming FAST = new ClusterTiming(
-            ClusterTiming.DEFAULT.electionTimeout(),
-            ClusterTiming.DEFAULT.downTimeout(),
-            ClusterTiming.DEFAULT.warmUp(),
-            Duration.ofMillis(500),
-            Duration.ofSeconds(2),
-            Duration.ofMillis(100),
-            Duration.ofMillis(500));
+    public static final ClusterTiming FAST = ClusterTiming.DEFAULT
+            .with(MIN_LEADER_TENURE, Duration.ofMillis(500))
+            .with(TRANSFER_RETRY_DELAY, Duration.ofSeconds(2))
+            .with(MAX_SHARD_START_INTERVAL, Duration.ofMillis(100))
+            .with(CLEANUP_DELAY, Duration.ofMillis(500));
 
     /**
      * For tests that rely on the leader staying in place: an overloaded machine causes no elections or response

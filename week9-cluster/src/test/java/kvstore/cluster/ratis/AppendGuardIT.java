@@ -10,6 +10,7 @@ import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.LongStream;
 import kvstore.StoreOptions;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.group.StateSource;
 import kvstore.cluster.state.GroupStore;
@@ -323,8 +324,11 @@ class AppendGuardIT {
     /** Returns a connection that has already carried a response, so the next message on it is another response. */
     private Connection connect() throws IOException {
         Address address = Address.parse(member.getLogAddress());
-        Connection connection =
-                Connection.open(new InetSocketAddress(address.host(), address.port()), SOON_MILLIS, Encryption.NONE);
+        Connection connection = Connection.open(
+                new InetSocketAddress(address.host(), address.port()),
+                SOON_MILLIS,
+                Encryption.NONE,
+                ClusterTiming.DEFAULT);
         connection.send(MessageKind.APPEND, request(FIRST_TERM).build());
         assertThat(connection.awaitMessage(SOON_MILLIS)).isTrue();
         assertThat(connection.receive().kind()).isEqualTo(MessageKind.APPEND.code());

@@ -1,6 +1,7 @@
 package kvstore.cluster.ratis;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+import static kvstore.cluster.contacts.TimingOption.SOCKET_TIMEOUT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,8 +12,9 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.net.link.BlockingConnection;
 import kvstore.net.link.Encryption;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -48,8 +50,9 @@ class ConnectionTest {
                         .setCallId(7))
                 .setCandidateTerm(3)
                 .build();
-        try (Connection asks = Connection.open(address(), SOON_MILLIS, Encryption.NONE);
-                Connection answers = new Connection(BlockingConnection.plain(listening.accept()))) {
+        try (Connection asks = Connection.open(address(), SOON_MILLIS, Encryption.NONE, ClusterTiming.DEFAULT);
+                Connection answers =
+                        new Connection(BlockingConnection.plain(listening.accept()), ClusterTiming.DEFAULT)) {
             Thread sending = new Thread(() -> send(asks, question));
             sending.start();
 
@@ -63,8 +66,9 @@ class ConnectionTest {
 
     @Test
     void aRefusalArrivesInWords() throws IOException {
-        try (Connection asks = Connection.open(address(), SOON_MILLIS, Encryption.NONE);
-                Connection answers = new Connection(BlockingConnection.plain(listening.accept()))) {
+        try (Connection asks = Connection.open(address(), SOON_MILLIS, Encryption.NONE, ClusterTiming.DEFAULT);
+                Connection answers =
+                        new Connection(BlockingConnection.plain(listening.accept()), ClusterTiming.DEFAULT)) {
             answers.refuse("no such group");
 
             assertThat(asks.awaitMessage(SOON_MILLIS)).isTrue();
@@ -76,7 +80,7 @@ class ConnectionTest {
 
     @Test
     void waitingForAMessageEndsIfNoneComes() throws IOException {
-        try (Connection asks = Connection.open(address(), SOON_MILLIS, Encryption.NONE);
+        try (Connection asks = Connection.open(address(), SOON_MILLIS, Encryption.NONE, ClusterTiming.DEFAULT);
                 Socket silent = listening.accept()) {
             assertThat(silent.isConnected()).isTrue();
             assertThat(asks.awaitMessage(1)).isFalse();
@@ -85,8 +89,9 @@ class ConnectionTest {
 
     @Test
     void theGreetingIsNoAnswer() throws IOException {
-        try (Connection asks = Connection.open(address(), SOON_MILLIS, Encryption.NONE);
-                Connection answers = new Connection(BlockingConnection.plain(listening.accept()))) {
+        try (Connection asks = Connection.open(address(), SOON_MILLIS, Encryption.NONE, ClusterTiming.DEFAULT);
+                Connection answers =
+                        new Connection(BlockingConnection.plain(listening.accept()), ClusterTiming.DEFAULT)) {
             assertThat(asks.awaitMessage(50)).isFalse();
 
             answers.refuse("now");
@@ -96,11 +101,12 @@ class ConnectionTest {
 
     @Test
     void peerThatReadsNothingTimesOut() throws Exception {
-        try (Connection writes = Connection.open(address(), SOON_MILLIS, Encryption.NONE);
+        ClusterTiming timing = ClusterTiming.DEFAULT.with(SOCKET_TIMEOUT, Duration.ofMillis(20));
+        try (Connection writes = Connection.open(address(), SOON_MILLIS, Encryption.NONE, timing);
                 Socket silent = listening.accept()) {
             CompletableFuture<Void> writing = CompletableFuture.runAsync(() -> sendForEver(writes));
             while (!writing.isDone()) {
-                writes.closeIfStuck(TimeUnit.MILLISECONDS.toNanos(20));
+                writes.closeIfStuck();
             }
 
             assertThat(silent.isConnected()).isTrue();
@@ -161,7 +167,8 @@ class ConnectionTest {
     /** Sends these bytes to a member from an unknown peer. */
     private void receive(byte[] first, byte[] then) throws IOException {
         try (Socket stranger = new Socket(listening.getInetAddress(), listening.getLocalPort());
-                Connection member = new Connection(BlockingConnection.plain(listening.accept()))) {
+                Connection member =
+                        new Connection(BlockingConnection.plain(listening.accept()), ClusterTiming.DEFAULT)) {
             stranger.getOutputStream().write(first);
             stranger.getOutputStream().write(then);
             assertThat(member.awaitMessage(SOON_MILLIS)).isTrue();

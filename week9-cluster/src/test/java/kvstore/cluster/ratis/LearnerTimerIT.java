@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import kvstore.StoreOptions;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.v1.Member;
@@ -43,7 +44,10 @@ class LearnerTimerIT {
         try (TestMember learner = TestMember.start(
                         directory, group, self, List.of(), StoreOptions.defaults(), (from, target, cancelled) -> {});
                 Connection leader = Connection.open(
-                        new InetSocketAddress(address.host(), address.port()), SOON_MILLIS, Encryption.NONE)) {
+                        new InetSocketAddress(address.host(), address.port()),
+                        SOON_MILLIS,
+                        Encryption.NONE,
+                        ClusterTiming.DEFAULT)) {
             assertThat(timersOf(self)).as("at the start").isOne();
 
             append(leader, other, self, 0, members(other).addListeners(peer(self)));

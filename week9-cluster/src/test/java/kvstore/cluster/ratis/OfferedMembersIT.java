@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import kvstore.StoreOptions;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.node.TestCluster;
@@ -53,7 +54,11 @@ class OfferedMembersIT {
                 List.of(),
                 StoreOptions.defaults(),
                 (from, target, cancelled) -> cancelled.join());
-        leader = Connection.open(new InetSocketAddress(address.host(), address.port()), SOON_MILLIS, Encryption.NONE);
+        leader = Connection.open(
+                new InetSocketAddress(address.host(), address.port()),
+                SOON_MILLIS,
+                Encryption.NONE,
+                ClusterTiming.DEFAULT);
     }
 
     @AfterEach

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import kvstore.StoreOptions;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.v1.Member;
 import kvstore.net.link.Encryption;
@@ -48,7 +49,10 @@ class ReceiverIT {
                         StoreOptions.defaults(),
                         (from, target, cancelled) -> {});
                 Connection sender = Connection.open(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port), SOON_MILLIS, Encryption.NONE)) {
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
+                        SOON_MILLIS,
+                        Encryption.NONE,
+                        ClusterTiming.DEFAULT)) {
             GroupMember leader = node.member();
             Eventually.isTrue(leader::leads);
 

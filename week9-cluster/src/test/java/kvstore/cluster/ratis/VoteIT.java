@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import kvstore.StoreOptions;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.state.LiveDirectory;
 import kvstore.cluster.v1.Member;
 import kvstore.net.Address;
@@ -47,7 +48,10 @@ class VoteIT {
                         StoreOptions.defaults(),
                         (from, target, cancelled) -> {});
                 Connection candidate = Connection.open(
-                        new InetSocketAddress(address.host(), address.port()), SOON_MILLIS, Encryption.NONE)) {
+                        new InetSocketAddress(address.host(), address.port()),
+                        SOON_MILLIS,
+                        Encryption.NONE,
+                        ClusterTiming.DEFAULT)) {
             for (int term = 100; term <= 1_000; term += 100) {
                 candidate.send(MessageKind.VOTE, requestOf("n2", group, term));
                 assertThat(candidate.awaitMessage(SOON_MILLIS)).isTrue();
@@ -78,7 +82,10 @@ class VoteIT {
                         (from, target, cancelled) -> {},
                         receiver);
                 Connection candidate = Connection.open(
-                        new InetSocketAddress(address.host(), address.port()), SOON_MILLIS, Encryption.NONE)) {
+                        new InetSocketAddress(address.host(), address.port()),
+                        SOON_MILLIS,
+                        Encryption.NONE,
+                        ClusterTiming.DEFAULT)) {
             candidate.send(MessageKind.VOTE, requestOf("n2", group, 100));
             assertThat(candidate.awaitMessage(SOON_MILLIS)).isTrue();
 
