@@ -151,7 +151,8 @@
           </execution>
         </executions>
       </plugin>
-      <!-- The tests named *IT run after packaging. Those with a tag that has its own execution are all long tests. -->
+      <!-- The tests named *IT run after packaging. Those with a tag that has its own execution are all long tests. Those executions
+           verify their results at once, so that the output ends with a failure instead of hiding it above the later tests. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
@@ -163,7 +164,9 @@
             <id>races</id>
             <goals>
               <goal>integration-test</goal>
+              <goal>verify</goal>
             </goals>
+            <phase>integration-test</phase>
             <configuration>
               <skip>${tests.skip.long}</skip>
               <groups>races</groups>
@@ -174,7 +177,9 @@
             <id>alone</id>
             <goals>
               <goal>integration-test</goal>
+              <goal>verify</goal>
             </goals>
+            <phase>integration-test</phase>
             <configuration>
               <skip>${tests.skip.long}</skip>
               <groups>alone</groups>
@@ -186,7 +191,9 @@
             <id>wine-and-simulations</id>
             <goals>
               <goal>integration-test</goal>
+              <goal>verify</goal>
             </goals>
+            <phase>integration-test</phase>
             <configuration>
               <skip>${tests.skip.long}</skip>
               <groups>wine | simulation</groups>
