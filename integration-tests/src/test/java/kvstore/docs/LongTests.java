@@ -1,5 +1,6 @@
 package kvstore.docs;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * The tests marked {@code @LongTest}. They are found in the sources, because Maven's reports omit tags.
  *
- * @param names simple class names, and names of the form {@code Class#method}
+ * @param names qualified class names, and names of the form {@code Class#method}
  */
 record LongTests(Set<String> names) {
     private static final Pattern ON_CLASS = Pattern.compile("(?m)^@LongTest\\b");
@@ -21,9 +22,13 @@ record LongTests(Set<String> names) {
     static LongTests in(List<Path> modules) throws IOException {
         Set<String> names = new HashSet<>();
         for (Path module : modules) {
-            try (Stream<Path> files = Files.walk(module.resolve("src/test/java"))) {
+            Path sources = module.resolve("src/test/java");
+            try (Stream<Path> files = Files.walk(sources)) {
                 for (Path file : files.filter(Files::isRegularFile).toList()) {
-                    String className = String.valueOf(file.getFileName()).replace(".java", "");
+                    String className = sources.relativize(file)
+                            .toString()
+                            .replaceFirst("\\.java$", "")
+                            .replace(File.separatorChar, '.');
                     String source = Files.readString(file);
                     if (ON_CLASS.matcher(source).find()) {
                         names.add(className);
@@ -36,7 +41,7 @@ record LongTests(Set<String> names) {
     }
 
     boolean contains(TestReports.Run run) {
-        String className = run.className().replaceAll(".*\\.|\\$.*", "");
+        String className = run.className().replaceAll("\\$.*", "");
         return names.contains(className)
                 || names.contains(className + "#" + run.method().replaceAll("\\W.*", ""));
     }

@@ -63,8 +63,8 @@ class TestReportsTest {
     @Test
     void eachTestCountsTowardsItsTier() throws IOException {
         report("<testcase name='quick' time='0.5'/><testcase name='slow(int)[1]' time='20'/>");
-        Files.writeString(
-                Files.createDirectories(module.resolve("src/test/java")).resolve("LogTest.java"),
+        source(
+                "kvstore/wal",
                 "class LogTest {\n    void quick() {}\n\n    @LongTest\n    @Test\n    void slow(int i) {}\n}\n");
 
         assertThat(TestReports.read(module, BEGAN).byTier(LongTests.in(List.of(module))))
@@ -72,10 +72,24 @@ class TestReportsTest {
     }
 
     @Test
+    void longTestOfTheSameNameInAnotherPackageDoesNotChangeTheTier() throws IOException {
+        report("<testcase name='quick' time='0.5'/>");
+        source("kvstore/raft", "@LongTest\nclass LogTest {}\n");
+
+        assertThat(TestReports.read(module, BEGAN).byTier(LongTests.in(List.of(module))))
+                .isEqualToIgnoringWhitespace("0.5 s 1 unit tests 0.0 s 0 integration tests 0.0 s 0 long tests");
+    }
+
+    @Test
     void reportsOfAnEarlierBuildDoNotCount() throws IOException {
         report("<testcase classname='P5: a log' name='holds'/>");
 
         assertThat(TestReports.read(module, Instant.MAX).runs()).isEmpty();
+    }
+
+    private void source(String packagePath, String text) throws IOException {
+        Path directory = Files.createDirectories(module.resolve("src/test/java").resolve(packagePath));
+        Files.writeString(directory.resolve("LogTest.java"), text);
     }
 
     private void report(String cases) throws IOException {
