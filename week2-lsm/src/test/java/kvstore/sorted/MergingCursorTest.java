@@ -11,12 +11,15 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import kvstore.repeat.Sample;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MergingCursorTest {
+    private static final int ROUNDS = Sample.of(15, 60);
+
     @Test
     void theNewestEntryOfAKeyHidesTheOlderOnes() throws IOException {
         List<ListCursor> sources =
@@ -63,7 +66,7 @@ class MergingCursorTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
     void mergesLikeAMap(long seed) throws IOException {
         Random random = new Random(seed);
-        for (int round = 0; round < 60; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
             List<List<String>> newestFirst = randomSources(random);
             TreeMap<String, String> model = new TreeMap<>();
             for (int age = newestFirst.size() - 1; age >= 0; age--) {
@@ -87,7 +90,7 @@ class MergingCursorTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6})
     void resumesAfterASourceFailure(long seed) throws IOException {
         Random random = new Random(seed);
-        for (int round = 0; round < 60; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
             List<List<String>> newestFirst = randomSources(random);
             List<String> expected = all(MergingCursor.ascending(cursors(newestFirst)));
             List<ListCursor> failing = cursors(newestFirst);

@@ -138,7 +138,7 @@ class BlockCodecTest {
             for (int t = 0; t < work.length; t++) {
                 SplittableRandom random = new SplittableRandom(t);
                 work[t] = threads.submit(() -> {
-                    for (int i = 0; i < 500; i++) {
+                    for (int i = 0; i < Sample.of(100, 500); i++) {
                         byte[] block = anyBlock(random, 1 + random.nextInt(8_000));
                         assertThat(decompressed(codec, compressed(codec, block), block.length))
                                 .isEqualTo(block);

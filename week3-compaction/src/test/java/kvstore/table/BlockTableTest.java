@@ -34,7 +34,7 @@ class BlockTableTest {
     Path directory;
 
     static long[] seeds() {
-        long[] seeds = new long[Sample.of(15, 40)];
+        long[] seeds = new long[Sample.of(5, 40)];
         Arrays.setAll(seeds, i -> SEED + i);
         return seeds;
     }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kvstore.repeat.LongTest;
@@ -19,6 +21,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 class MethodTest {
     private static final int CLUSTERS = Sample.of(20, 40);
     private static final int KEYS = Sample.of(20_000, 50_000);
+
+    /** Shared by the tests, because each comparison places every key twice. */
+    private static final Map<Method, List<Comparison>> GROWN = new ConcurrentHashMap<>();
 
     @ParameterizedTest
     @EnumSource
@@ -88,6 +93,10 @@ class MethodTest {
 
     /** Returns comparisons for adding one node to clusters of 3 to 20 nodes. */
     private static List<Comparison> growingClusters(Method method) {
+        return GROWN.computeIfAbsent(method, MethodTest::grow);
+    }
+
+    private static List<Comparison> grow(Method method) {
         return IntStream.range(0, CLUSTERS)
                 .mapToObj(i -> {
                     List<String> after = nodes(4 + i % 17, Setting.seed() + i);

@@ -12,13 +12,14 @@ import kvstore.net.Address;
 import kvstore.net.Login;
 import kvstore.net.Slots;
 import kvstore.net.v1.Reply;
+import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Request routing in the client. No connection is opened. */
 class RouteTest {
-    private static final int STEPS = 3_000;
+    private static final int STEPS = Sample.of(500, 3_000);
 
     private final Route route = new Route(List.of(address(1)), new HandshakeState(Login.NONE), Duration.ofSeconds(1));
 
