@@ -77,7 +77,9 @@ public final class Expiry implements Closeable {
     }
 
     /**
-     * Decodes a stored value as of now. Returns {@code null} if it is absent or has expired.
+     * Decodes a stored value as of now. Returns {@code null} if it is absent or has expired. A value that is live
+     * now was also live when it was read. But an expired value may have been renewed in between, so the caller must
+     * read the key again from a snapshot before it reports the key as absent.
      *
      * @param stored must be read before this call, so that a reader of the store's first key with a TTL already sees
      *     {@link #isUsed}
@@ -89,7 +91,10 @@ public final class Expiry implements Closeable {
                 : stored;
     }
 
-    /** Returns the time for a read of the current state. Call it after obtaining the read's sequence number. */
+    /**
+     * Returns the time for a read of the current state. Call it after obtaining the read's sequence number, and then
+     * check that the sequence number or the time has not changed, so that both belong to one instant.
+     */
     public ReadTime now() {
         return used ? new ReadTime(clock, clock.now()) : ReadTime.NOTHING_EXPIRES;
     }

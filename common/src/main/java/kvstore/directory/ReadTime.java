@@ -37,6 +37,11 @@ public final class ReadTime {
         return clock != null;
     }
 
+    /** Returns whether two read times of one store hide the same entries. */
+    public boolean isSameAs(ReadTime other) {
+        return mayHide() == other.mayHide() && millis == other.millis;
+    }
+
     /** Returns whether a deadline has passed. Only an estimate: the clock is not prevented from going back. */
     public boolean isAfter(long deadline) {
         return clock != null && deadline < millis;

@@ -89,7 +89,8 @@ final class MapCursor implements Cursor {
         }
     }
 
-    private static byte[] current(byte @Nullable [] part) {
+    private byte[] current(byte @Nullable [] part) {
+        checkOpen.run();
         if (part == null) {
             throw new IllegalStateException("the cursor is not on an entry: call next() first");
         }

@@ -23,8 +23,9 @@ final class MapSnapshot implements Snapshot {
     MapSnapshot(VersionedMap map, Supplier<ReadTime> clock, Runnable checkStoreOpen) {
         this.map = map;
         this.checkStoreOpen = checkStoreOpen;
-        this.moment = map.pin();
-        this.time = clock.get();
+        MapReadPoint point = MapReadPoint.capture(map, clock);
+        this.moment = point.sequence();
+        this.time = point.time();
     }
 
     @Override

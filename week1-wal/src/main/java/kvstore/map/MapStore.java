@@ -13,7 +13,6 @@ import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.RangeDeletes;
 import kvstore.ReadSet;
-import kvstore.Snapshot;
 import kvstore.StoreOptions;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
@@ -102,13 +101,27 @@ final class MapStore implements KeyValueStore {
 
     @Override
     public byte @Nullable [] get(byte[] key, @Nullable Trace trace) {
-        return expiry.value(stored(key, trace), trace);
+        byte[] stored = stored(key, trace);
+        byte[] value = expiry.value(stored, trace);
+        if (stored == null || value != null) {
+            return value;
+        }
+        Entry renewed = findInSnapshot(key);
+        return renewed == null ? null : renewed.value();
     }
 
     @Override
     public @Nullable Entry find(byte[] key) {
         byte[] stored = stored(key, null);
-        return expiry.now().entry(stored);
+        Entry entry = expiry.now().entry(stored);
+        return stored == null || entry != null ? entry : findInSnapshot(key);
+    }
+
+    /** Reads a key whose value has expired again, because it may have been renewed: see {@link Expiry#value}. */
+    private @Nullable Entry findInSnapshot(byte[] key) {
+        try (MapSnapshot snapshot = snapshot()) {
+            return snapshot.find(key);
+        }
     }
 
     private byte @Nullable [] stored(byte[] key, @Nullable Trace trace) {
@@ -189,7 +202,7 @@ final class MapStore implements KeyValueStore {
     }
 
     @Override
-    public Snapshot snapshot() {
+    public MapSnapshot snapshot() {
         checkOpen();
         return new MapSnapshot(map, expiry::now, this::checkOpen);
     }
@@ -383,13 +396,13 @@ final class MapStore implements KeyValueStore {
     private Cursor openCursor(KeyRange range, boolean descending) {
         Objects.requireNonNull(range, "range");
         checkOpen();
-        long moment = map.pin();
+        MapReadPoint point = MapReadPoint.capture(map, expiry::now);
         return new MapCursor(
                 map.chains(range, descending).entrySet().iterator(),
-                moment,
-                expiry.now(),
+                point.sequence(),
+                point.time(),
                 this::checkOpen,
-                () -> map.unpin(moment));
+                () -> map.unpin(point.sequence()));
     }
 
     private void checkOpen() {

@@ -2,68 +2,90 @@ package kvstore.lsm;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.KeyRange;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
-import org.jspecify.annotations.Nullable;
 
 /**
- * A cache of key ranges that contain only tombstones, so that an ascending scan can start after them. Without it, a
- * queue that takes the first key of a scan would iterate over every key that it has ever deleted.
+ * A cache of key ranges that contain only tombstones, so that a scan can seek past them. Without it, a queue that takes
+ * the first or last key of a range would iterate over every key that it has ever deleted.
  *
- * <p>A scan cannot vouch for a range alone, because a key may have been put since the scan's sequence number. So a
- * range is cached in two steps. A scan that skips many tombstones <em>proposes</em> the range, and from then on each
- * put in the range truncates it. A later scan that sees all earlier writes <em>confirms</em> the part that it found
- * empty.
+ * <p>One scan cannot prove that a range is empty, because a key may have been put since the scan's sequence number. So
+ * a range is cached in two steps. A scan that skips many tombstones <em>proposes</em> the range, and from then on each
+ * put removes its key from it. A later scan that sees all earlier writes <em>confirms</em> the part that it found empty.
  *
- * <p>Invariant: a run contains no key that was put after its sequence number and is visible. A confirmed run also had
- * no live key at that sequence number, and therefore has none at any later one.
+ * <p>Invariants: the runs are sorted and disjoint. A run contains no key that was put after its version and is visible.
+ * A confirmed run also had no live key at that version, and therefore has none at any later one.
  *
  * <p><b>Threads.</b> Thread-safe. The commit leader writes {@link #assigned} and then reads {@link #runs}; a proposing
- * scan does the opposite. Either the leader sees the run, or the run's sequence number includes the leader's group.
+ * scan does the opposite. Either the leader sees the run, or the run's version includes the leader's group.
  */
 final class DeletedRuns {
-    /** Skipping fewer tombstones is cheaper than maintaining a run. */
-    static final int MIN_TOMBSTONES = 32;
+    /** Bounds the heap usage, and the array that each update copies. Enough for a few thousand runs. */
+    private static final int MAX_BYTES = 512 << 10;
 
-    /** Every put is compared with every run, so the oldest runs are evicted. */
-    private static final int MAX_RUNS = 16;
+    private static final int RUN_OVERHEAD_BYTES = 96;
 
-    private static final byte[] FIRST_KEY = {};
+    /** After this many puts, the parts of a run are dropped instead of split, so that a bulk load is not slowed. */
+    private static final int MAX_SPLITS = 256;
+
+    private static final byte[] START = {};
+
+    /** The bound after all keys, recognized by its identity. */
+    private static final byte[] END = {};
 
     private final OperationCursor operation = new OperationCursor();
-    private volatile List<Run> runs = List.of();
+
+    /** Copied on write. */
+    private volatile Run[] runs = {};
 
     /** The sequence number of the last operation that is visible or being committed. */
     private volatile long assigned;
 
-    /** The keys from {@code from}, inclusive, to {@code to}, exclusive; {@code null} means no upper bound. */
-    private static final class Run {
-        final byte[] from;
-        final byte @Nullable [] to;
-        final long sequence;
-        final boolean confirmed;
+    /** The estimated heap usage of the runs. Guarded by this. */
+    private long bytes;
 
-        Run(byte[] from, byte @Nullable [] to, long sequence, boolean confirmed) {
-            this.from = from;
-            this.to = to;
-            this.sequence = sequence;
-            this.confirmed = confirmed;
-        }
-
-        boolean contains(byte[] bytes, int start, int end) {
-            return Arrays.compareUnsigned(bytes, start, end, from, 0, from.length) >= 0
-                    && (to == null || Arrays.compareUnsigned(bytes, start, end, to, 0, to.length) < 0);
-        }
-
-        boolean contains(byte[] key) {
-            return contains(key, 0, key.length);
+    /**
+     * The position of a {@link LsmReadPoint} in the store's history. The sequence number alone is not enough: a compaction
+     * removes expired and filtered keys without a write, and older views still contain them.
+     */
+    record Version(long sequence, long generation) {
+        boolean includes(Version other) {
+            return sequence >= other.sequence && generation >= other.generation;
         }
     }
 
     /**
-     * Truncates the runs at the keys that a group puts. The commit leader calls this before the group is visible.
+     * The keys from {@code from}, inclusive, to {@code to}, exclusive.
+     *
+     * @param splits shared by all parts of a split run
+     */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Run(byte[] from, byte[] to, Version since, boolean confirmed, AtomicInteger splits) {
+        Run(byte[] from, byte[] to, Version since, boolean confirmed) {
+            this(from, to, since, confirmed, new AtomicInteger());
+        }
+
+        /** Returns the part between two bounds, which may be empty. */
+        Run part(byte[] lower, byte[] upper) {
+            return new Run(max(from, lower), min(to, upper), since, confirmed, splits);
+        }
+
+        boolean isEmpty() {
+            return compare(from, to) >= 0;
+        }
+
+        int bytes() {
+            return RUN_OVERHEAD_BYTES + from.length + to.length;
+        }
+    }
+
+    /**
+     * Removes the keys that a group puts from the runs. The commit leader calls this before the group is visible.
      *
      * @param previous the sequence number of the last operation before the group
      */
@@ -73,83 +95,166 @@ final class DeletedRuns {
             last += group.get(i).count();
         }
         assigned = last;
-        if (runs.isEmpty()) {
+        if (runs.length == 0) {
             return;
         }
         for (Operations batch : group) {
             operation.reset(batch);
             while (operation.next()) {
-                if (operation.kind() == Operations.Kind.PUT && isInRun(operation)) {
-                    truncate(operation.key());
+                if (operation.kind() == Operations.Kind.PUT) {
+                    byte[] key = operation.key();
+                    if (indexOf(runs, key) >= 0) {
+                        split(key);
+                    }
                 }
             }
         }
     }
 
-    private boolean isInRun(OperationCursor put) {
-        List<Run> known = runs;
-        for (int i = 0; i < known.size(); i++) {
-            if (known.get(i).contains(put.bytes(), put.keyOffset(), put.keyOffset() + put.keyLength())) {
-                return true;
-            }
+    private synchronized void split(byte[] key) {
+        int index = indexOf(runs, key);
+        if (index >= 0) {
+            Run run = runs[index];
+            List<Run> parts = run.splits().incrementAndGet() > MAX_SPLITS
+                    ? List.of()
+                    : List.of(run.part(START, key), run.part(Arrays.copyOf(key, key.length + 1), END));
+            replace(index, index + 1, parts);
+            evict();
         }
-        return false;
-    }
-
-    private synchronized void truncate(byte[] key) {
-        runs = runs.stream()
-                .filter(run -> !Arrays.equals(run.from, key))
-                .map(run -> run.contains(key) ? new Run(run.from, key, run.sequence, run.confirmed) : run)
-                .toList();
-    }
-
-    /** Returns the range without its leading keys that are known to be deleted at a visible sequence number. */
-    KeyRange trim(KeyRange range, long sequence) {
-        for (Run run : runs) {
-            if (run.confirmed && run.sequence <= sequence && run.contains(start(range))) {
-                byte[] next = min(run.to, range.to());
-                return next == null ? KeyRange.of(FIRST_KEY, FIRST_KEY) : KeyRange.of(next, range.to());
-            }
-        }
-        return range;
     }
 
     /**
-     * Records that a scan at a sequence number found no live key before {@code firstLive}, and confirms or proposes a
-     * run.
-     *
-     * @param firstLive {@code null} if the range had no live key
+     * Returns the range without the keys that a scan would visit first and that are known to be deleted at its version.
      */
-    synchronized void scanned(KeyRange range, long sequence, byte @Nullable [] firstLive) {
-        byte[] from = start(range);
-        byte[] to = min(firstLive, range.to());
-        Run proposed = runs.stream()
-                .filter(run -> !run.confirmed && Arrays.equals(run.from, from))
-                .findFirst()
-                .orElse(null);
-        if (proposed == null) {
-            replace(new Run(from, to, Long.MAX_VALUE, false)); // published before assigned is read
-            replace(new Run(from, to, assigned, false));
-        } else if (proposed.sequence <= sequence) {
-            replace(new Run(from, min(to, proposed.to), sequence, true));
+    KeyRange trim(KeyRange range, boolean descending, Version reader) {
+        Run[] known = runs;
+        if (known.length == 0) {
+            return range;
+        }
+        byte[] from = Objects.requireNonNullElse(range.from(), START);
+        byte[] to = Objects.requireNonNullElse(range.to(), END);
+        int first = descending ? countStartingBefore(known, to) - 1 : indexOf(known, from);
+        int index = first;
+        for (; index >= 0 && index < known.length; index += descending ? -1 : 1) {
+            Run run = known[index];
+            boolean gap = descending ? compare(run.to(), to) < 0 : compare(from, run.from()) < 0;
+            if (gap || !run.confirmed() || !reader.includes(run.since())) {
+                break;
+            } else if (descending) {
+                to = run.from();
+            } else {
+                from = run.to();
+            }
+        }
+        if (index == first) {
+            return range;
+        }
+        return compare(from, to) >= 0 ? KeyRange.of(START, START) : KeyRange.of(from, to == END ? null : to);
+    }
+
+    /** Records that a scan found no live key in a range: confirms the runs in it, and proposes the rest. */
+    synchronized void scanned(KeyRange empty, Version reader) {
+        byte[] from = Objects.requireNonNullElse(empty.from(), START);
+        byte[] to = Objects.requireNonNullElse(empty.to(), END);
+        Version unknown = new Version(Long.MAX_VALUE, 0);
+        int first = Math.max(0, countStartingBefore(runs, from) - 1);
+        int end = countStartingBefore(runs, to);
+        List<Run> updated = new ArrayList<>();
+        byte[] covered = from;
+        // Merging before confirming keeps the newest part separate, so slightly older snapshots still skip the rest.
+        for (Run run : merged(Arrays.asList(runs).subList(first, end))) {
+            updated.add(new Run(covered, run.from(), unknown, false));
+            if (run.confirmed() || !reader.includes(run.since())) {
+                updated.add(run);
+            } else {
+                updated.add(run.part(START, from));
+                updated.add(new Run(max(from, run.from()), min(to, run.to()), reader, true));
+                updated.add(run.part(to, END));
+            }
+            covered = max(covered, run.to());
+        }
+        updated.add(new Run(covered, to, unknown, false));
+        end = replace(first, end, updated); // published before assigned is read
+        Version proposed = new Version(assigned, 0);
+        updated.replaceAll(run -> run.since().equals(unknown) ? new Run(run.from(), run.to(), proposed, false) : run);
+        replace(first, end, updated);
+        evict();
+    }
+
+    /** Joins adjacent confirmed runs. */
+    private static List<Run> merged(List<Run> sorted) {
+        List<Run> merged = new ArrayList<>();
+        for (Run run : sorted) {
+            Run last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
+            if (last != null && last.confirmed() && run.confirmed() && compare(last.to(), run.from()) == 0) {
+                Version later = run.since().includes(last.since()) ? run.since() : last.since();
+                merged.set(merged.size() - 1, new Run(last.from(), run.to(), later, true));
+            } else {
+                merged.add(run);
+            }
+        }
+        return merged;
+    }
+
+    /** Replaces the runs between two indexes with the non-empty replacements, and returns the index after those. */
+    private int replace(int first, int end, List<Run> replacements) {
+        Run[] before = runs;
+        Run[] added = replacements.stream().filter(run -> !run.isEmpty()).toArray(Run[]::new);
+        Run[] after = Arrays.copyOf(before, before.length - (end - first) + added.length);
+        System.arraycopy(added, 0, after, first, added.length);
+        System.arraycopy(before, end, after, first + added.length, before.length - end);
+        bytes += Arrays.stream(added).mapToLong(Run::bytes).sum()
+                - Arrays.stream(before, first, end).mapToLong(Run::bytes).sum();
+        runs = after;
+        return first + added.length;
+    }
+
+    /** Drops the older half of the runs until the cache is within its limit. */
+    private void evict() {
+        while (bytes > MAX_BYTES) {
+            List<Run> newer = Arrays.stream(runs)
+                    .sorted(Comparator.comparingLong(run -> run.since().sequence()))
+                    .skip((runs.length + 1) / 2)
+                    .sorted(Comparator.comparing(Run::from, DeletedRuns::compare))
+                    .toList();
+            replace(0, runs.length, newer);
         }
     }
 
-    /** Adds a run in place of the proposed run with its start. A confirmed run also replaces the confirmed one. */
-    private void replace(Run added) {
-        List<Run> after = new ArrayList<>(runs);
-        after.removeIf(run -> Arrays.equals(run.from, added.from) && (added.confirmed || !run.confirmed));
-        after.add(0, added);
-        runs = List.copyOf(after.subList(0, Math.min(after.size(), MAX_RUNS)));
+    /** Returns the index of the run that contains the key, or -1. */
+    private static int indexOf(Run[] sorted, byte[] key) {
+        int next = countStartingBefore(sorted, key);
+        if (next < sorted.length && compare(sorted[next].from(), key) == 0) {
+            return next;
+        }
+        return next > 0 && compare(key, sorted[next - 1].to()) < 0 ? next - 1 : -1;
     }
 
-    private static byte[] start(KeyRange range) {
-        byte[] from = range.from();
-        return from == null ? FIRST_KEY : from;
+    private static int countStartingBefore(Run[] sorted, byte[] bound) {
+        int low = 0;
+        int high = sorted.length;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (compare(sorted[middle].from(), bound) < 0) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
     }
 
-    /** Returns the lower of two upper bounds. */
-    private static byte @Nullable [] min(byte @Nullable [] one, byte @Nullable [] other) {
-        return one == null || (other != null && Arrays.compareUnsigned(other, one) < 0) ? other : one;
+    private static int compare(byte[] one, byte[] other) {
+        return one == END || other == END
+                ? Boolean.compare(one == END, other == END)
+                : Arrays.compareUnsigned(one, other);
+    }
+
+    private static byte[] min(byte[] one, byte[] other) {
+        return compare(one, other) <= 0 ? one : other;
+    }
+
+    private static byte[] max(byte[] one, byte[] other) {
+        return compare(one, other) >= 0 ? one : other;
     }
 }

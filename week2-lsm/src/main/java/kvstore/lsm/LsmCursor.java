@@ -9,53 +9,39 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.directory.ReadTime;
 import kvstore.explain.Trace;
-import kvstore.sorted.MergingCursor;
+import kvstore.sorted.EntryCursor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A cursor over a {@link ReadView} at a sequence number that skips tombstones and expired entries. Retains the view
+ * A cursor over the store at a {@link LsmReadPoint} that skips tombstones and expired entries. Retains the view
  * until it is closed.
  */
 final class LsmCursor implements Cursor {
-    private final MergingCursor entries;
     private final ReadView view;
     private final ReadTime time;
     private final WritePath writes;
-    private final long sequence;
-
-    /** The range, until the scan has found its first live key; {@code null} if it takes no part in deleted runs. */
-    private @Nullable KeyRange unreported;
-
+    private EntryCursor entries;
     private int headerBytes;
     private boolean onEntry;
     private boolean closed;
 
-    private LsmCursor(MergingCursor entries, ReadView view, long sequence, ReadTime time, WritePath writes) {
+    private LsmCursor(EntryCursor entries, LsmReadPoint point, WritePath writes) {
         this.entries = entries;
-        this.view = view;
-        this.sequence = sequence;
-        this.time = time;
+        this.view = point.view();
+        this.time = point.time();
         this.writes = writes;
     }
 
-    /** @param view already retained; released when the cursor is closed, or if opening fails */
+    /** @param point its view is already retained, and is released when the cursor is closed, or if opening fails */
     static LsmCursor open(
-            ReadView view,
-            KeyRange range,
-            long sequence,
-            ReadTime time,
-            boolean descending,
-            WritePath writes,
-            @Nullable Trace trace) {
+            LsmReadPoint point, KeyRange range, boolean descending, WritePath writes, @Nullable Trace trace) {
         try {
-            boolean skipsRuns = !descending && trace == null; // a trace shows the tombstones
-            KeyRange read = skipsRuns ? writes.deletedRuns().trim(range, sequence) : range;
-            LsmCursor cursor =
-                    new LsmCursor(view.scan(read, sequence, descending, trace), view, sequence, time, writes);
-            cursor.unreported = skipsRuns ? range : null;
-            return cursor;
+            EntryCursor entries = trace == null // a trace shows all tombstones
+                    ? new RunSkippingCursor(point, range, descending, writes.deletedRuns())
+                    : point.view().scan(range, point.sequence(), descending, trace);
+            return new LsmCursor(entries, point, writes);
         } catch (RuntimeException | Error e) {
-            view.release();
+            point.view().release();
             throw e;
         }
     }
@@ -64,7 +50,7 @@ final class LsmCursor implements Cursor {
     public boolean next() throws IOException {
         onEntry = false;
         checkOpen();
-        while (unreported == null ? nextLive() : firstLive(unreported)) {
+        while (entries instanceof RunSkippingCursor start ? firstLive(start) : nextLive()) {
             headerBytes = time.headerBytes(entries.valueArray(), entries.valueOffset(), entries.valueLength());
             if (headerBytes != ReadTime.EXPIRED) {
                 onEntry = true;
@@ -74,14 +60,9 @@ final class LsmCursor implements Cursor {
         return false;
     }
 
-    /** Like {@link #nextLive}, and reports a long run of tombstones at the start of the range. */
-    private boolean firstLive(KeyRange range) throws IOException {
+    private boolean firstLive(RunSkippingCursor start) throws IOException {
         boolean found = nextLive();
-        unreported = null;
-        if (entries.returned() > DeletedRuns.MIN_TOMBSTONES) {
-            byte[] key = found ? copy(entries.keyArray(), entries.keyOffset(), entries.keyLength()) : null;
-            writes.deletedRuns().scanned(range, sequence, key);
-        }
+        entries = start.finish();
         return found;
     }
 
@@ -147,6 +128,7 @@ final class LsmCursor implements Cursor {
     }
 
     private void checkOnEntry() {
+        writes.checkOpen();
         if (!onEntry) {
             throw new IllegalStateException("the cursor is not on an entry: call next() first");
         }

@@ -7,26 +7,21 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.Snapshot;
-import kvstore.directory.ReadTime;
 import kvstore.explain.Trace;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A snapshot, which consists of a {@link ReadView} and a sequence number. The view keeps its memtables, with all their
+ * A snapshot of the store at a {@link LsmReadPoint}. Its view keeps its memtables, with all their
  * versions, in memory until the snapshot is closed.
  */
 final class LsmSnapshot implements Snapshot {
-    private final ReadView view;
-    private final long sequence;
-    private final ReadTime time;
+    private final LsmReadPoint point;
     private final WritePath writes;
     private boolean closed;
 
-    /** @param view already retained; released when the snapshot is closed */
-    LsmSnapshot(ReadView view, long sequence, ReadTime time, WritePath writes) {
-        this.view = view;
-        this.sequence = sequence;
-        this.time = time;
+    /** @param point its view is already retained, and is released when the snapshot is closed */
+    LsmSnapshot(LsmReadPoint point, WritePath writes) {
+        this.point = point;
         this.writes = writes;
     }
 
@@ -37,12 +32,12 @@ final class LsmSnapshot implements Snapshot {
 
     @Override
     public byte @Nullable [] get(byte[] key, @Nullable Trace trace) throws IOException {
-        return time.value(stored(key, trace), trace);
+        return point.time().value(stored(key, trace), trace);
     }
 
     @Override
     public @Nullable Entry find(byte[] key) throws IOException {
-        return time.entry(stored(key, null));
+        return point.time().entry(stored(key, null));
     }
 
     private byte @Nullable [] stored(byte[] key, @Nullable Trace trace) throws IOException {
@@ -52,9 +47,9 @@ final class LsmSnapshot implements Snapshot {
         }
         retain();
         try {
-            return view.get(key, sequence, trace);
+            return point.view().get(key, point.sequence(), trace);
         } finally {
-            view.release();
+            point.view().release();
         }
     }
 
@@ -80,27 +75,27 @@ final class LsmSnapshot implements Snapshot {
 
     /** Returns whether this is a snapshot of the write path's store, and the store has had no write since. */
     boolean isLatestOf(WritePath current) {
-        return writes == current && sequence == writes.visibleSequence();
+        return writes == current && point.sequence() == writes.visibleSequence();
     }
 
     @Override
     public synchronized void close() {
         if (!closed) {
             closed = true;
-            view.release();
+            point.view().release();
         }
     }
 
     private Cursor openCursor(KeyRange range, boolean descending, @Nullable Trace trace) {
         Objects.requireNonNull(range, "range");
         retain();
-        return LsmCursor.open(view, range, sequence, time, descending, writes, trace);
+        return LsmCursor.open(point, range, descending, writes, trace);
     }
 
     /** Retains the view for the caller, so that a concurrent close cannot release the tables during the read. */
     private synchronized void retain() {
         writes.checkOpen();
-        if (closed || !view.tryRetain()) {
+        if (closed || !point.view().tryRetain()) {
             throw new IllegalStateException("the snapshot is closed");
         }
     }

@@ -164,15 +164,33 @@ public final class LsmStore implements LocalStore {
 
     @Override
     public byte @Nullable [] get(byte[] key, @Nullable Trace trace) throws IOException {
-        return expiry.value(stored(key, trace), trace);
+        byte[] stored = stored(key, trace);
+        byte[] value = expiry.value(stored, trace);
+        if (stored == null || value != null) {
+            return value;
+        }
+        Entry renewed = findInSnapshot(key);
+        return renewed == null ? null : renewed.value();
     }
 
     @Override
     public @Nullable Entry find(byte[] key) throws IOException {
         byte[] stored = stored(key, null);
-        return expiry.now().entry(stored);
+        Entry entry = expiry.now().entry(stored);
+        return stored == null || entry != null ? entry : findInSnapshot(key);
     }
 
+    /** Reads a key whose value has expired again, because it may have been renewed: see {@link Expiry#value}. */
+    private @Nullable Entry findInSnapshot(byte[] key) throws IOException {
+        try (Snapshot snapshot = snapshot()) {
+            return snapshot.find(key);
+        }
+    }
+
+    /**
+     * Returns the value that a key had at some instant during the call. This needs no {@link LsmReadPoint}: if the memtable
+     * is switched after the view is acquired, the result is the value at the switch, and the sequence number is not kept.
+     */
     private byte @Nullable [] stored(byte[] key, @Nullable Trace trace) throws IOException {
         Limits.checkKey(key);
         writes.checkOpen();
@@ -308,7 +326,7 @@ public final class LsmStore implements LocalStore {
     @Override
     public Snapshot snapshot() {
         writes.checkOpen();
-        return new LsmSnapshot(view.acquire(), writes.visibleSequence(), expiry.now(), writes);
+        return new LsmSnapshot(LsmReadPoint.capture(view, writes, expiry), writes);
     }
 
     @Override
@@ -394,13 +412,13 @@ public final class LsmStore implements LocalStore {
             writes.close();
         } finally {
             if (writes.isClosed()) { // otherwise the close could not start (out of memory), and nothing changed
-                letGo();
+                releaseResources();
             }
         }
     }
 
     /** Releases all resources. The directory is closed last, once no thread of this store can write to it. */
-    private void letGo() throws IOException {
+    private void releaseResources() throws IOException {
         try (directory;
                 expiry;
                 tables) {
@@ -415,6 +433,6 @@ public final class LsmStore implements LocalStore {
     private Cursor openCursor(KeyRange range, boolean descending, @Nullable Trace trace) {
         Objects.requireNonNull(range, "range");
         writes.checkOpen();
-        return LsmCursor.open(view.acquire(), range, writes.visibleSequence(), expiry.now(), descending, writes, trace);
+        return LsmCursor.open(LsmReadPoint.capture(view, writes, expiry), range, descending, writes, trace);
     }
 }

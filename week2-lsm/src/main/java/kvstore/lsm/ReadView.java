@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * memtables and the tables, each newest first. When the view has been replaced and its last reader releases it, it
  * releases its memtables and tables.
  *
- * <p>A reader must acquire the view before it reads the visible sequence number. In the opposite order it might look
- * for old versions in a view whose memtables have already been flushed, and tables keep only the newest version.
+ * <p>A view is complete only for the sequence numbers that were visible while it was current: see {@link LsmReadPoint}.
  */
 final class ReadView {
     static final String ACTIVE = "memtable";
@@ -35,6 +34,7 @@ final class ReadView {
     private final List<FrozenMemtable> frozen;
     private final TableSet tables;
     private final long flushedOperation;
+    private final long generation;
 
     /**
      * One per reader, plus one while this is the current view. Once the count is 0, the view cannot be retained again.
@@ -46,10 +46,16 @@ final class ReadView {
 
     /** @param flushedOperation the tables hold all operations up to and including this one */
     ReadView(Memtable active, List<FrozenMemtable> frozen, TableSet tables, long flushedOperation) {
+        this(active, frozen, tables, flushedOperation, 0);
+    }
+
+    private ReadView(
+            Memtable active, List<FrozenMemtable> frozen, TableSet tables, long flushedOperation, long generation) {
         this.active = active;
         this.frozen = List.copyOf(frozen);
         this.tables = tables;
         this.flushedOperation = flushedOperation;
+        this.generation = generation;
         tables.retain();
         memtables().forEach(Memtable::retain);
     }
@@ -59,19 +65,19 @@ final class ReadView {
         List<FrozenMemtable> more = new ArrayList<>(frozen.size() + 1);
         more.add(full);
         more.addAll(frozen);
-        return new ReadView(fresh, more, tables, flushedOperation);
+        return new ReadView(fresh, more, tables, flushedOperation, generation);
     }
 
     /** Returns the view that results from flushing the oldest frozen memtable; {@code newTables} includes its table. */
     ReadView withFlushed(FrozenMemtable flushed, TableSet newTables) {
         List<FrozenMemtable> fewer = new ArrayList<>(frozen);
         fewer.remove(flushed);
-        return new ReadView(active, fewer, newTables, flushed.lastOperation());
+        return new ReadView(active, fewer, newTables, flushed.lastOperation(), generation + 1);
     }
 
     /** Returns a view in which the tables are replaced by tables with equivalent contents. */
     ReadView withTables(TableSet newTables) {
-        return new ReadView(active, frozen, newTables, flushedOperation);
+        return new ReadView(active, frozen, newTables, flushedOperation, generation + 1);
     }
 
     /**
@@ -196,6 +202,11 @@ final class ReadView {
 
     private static StorePicture.MemtablePart picture(Memtable memtable, long log, long limitBytes) {
         return new StorePicture.MemtablePart(log, memtable.versions(), memtable.usedBytes(), limitBytes);
+    }
+
+    /** Returns how often the tables had changed when this view was created. */
+    long generation() {
+        return generation;
     }
 
     Memtable active() {

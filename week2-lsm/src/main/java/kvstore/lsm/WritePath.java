@@ -325,10 +325,7 @@ final class WritePath {
         }
     }
 
-    /**
-     * Returns the sequence number of the last visible operation. Readers must acquire their view first (see {@link
-     * ReadView}).
-     */
+    /** Returns the sequence number of the last visible operation. {@link LsmReadPoint} pairs it with a view. */
     long visibleSequence() {
         return visibleSequence;
     }

@@ -33,7 +33,6 @@ public final class MergingCursor extends EntryCursor {
     private final Source[] losers;
     private final boolean descending;
     private int primed;
-    private long returned;
     private boolean closed;
 
     private MergingCursor(List<? extends EntryCursor> newestFirst, boolean descending) {
@@ -75,13 +74,7 @@ public final class MergingCursor extends EntryCursor {
             return false;
         }
         show(losers[0].cursor);
-        returned++;
         return true;
-    }
-
-    /** Returns the number of entries returned so far, including tombstones. */
-    public long returned() {
-        return returned;
     }
 
     /** Like {@link #next}, but skips tombstones. */

@@ -22,6 +22,7 @@ import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.LongTest;
+import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -29,42 +30,103 @@ import org.junit.jupiter.api.Test;
 /** Scans skip runs of tombstones, and never a live key. */
 class DeletedRunsTest {
     private static final KeyRange ALL = KeyRange.all();
+    private static final KeyRange FIRST_50 = KeyRange.of(null, key(50));
 
     private final DeletedRuns runs = new DeletedRuns();
 
     @Test
     void aRunIsSkippedOnlyAfterASecondScanHasConfirmedIt() {
-        runs.scanned(ALL, 0, key(50));
-        assertThat(runs.trim(ALL, 0)).isEqualTo(ALL);
+        runs.scanned(FIRST_50, at(0));
+        assertThat(runs.trim(ALL, false, at(0))).isEqualTo(ALL);
 
-        runs.scanned(ALL, 0, key(50));
-        assertThat(runs.trim(ALL, 0)).isEqualTo(KeyRange.of(key(50), null));
+        runs.scanned(FIRST_50, at(0));
+        assertThat(runs.trim(ALL, false, at(0))).isEqualTo(KeyRange.of(key(50), null));
     }
 
     @Test
     void aScanThatMissedAPutCannotConfirmARun() {
         put(key(20), 1);
-        runs.scanned(ALL, 0, key(50));
-        runs.scanned(ALL, 0, key(50));
+        runs.scanned(FIRST_50, at(0));
+        runs.scanned(FIRST_50, at(0));
 
-        assertThat(runs.trim(ALL, 1)).isEqualTo(ALL);
+        assertThat(runs.trim(ALL, false, at(1))).isEqualTo(ALL);
     }
 
     @Test
     void aPutDuringTheConfirmingScanTruncatesTheRun() {
-        runs.scanned(ALL, 0, key(50));
+        runs.scanned(FIRST_50, at(0));
         put(key(20), 1);
-        runs.scanned(ALL, 0, key(50));
+        runs.scanned(FIRST_50, at(0));
 
-        assertThat(runs.trim(ALL, 1)).isEqualTo(KeyRange.of(key(20), null));
+        assertThat(runs.trim(ALL, false, at(1))).isEqualTo(KeyRange.of(key(20), null));
     }
 
     @Test
     void anOlderSnapshotDoesNotSkipARun() {
-        runs.scanned(ALL, 7, key(50));
-        runs.scanned(ALL, 7, key(50));
+        runs.scanned(FIRST_50, at(7));
+        runs.scanned(FIRST_50, at(7));
 
-        assertThat(runs.trim(ALL, 6)).isEqualTo(ALL);
+        assertThat(runs.trim(ALL, false, at(6))).isEqualTo(ALL);
+    }
+
+    @Test
+    void aSnapshotFromBeforeACompactionDoesNotSkipARun() {
+        confirm(FIRST_50, new DeletedRuns.Version(7, 1));
+
+        assertThat(runs.trim(ALL, false, at(7))).isEqualTo(ALL);
+    }
+
+    @Test
+    void aDescendingScanSkipsARunAtTheEndOfItsRange() {
+        confirm(KeyRange.of(key(50), null), at(0));
+
+        assertThat(runs.trim(ALL, true, at(0)).to()).isEqualTo(key(50));
+    }
+
+    @Test
+    void aPutKeepsThePartOfARunAfterItsKey() {
+        confirm(FIRST_50, at(0));
+        put(key(20), 1);
+
+        assertThat(runs.trim(KeyRange.of(key(21), null), false, at(1)).from()).isEqualTo(key(50));
+    }
+
+    @Test
+    void aFullCacheEvictsItsOldestRunsAndKeepsAThousand() {
+        for (int i = 0; i < 6000; i++) {
+            confirm(KeyRange.prefix(key(2 * i)), at(i));
+        }
+
+        assertThat(runs.trim(KeyRange.prefix(key(0)), false, at(6000)).isEmpty())
+                .isFalse();
+        assertThat(runs.trim(KeyRange.prefix(key(10_000)), false, at(6000)).isEmpty())
+                .isTrue();
+    }
+
+    @Test
+    void scansInBothDirectionsFindEveryKeyAmongManyTombstones() throws IOException {
+        Random random = new Random(Setting.seed());
+        NavigableSet<Integer> live = new TreeSet<>();
+        try (KeyValueStore store = open()) {
+            for (int i = 0; i < 400; i++) {
+                store.delete(key(i));
+            }
+            for (int step = Sample.of(1_000, 30_000); step > 0; step--) {
+                int bound = random.nextInt(400);
+                assertThat(first(store, bound)).as("from %d", bound).isEqualTo(live.ceiling(bound));
+                assertThat(number(store.scanReverse(KeyRange.of(null, key(bound)))))
+                        .as("before %d", bound)
+                        .isEqualTo(live.lower(bound));
+                if (live.size() > random.nextInt(4)) {
+                    int deleted = random.nextBoolean() ? live.first() : live.last();
+                    live.remove(deleted);
+                    store.delete(key(deleted));
+                } else {
+                    live.add(bound);
+                    store.put(key(bound), key(bound));
+                }
+            }
+        }
     }
 
     @Test
@@ -113,6 +175,15 @@ class DeletedRunsTest {
         }
     }
 
+    private void confirm(KeyRange empty, DeletedRuns.Version version) {
+        runs.scanned(empty, version);
+        runs.scanned(empty, version);
+    }
+
+    private static DeletedRuns.Version at(long sequence) {
+        return new DeletedRuns.Version(sequence, 0);
+    }
+
     private void put(byte[] key, long sequence) {
         runs.writing(List.of(WriteBatchInternal.operations(new WriteBatch().put(key, key))), sequence - 1);
     }
@@ -124,7 +195,12 @@ class DeletedRunsTest {
     }
 
     private static @Nullable Integer first(Reader reader, int from) throws IOException {
-        try (Cursor cursor = reader.scan(KeyRange.of(key(from), null))) {
+        return number(reader.scan(KeyRange.of(key(from), null)));
+    }
+
+    /** Returns the number in the cursor's first key, and closes the cursor. */
+    private static @Nullable Integer number(Cursor cursor) throws IOException {
+        try (cursor) {
             return cursor.next() ? Integer.parseInt(new String(cursor.key(), UTF_8)) - 10_000 : null;
         }
     }
