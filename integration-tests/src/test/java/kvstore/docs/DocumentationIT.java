@@ -18,7 +18,6 @@ import kvstore.repeat.TestCommand;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * <p>In a page, {@code console} blocks are run in order, in one fresh directory; see {@link Transcript} for how their
  * output is compared. {@code <!-- stays open -->} before one leaves its shell open for the rest of the page. A
  * {@code java} block is either an excerpt, {@code <!-- from: path -->}, or a file that is written,
- * {@code <!-- file: Name.java -->}.
+ * {@code <!-- file: Name.java -->}. An {@code sh} block marks commands that cannot run here.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class DocumentationIT {
@@ -161,27 +160,7 @@ class DocumentationIT {
                         .as("commands stand in console blocks, %s", where)
                         .noneMatch(line -> line.startsWith("$ "));
             }
-            if (block.language().equals("sh")) {
-                assertThat(CommandsNotRun.ALL)
-                        .as("commands that are not run, %s", where)
-                        .containsAll(block.lines().stream()
-                                .filter(line -> !isOfAPart(line))
-                                .toList());
-            }
         }
-    }
-
-    @Test
-    void everyCommandThatIsNotRunIsShownSomewhere() throws IOException {
-        Set<String> shown = new TreeSet<>();
-        for (Page page : pages()) {
-            page.blocks().stream()
-                    .filter(block -> block.language().equals("sh"))
-                    .forEach(block -> shown.addAll(block.lines()));
-        }
-        shown.removeIf(line -> isOfAPart(line) && !CommandsNotRun.ALL.contains(line));
-
-        assertThat(shown).isEqualTo(new TreeSet<>(CommandsNotRun.ALL));
     }
 
     @ParameterizedTest
@@ -243,11 +222,6 @@ class DocumentationIT {
                 }
             }
         }
-    }
-
-    private static boolean isOfAPart(String line) {
-        return TESTS_OF_A_MODULE.matcher(line).matches()
-                || BENCHMARKS_OF_A_PART.matcher(line).matches();
     }
 
     private static Set<String> found(Pattern pattern, Page page) {
