@@ -46,6 +46,8 @@
     <!-- Modules whose large samples compute for minutes set the first property to the second, with which the laboratory enables C2. -->
     <test.jvm.extra />
     <test.jvm.sustained />
+    <!-- Marks the processes that a test JVM starts; see kvstore.suite.OrphanReaper. -->
+    <test.jvm.mark>${project.basedir} ${maven.build.timestamp} ${surefire.forkNumber}</test.jvm.mark>
     <!-- For race tests, which need the reorderings of the C2 compiler. -->
     <races.jvm.args>-Xmx768m -Dfile.encoding=UTF-8</races.jvm.args>
 
@@ -56,7 +58,7 @@
          loaded engines do not slow down other classes. -->
     <tests.share.jvm>true</tests.share.jvm>
 
-    <!-- Leaves out the tests marked @LongTest. The profiles "laboratory", "named-test" and "named-integration-test" include them. -->
+    <!-- Leaves out the tests marked @LongTest. The profiles "laboratory", "suite", "named-test" and "named-integration-test" include them. -->
     <excludedGroups>long</excludedGroups>
     <tests.skip.long>true</tests.skip.long>
 
@@ -437,7 +439,7 @@
     </dependencies>
   </dependencyManagement>
 
-  <!-- Every module has these: null annotations to compile, JUnit and AssertJ to test, and a silent logger in tests. -->
+  <!-- Every module has these: null annotations to compile, and JUnit and AssertJ to test. -->
   <dependencies>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -485,6 +487,9 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${test.jvm.args}</argLine>
+            <environmentVariables>
+              <KVSTORE_TEST_JVM>${test.jvm.mark}</KVSTORE_TEST_JVM>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${tests.forks}</forkCount>
             <!-- File system order might run one of the slowest classes last. -->
@@ -498,6 +503,9 @@
           <version>3.5.4</version>
           <configuration>
             <argLine>${test.jvm.args}</argLine>
+            <environmentVariables>
+              <KVSTORE_TEST_JVM>${test.jvm.mark}</KVSTORE_TEST_JVM>
+            </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- Some of these tests keep one processor busy, and others wait for a disk, an election or a browser. -->
             <forkCount>3</forkCount>
@@ -875,6 +883,19 @@
       <activation>
         <property>
           <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups>nothing</excludedGroups>
+        <tests.skip.long>false</tests.skip.long>
+      </properties>
+    </profile>
+    <!-- With -Dkvstore.suite, .ci/suites selects the tests; see kvstore.suite.SuiteFilter. -->
+    <profile>
+      <id>suite</id>
+      <activation>
+        <property>
+          <name>kvstore.suite</name>
         </property>
       </activation>
       <properties>

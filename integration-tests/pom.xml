@@ -225,6 +225,7 @@
               <test>NamedTestsRan</test>
               <systemPropertyVariables>
                 <kvstore.build.began>${maven.build.timestamp}</kvstore.build.began>
+                <kvstore.build.modules>selected ${session.request.selectedProjects}</kvstore.build.modules>
               </systemPropertyVariables>
             </configuration>
           </execution>

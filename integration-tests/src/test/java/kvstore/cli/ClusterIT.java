@@ -64,11 +64,8 @@ class ClusterIT {
     static void start() throws IOException, InterruptedException {
         port = FreePorts.firstOf(PORTS);
         cluster = new LocalCluster(directory.resolve("cluster"), NodeProcesses.ofThisProgram());
-        try {
-            disk = SmallFileSystem.mount(Files.createDirectories(directory.resolve("cluster/n2")), MEBIBYTES);
-        } catch (TestAbortedException e) {
-            disk = null; // the test that needs this disk reports the skip
-        }
+        disk = SmallFileSystem.tryMount(Files.createDirectories(directory.resolve("cluster/n2")), MEBIBYTES)
+                .orElse(null); // the test that needs this disk reports the skip
 
         assertThat(kv("cluster", "start", "--port", Integer.toString(port)).out())
                 .startsWith(

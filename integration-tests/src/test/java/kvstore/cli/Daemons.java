@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import kvstore.suite.OrphanReaper;
 import kvstore.waiting.Eventually;
 
 /** Other programs that run during a test. Closing kills them with their descendants. */
@@ -33,7 +34,7 @@ final class Daemons implements AutoCloseable {
                 .directory(directory.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(directory.resolve(name + ".log").toFile());
-        builder.environment().keySet().retainAll(Set.of("PATH"));
+        builder.environment().keySet().retainAll(Set.of("PATH", OrphanReaper.VARIABLE));
         builder.environment().put("HOME", directory.toString());
         builder.environment().put("ETCDCTL_API", "3");
         running.put(name, builder.start());

@@ -9,10 +9,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.suite.TestId;
 
 /** The project's directory and the pages in it. */
 final class Documentation {
+    private static final Pattern TEST_SOURCE = Pattern.compile("(?!learn/|.*/target/).*/src/test/java/.*");
     private static final Map<String, List<Path>> SOURCES = new HashMap<>();
 
     private Documentation() {}
@@ -84,13 +88,25 @@ final class Documentation {
         return SOURCES;
     }
 
+    /** Returns the source file of each class in the modules' test directories. */
+    static Map<TestId, Path> testSources() throws IOException {
+        return sources().values().stream()
+                .flatMap(List::stream)
+                .filter(file -> TEST_SOURCE
+                        .matcher(root().relativize(file).toString().replace('\\', '/'))
+                        .matches())
+                .collect(Collectors.toMap(TestId::ofSource, file -> file));
+    }
+
     private static Map<String, List<Path>> findSources() throws IOException {
         Map<String, List<Path>> sources = new HashMap<>();
         for (Path module : directoriesIn(root())) {
             if (Files.exists(module.resolve("pom.xml"))) {
                 // Skips the module directory itself, where tools that attach to a running test create temporary files.
                 for (Path part : directoriesIn(module)) {
-                    addSources(part, sources);
+                    if (!part.endsWith("target")) {
+                        addSources(part, sources);
+                    }
                 }
             }
         }

@@ -1,7 +1,6 @@
 package kvstore.docs;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
@@ -13,17 +12,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import kvstore.repeat.Sample;
+import kvstore.suite.Suites;
+import kvstore.suite.TestId;
 import org.junit.jupiter.api.Test;
 
 /**
- * The last step of {@code mvn verify}. Prints the duration of each test tier. If all tiers ran, checks that every test
- * that a chapter cites as proof has passed, as have every exercise's tests with the reference solution.
+ * The last step of {@code mvn verify}. Prints the duration of each test tier. After a part of the full suite, checks
+ * that the part's tests that a chapter cites as proof or that an exercise uses have passed.
  */
 class NamedTestsRan {
     /** The property with the build's start time, set by {@code pom.xml}. */
     private static final String BEGAN = "kvstore.build.began";
+
+    /** The property with the modules that {@code -pl} selected, set by {@code pom.xml}. */
+    private static final String MODULES = "kvstore.build.modules";
 
     /** The Maven properties that select a subset of tests. */
     private static final List<String> CHOICES = List.of("test", "it.test", "groups", "excludedGroups");
@@ -31,31 +34,39 @@ class NamedTestsRan {
     @Test
     void everyTestThatAChapterOrAnExerciseNamesWasRunAndIsGreen() throws IOException {
         String began = System.getProperty(BEGAN);
-        skipIf(began == null, "only Maven can say which reports are new");
+        assumeTrue(began != null, "only Maven can say which reports are new");
         requireOneOfThoseChosen(Instant.parse(began));
         List<TestReports.Run> runs = new ArrayList<>();
-        List<Path> withoutTests = new ArrayList<>();
         for (Path module : modulesWithTests()) {
-            List<TestReports.Run> ofModule =
-                    TestReports.read(module, Instant.parse(began)).runs();
-            runs.addAll(ofModule);
-            if (ofModule.isEmpty()) {
-                withoutTests.add(module.getFileName());
-            }
+            runs.addAll(TestReports.read(module, Instant.parse(began)).runs());
         }
         TestReports reports = new TestReports(runs);
         System.out.println("The ten slowest test classes:" + System.lineSeparator() + reports.slowest(10));
         System.out.println("Test time by tier, summed over parallel JVMs:" + System.lineSeparator()
                 + reports.byTier(LongTests.in(modulesWithTests())));
-        assumeTrue(Sample.isLarge(), "some named tests are long tests, which only -Plaboratory runs");
-        CHOICES.forEach(choice -> skipIf(System.getProperty(choice) != null, "-D" + choice + " chose some tests"));
-        skipIf(!withoutTests.isEmpty(), withoutTests + " were not tested");
+        if (Suites.selected().isPresent() && Sample.isLarge() && !isSubset()) {
+            requireNamedTestsPassed(Suites.selected().orElseThrow(), reports);
+        }
+    }
 
+    private static boolean isSubset() {
+        return !System.getProperty(MODULES, "").endsWith("[]")
+                || CHOICES.stream().anyMatch(choice -> System.getProperty(choice) != null);
+    }
+
+    private static void requireNamedTestsPassed(String part, TestReports reports) throws IOException {
+        Suites suites = Suites.read();
+        Map<TestId, Path> sources = Documentation.testSources();
         List<String> unproved = new ArrayList<>();
-        namedTests()
-                .forEach((place, tests) -> tests.stream()
-                        .filter(test -> !reports.prove(test))
-                        .forEach(test -> unproved.add(test + " in " + place)));
+        for (Map.Entry<String, Set<NamedTest>> place : namedTests().entrySet()) {
+            for (NamedTest test : place.getValue()) {
+                List<String> parts =
+                        test.classesIn(sources).stream().map(suites::partOf).toList();
+                if (parts.isEmpty() || (parts.contains(part) && !reports.prove(test))) {
+                    unproved.add(test + " in " + place.getKey());
+                }
+            }
+        }
 
         assertThat(unproved)
                 .as("tests that chapters and exercises name, and that were not run, or are red")
@@ -88,19 +99,11 @@ class NamedTestsRan {
         return named;
     }
 
-    private static void skipIf(boolean isPart, String why) {
-        if (isPart) {
-            System.out.println("SKIPPED: whether the tests that chapters and exercises name were run, because " + why);
-        }
-        assumeFalse(isPart, why);
-    }
-
     private static List<Path> modulesWithTests() throws IOException {
-        try (Stream<Path> directories = Files.list(Documentation.root())) {
-            return directories
-                    .filter(directory -> Files.isDirectory(directory.resolve("src/test/java")))
-                    .sorted()
-                    .toList();
-        }
+        return Documentation.testSources().keySet().stream()
+                .map(TestId::module)
+                .distinct()
+                .map(Documentation.root()::resolve)
+                .toList();
     }
 }

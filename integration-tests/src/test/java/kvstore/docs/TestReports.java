@@ -22,12 +22,11 @@ import org.xml.sax.SAXException;
 
 /** Maven's test reports for a module: each run and its result. */
 record TestReports(List<Run> runs) {
-    /** The result of a run. {@code LACKING} means skipped because this machine lacks a tool or permission. */
+    /** The result of a run. */
     enum End {
         GREEN,
         RED,
-        LACKING,
-        LEFT_OUT
+        SKIPPED
     }
 
     /** @param method the name with its parameters; empty for the whole class */
@@ -62,11 +61,11 @@ record TestReports(List<Run> runs) {
         return new TestReports(runs);
     }
 
-    /** Returns whether a test passed without any failing run, or was skipped because of what this machine lacks. */
+    /** Returns whether a test passed without any failing run. */
     boolean prove(NamedTest test) {
         List<End> ends =
                 runs.stream().filter(run -> run.isOf(test)).map(Run::end).toList();
-        return !ends.contains(End.RED) && (ends.contains(End.GREEN) || ends.contains(End.LACKING));
+        return !ends.contains(End.RED) && ends.contains(End.GREEN);
     }
 
     private static List<Run> runsIn(Path file) throws IOException {
@@ -125,12 +124,6 @@ record TestReports(List<Run> runs) {
                 || run.getElementsByTagName("error").getLength() > 0) {
             return End.RED;
         }
-        NodeList skipped = run.getElementsByTagName("skipped");
-        if (skipped.getLength() == 0) {
-            return End.GREEN;
-        }
-        // Matches JUnit's message. Tests use JUnit assumptions when the machine lacks something, and AssertJ
-        // assumptions to skip parameters.
-        return skipped.item(0).getTextContent().contains("Assumption failed: ") ? End.LACKING : End.LEFT_OUT;
+        return run.getElementsByTagName("skipped").getLength() == 0 ? End.GREEN : End.SKIPPED;
     }
 }

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cited test must have run, unless the machine lacks the tools for it. */
+/** A cited test must have run and passed. */
 class TestReportsTest {
     private static final Instant BEGAN = Instant.parse("2026-01-01T00:00:00Z");
 
@@ -46,10 +46,10 @@ class TestReportsTest {
     }
 
     @Test
-    void aMachineWithoutTheToolsIsAnExcuse() throws IOException {
+    void aTestSkippedForAMissingToolProvesNothing() throws IOException {
         report("<testcase classname='P5: a log' name=''><skipped>Assumption failed: a tool</skipped></testcase>");
 
-        assertThat(isProved("LogTest", "holds")).isTrue();
+        assertThat(isProved("LogTest", "holds")).isFalse();
     }
 
     @Test

@@ -371,6 +371,7 @@ class LayersIT {
                     "kvstore.course..",
                     "kvstore.bench..",
                     "kvstore.site..",
+                    "kvstore.suite", // for tests
                     "kvstore.programs") // for tests
             .should()
             .dependOnClassesThat(TOUCHES_FILES)
@@ -392,6 +393,7 @@ class LayersIT {
                     "kvstore.course..",
                     "kvstore.bench..",
                     "kvstore.fork",
+                    "kvstore.suite",
                     "kvstore.programs",
                     "kvstore.waiting")
             .should(ACCESS_STANDARD_STREAMS)

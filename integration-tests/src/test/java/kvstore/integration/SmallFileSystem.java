@@ -6,7 +6,8 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import org.junit.jupiter.api.Assumptions;
+import java.util.Optional;
+import kvstore.programs.Programs;
 
 /** A real in-memory file system of a few MiB, whose free space is controlled by a filler file. */
 public final class SmallFileSystem implements Closeable {
@@ -25,18 +26,17 @@ public final class SmallFileSystem implements Closeable {
 
     /** Mounts the file system, or skips the test with a message if that is not possible. */
     static SmallFileSystem mount(Path mountPoint) throws IOException {
-        return mount(mountPoint, MEBIBYTES);
+        Optional<SmallFileSystem> mounted = tryMount(mountPoint, MEBIBYTES);
+        if (mounted.isEmpty()) {
+            Programs.skip("a test with a full disk", "no tmpfs can be mounted here");
+        }
+        return mounted.orElseThrow();
     }
 
-    /** Mounts a file system of the given size. */
-    public static SmallFileSystem mount(Path mountPoint, int mebibytes) throws IOException {
-        boolean mounted =
-                run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", mountPoint.toString()) == 0;
-        if (!mounted) {
-            System.out.println("SKIPPED: a test with a full disk, because no tmpfs can be mounted here");
-        }
-        Assumptions.assumeTrue(mounted, "a tmpfs can be mounted");
-        return new SmallFileSystem(mountPoint);
+    /** Mounts a file system of the given size, if this machine permits it. */
+    public static Optional<SmallFileSystem> tryMount(Path mountPoint, int mebibytes) throws IOException {
+        int status = run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", mountPoint.toString());
+        return status == 0 ? Optional.of(new SmallFileSystem(mountPoint)) : Optional.empty();
     }
 
     Path path() {

@@ -21,17 +21,17 @@ import kvstore.programs.ShortLivedJvm;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A rolling upgrade of three nodes from the released version to the current one, followed by a rolling downgrade. */
+/** A rolling upgrade of three nodes from a released version to the current one, followed by a rolling downgrade. */
 @LongTest
 @Timeout(900)
 class RollingUpgradeIT {
-    /** The location where integration-tests/build-released puts the released program. */
-    private static final Path RELEASED =
-            Path.of(System.getProperty("user.home"), ".cache/kvstore/released/327ff945.jar");
+    /** Where integration-tests/build-released puts the released programs. */
+    private static final Path RELEASES = Path.of(System.getProperty("user.home"), ".cache/kvstore/released");
 
     private static final Path TODAY = Path.of("../cli/target/kv.jar").toAbsolutePath();
 
@@ -45,20 +45,22 @@ class RollingUpgradeIT {
 
     private final List<Process> started = new ArrayList<>();
 
-    @Test
-    void noRequestFailsAndNothingIsLostOnTheWayThereAndBack() throws Exception {
-        if (!Files.exists(RELEASED)) {
+    @ParameterizedTest
+    @ValueSource(strings = {"327ff945", "ffe21a13"})
+    void noRequestFailsAndNothingIsLostOnTheWayThereAndBack(String commit) throws Exception {
+        Path released = RELEASES.resolve(commit + ".jar");
+        if (!Files.exists(released)) {
             Programs.skip(
-                    "the rolling upgrade", "there is no " + RELEASED + "; integration-tests/build-released builds it");
+                    "the rolling upgrade", "there is no " + released + "; integration-tests/install-tools builds it");
         }
-        LocalCluster cluster = beginWithTheReleasedProgram();
+        LocalCluster cluster = beginWithTheReleasedProgram(released);
         String addresses = cluster.nodes().stream().map(LocalNode::address).collect(Collectors.joining(","));
 
         try (KvClient client = KvClient.connect(addresses, TIMEOUT);
                 CountingLoad load = new CountingLoad(client)) {
             load.awaitMore();
             replaceAll(TODAY, load);
-            replaceAll(RELEASED, load);
+            replaceAll(released, load);
 
             System.out.println("a rolling upgrade and the way back: " + load.stopAndCheck());
             assertThat(Set.copyOf(cluster.checksums())).hasSize(1);
@@ -68,16 +70,16 @@ class RollingUpgradeIT {
     }
 
     /** Starts a cluster with the released program, which also creates the node directories. */
-    private LocalCluster beginWithTheReleasedProgram() throws Exception {
+    private LocalCluster beginWithTheReleasedProgram(Path released) throws Exception {
         String port = Integer.toString(FreePorts.firstOf(PORTS));
         Path log = directory.resolve("start.log");
         String forTheNodes = "JDK_JAVA_OPTIONS=" + String.join(" ", ShortLivedJvm.OPTIONS);
         List<String> command = new ArrayList<>(List.of("env", forTheNodes));
-        command.addAll(command(RELEASED));
+        command.addAll(command(released));
         Process start = new NodeProcesses(command)
                 .start(List.of("cluster", "start", "--data", nodes().toString(), "--port", port), log);
         assertThat(start.waitFor()).as(Files.readString(log)).isZero();
-        return new LocalCluster(nodes(), program(RELEASED));
+        return new LocalCluster(nodes(), program(released));
     }
 
     /**
@@ -137,7 +139,7 @@ class RollingUpgradeIT {
     @AfterEach
     void killTheNodes() throws IOException, InterruptedException {
         started.forEach(process -> process.destroyForcibly().onExit().join());
-        LocalCluster cluster = new LocalCluster(nodes(), program(RELEASED));
+        LocalCluster cluster = new LocalCluster(nodes(), program(TODAY));
         for (LocalNode node : cluster.nodes()) {
             if (node.pid().isPresent()) {
                 cluster.kill(node);

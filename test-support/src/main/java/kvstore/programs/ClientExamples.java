@@ -7,9 +7,14 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Runs the example programs of {@code docs/clients.md} as a user would, but against a test server's ports. */
 public final class ClientExamples {
+    /** Where integration-tests/install-tools puts a Python with gRPC. Debian's gRPC tools are too old. */
+    private static final Path GRPC_PYTHON =
+            Path.of(System.getProperty("user.home"), ".cache/kvstore/grpc-python/bin/python3");
+
     private static final Path PAGE = Path.of("../docs/clients.md");
     private static final Path PROTO = Path.of("../week4-network/src/main/proto/kvstore/v1/store.proto");
 
@@ -45,7 +50,9 @@ public final class ClientExamples {
 
     private String runPython(String file, String library) throws IOException, InterruptedException {
         String python = "";
-        for (String each : Programs.all("python3").toList()) {
+        for (String each : Stream.concat(
+                        Stream.of(GRPC_PYTHON).filter(Files::isExecutable).map(Path::toString), Programs.all("python3"))
+                .toList()) {
             if (python.isEmpty() && Programs.succeeds(directory, each, "-c", "import " + library)) {
                 python = each;
             }

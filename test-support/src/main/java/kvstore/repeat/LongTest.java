@@ -9,7 +9,8 @@ import org.junit.jupiter.api.Tag;
 
 /**
  * Puts a test or test class into the long tier, which {@code mvn verify} leaves out. Long tests run with {@code mvn
- * verify -Plaboratory}, as in CI, or when selected with {@code -Dtest} or {@code -Dit.test}.
+ * verify -Plaboratory}, in {@code .ci/full}, or when selected with {@code -Dtest} or {@code -Dit.test}. The CI gate
+ * runs those that {@code .ci/suites} lists.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

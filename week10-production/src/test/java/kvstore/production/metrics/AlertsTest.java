@@ -77,6 +77,7 @@ class AlertsTest {
     }
 
     @Test
+    @LongTest
     void quorumLostFiresWhenAllReplicasOfOneShardAreDown() throws Exception {
         String series = "up{B,instance=\"n1\"} = 1x30; LEADER{B,group=\"1\"} = 1x30; LEADER{B,group=\"2\"} = ?"
                 + "; up{B,instance=\"n2\"} = 0x30; up{B,instance=\"n3\"} = 0x30; up{B,instance=\"n4\"} = 0x30";

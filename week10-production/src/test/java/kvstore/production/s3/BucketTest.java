@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the client against a third-party server. */
 @Timeout(300)
+@LongTest
 class BucketTest {
     @TempDir
     private Path directory;
@@ -44,7 +45,6 @@ class BucketTest {
     }
 
     @Test
-    @LongTest
     void aLargeFileTravelsInParts() throws Exception {
         try (RcloneServer server = start()) {
             Bucket bucket = Bucket.at(S3Address.parse("s3://backups"), server.variables());
