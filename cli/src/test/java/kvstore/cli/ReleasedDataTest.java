@@ -25,8 +25,12 @@ class ReleasedDataTest {
 
     @BeforeEach
     void unpack() throws IOException {
+        unpack("released-a9eb078a.zip", directory);
+    }
+
+    static void unpack(String resource, Path directory) throws IOException {
         try (ZipInputStream archive =
-                new ZipInputStream(Objects.requireNonNull(getClass().getResourceAsStream("released-a9eb078a.zip")))) {
+                new ZipInputStream(Objects.requireNonNull(ReleasedDataTest.class.getResourceAsStream(resource)))) {
             for (ZipEntry entry = archive.getNextEntry(); entry != null; entry = archive.getNextEntry()) {
                 if (entry.isDirectory()) {
                     Files.createDirectories(directory.resolve(entry.getName()));
