@@ -46,7 +46,7 @@ final class TransactionClients implements Outages.Clients, Closeable {
     /** @param prefix an unused key prefix without a hash tag; the workload adds its own */
     TransactionClients(String prefix, long seed, Workload.Connector connector) {
         this.connector = connector;
-        this.workload = new ListAppendWorkload(prefix);
+        this.workload = ListAppendWorkload.mixed(prefix);
         for (int i = 0; i < CLIENTS; i++) {
             Duration timeout = i % 2 == 0 ? Workload.IMPATIENT : Workload.PATIENT;
             Random random = new Random(seed + i);

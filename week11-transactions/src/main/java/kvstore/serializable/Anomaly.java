@@ -25,7 +25,8 @@ public record Anomaly(Type type, boolean realTime, List<String> evidence, List<T
         NON_REPEATABLE_READ("non-repeatable-read", "a transaction read two versions of a key"),
         LOST_UPDATE("lost-update", "two transactions updated the same version"),
         G_SINGLE("G-single", "a cycle with one anti-dependency, such as read skew or a stale read"),
-        G2("G2", "a cycle with several anti-dependencies, such as write skew");
+        G2("G2", "a cycle with several anti-dependencies, such as write skew"),
+        NO_ORDER("no-order", "no serial order explains the reads");
 
         private final String label;
         private final String meaning;

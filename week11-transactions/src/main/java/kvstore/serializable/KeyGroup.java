@@ -71,6 +71,10 @@ record KeyGroup(String prefix, int number) {
         keys.forEach(key -> reads.add(new Read(key, List.of())));
     }
 
+    static byte[] encode(long value) {
+        return Long.toString(value).getBytes(UTF_8);
+    }
+
     private static List<Long> decode(byte @Nullable [] value) {
         return value == null
                 ? List.of()
@@ -79,11 +83,11 @@ record KeyGroup(String prefix, int number) {
                         .toList();
     }
 
-    private String key(int index) {
+    String key(int index) {
         return prefix + "{" + number + "}" + index;
     }
 
-    private byte[] bytes(int index) {
+    byte[] bytes(int index) {
         return key(index).getBytes(UTF_8);
     }
 }

@@ -1,17 +1,22 @@
 package kvstore.serializable;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import kvstore.ConflictException;
 import kvstore.KeyValueStore;
 import kvstore.StoreTransaction;
+import kvstore.TimeSource;
 import kvstore.io.Closing;
+import kvstore.serializable.Operation.Delete;
+import kvstore.serializable.Operation.Put;
 import kvstore.serializable.Transaction.Outcome;
 import org.jspecify.annotations.Nullable;
 
@@ -28,7 +33,11 @@ public final class ListAppendWorkload {
     private static final int ATTEMPTS_PER_GROUP = 24;
     private static final int MAX_STEPS = 4;
 
+    /** Short enough that most keys expire while their group is in use. */
+    private static final int MAX_TTL_MILLIS = 20;
+
     private final String prefix;
+    private final boolean mixed;
     private final AtomicInteger lastId = new AtomicInteger();
     private final AtomicInteger randomAttempts = new AtomicInteger();
     private final AtomicLong lastValue = new AtomicLong();
@@ -38,11 +47,47 @@ public final class ListAppendWorkload {
 
     /** @param prefix begins every key; the store must have no such keys yet */
     public ListAppendWorkload(String prefix) {
+        this(prefix, false);
+    }
+
+    private ListAppendWorkload(String prefix, boolean mixed) {
         this.prefix = prefix;
+        this.mixed = mixed;
     }
 
     /**
-     * Runs one random transaction or plain get, without retrying a conflict.
+     * Returns a workload in which every second group also has deletes and blind puts, some with a TTL, inside and
+     * outside transactions. In those groups, a transaction that writes is recorded as starting at its commit, because
+     * validation promises that its reads still hold then.
+     *
+     * @param prefix begins every key; the store must have no such keys yet
+     */
+    public static ListAppendWorkload mixed(String prefix) {
+        return new ListAppendWorkload(prefix, true);
+    }
+
+    /** Returns a simulated clock that advances with the workload. A store that uses it expires keys reproducibly. */
+    public TimeSource timeSource() {
+        return new TimeSource() {
+            @Override
+            public long wallMillis() {
+                return clock.get();
+            }
+
+            @Override
+            public long steadyNanos() {
+                return TimeUnit.MILLISECONDS.toNanos(clock.get());
+            }
+
+            @Override
+            public void sleep(long millis) {
+                clock.addAndGet(millis);
+            }
+        };
+    }
+
+    /**
+     * Runs one random transaction or plain call, without retrying a conflict.
      *
      * @throws IOException if the store failed; the attempt is recorded, and the workload can continue
      */
@@ -65,18 +110,57 @@ public final class ListAppendWorkload {
         }
     }
 
-    /** Returns a random transaction or plain get that has not begun, for a caller that schedules the steps itself. */
+    /** Returns a random transaction or plain call that has not begun, for a caller that schedules the steps itself. */
     public Attempt attempt(KeyValueStore store, Random random) {
         KeyGroup keys = new KeyGroup(prefix, randomAttempts.getAndIncrement() / ATTEMPTS_PER_GROUP);
         if (random.nextInt(10) == 0) {
             int key = random.nextInt(KeyGroup.SIZE);
-            return new Attempt(store, List.of(attempt -> List.of(keys.get(store, key))));
+            return new Attempt(store, List.of(attempt -> List.of(keys.get(store, key))), false);
+        }
+        boolean overwrites = mixed && keys.number() % 2 == 1;
+        if (overwrites && random.nextInt(8) == 0) {
+            return new Attempt(store, List.of(blindWrite(keys, random, true)), true);
         }
         List<Step> steps = new ArrayList<>();
         for (int count = 2 + random.nextInt(MAX_STEPS - 1); count > 0; count--) {
-            steps.add(randomStep(keys, random));
+            steps.add(
+                    overwrites && random.nextInt(4) == 0 ? blindWrite(keys, random, false) : randomStep(keys, random));
         }
-        return new Attempt(store, steps);
+        if (overwrites && random.nextBoolean()) {
+            // Only a read shows the checker that a key expired before this transaction's commit.
+            steps.add(attempt -> {
+                readGroup(store, keys).finish();
+                return List.of();
+            });
+        }
+        return new Attempt(store, steps, overwrites);
+    }
+
+    /** @param plain whether the write is outside a transaction */
+    private Step blindWrite(KeyGroup keys, Random random, boolean plain) {
+        int index = random.nextInt(KeyGroup.SIZE);
+        byte[] key = keys.bytes(index);
+        long number = lastValue.incrementAndGet();
+        byte[] value = KeyGroup.encode(number);
+        Duration ttl = Duration.ofMillis(1 + random.nextInt(MAX_TTL_MILLIS));
+        Write write = switch (random.nextInt(3)) {
+            case 0 -> new Write(new Delete(keys.key(index)), to -> to.delete(key), to -> to.delete(key));
+            case 1 ->
+                new Write(new Put(keys.key(index), number, false), to -> to.put(key, value), to -> to.put(key, value));
+            default ->
+                new Write(
+                        new Put(keys.key(index), number, true),
+                        to -> to.put(key, value, ttl),
+                        to -> to.put(key, value, ttl));
+        };
+        return attempt -> {
+            if (plain) {
+                attempt.plainWrite = write.plain();
+            } else {
+                write.buffered().run(attempt.transaction());
+            }
+            return List.of(write.operation());
+        };
     }
 
     private Step randomStep(KeyGroup keys, Random random) {
@@ -97,10 +181,13 @@ public final class ListAppendWorkload {
     /** Reads every key that has been used, so that the checker sees lost appends and resolves unknown outcomes. */
     public void readAll(KeyValueStore store) throws IOException {
         for (int group = 0; group * ATTEMPTS_PER_GROUP < randomAttempts.get(); group++) {
-            KeyGroup keys = new KeyGroup(prefix, group);
-            Step scan = attempt -> keys.scan(attempt.transaction(), 0, KeyGroup.SIZE, false, KeyGroup.SIZE);
-            new Attempt(store, List.of(scan)).finishOrThrow();
+            readGroup(store, new KeyGroup(prefix, group)).finishOrThrow();
         }
+    }
+
+    private Attempt readGroup(KeyValueStore store, KeyGroup keys) {
+        Step scan = attempt -> keys.scan(attempt.transaction(), 0, KeyGroup.SIZE, false, KeyGroup.SIZE);
+        return new Attempt(store, List.of(scan), false);
     }
 
     /** Returns the attempts that have ended. Check the history only when no attempt is in flight. */
@@ -118,10 +205,19 @@ public final class ListAppendWorkload {
         List<Operation> run(Attempt attempt) throws IOException;
     }
 
+    @FunctionalInterface
+    private interface Call<T> {
+        void run(T target) throws IOException;
+    }
+
+    /** A write, and the calls that perform it outside and inside a transaction. */
+    private record Write(Operation operation, Call<KeyValueStore> plain, Call<StoreTransaction> buffered) {}
+
     /** One attempt of a transaction. It is added to the history when it commits, conflicts or fails. */
     public final class Attempt {
         private final KeyValueStore store;
         private final List<Step> steps;
+        private final boolean writerStartsAtCommit;
         private final List<Operation> operations = new ArrayList<>();
         private final int id = lastId.incrementAndGet();
         private @Nullable StoreTransaction transaction;
@@ -129,9 +225,13 @@ public final class ListAppendWorkload {
         private int nextStep;
         private long start;
 
-        private Attempt(KeyValueStore store, List<Step> steps) {
+        /** Runs in place of the commit, so that a failure has an unknown outcome. */
+        private @Nullable Call<KeyValueStore> plainWrite;
+
+        private Attempt(KeyValueStore store, List<Step> steps, boolean writerStartsAtCommit) {
             this.store = store;
             this.steps = steps;
+            this.writerStartsAtCommit = writerStartsAtCommit;
         }
 
         /** Returns whether the next step is the commit. */
@@ -141,7 +241,7 @@ public final class ListAppendWorkload {
 
         /** Runs the next operation, or the commit after the last one. Returns false if the attempt has ended. */
         public boolean step() throws IOException {
-            if (nextStep == 0) {
+            if (nextStep == 0 || (writerStartsAtCommit && isReadyToCommit() && Transaction.writes(operations))) {
                 start = clock.incrementAndGet();
             }
             Outcome outcome = isReadyToCommit() ? Outcome.UNKNOWN : Outcome.ABORTED; // if the step throws
@@ -152,6 +252,8 @@ public final class ListAppendWorkload {
                 }
                 if (transaction != null) {
                     transaction.commit();
+                } else if (plainWrite != null) {
+                    plainWrite.run(store);
                 }
                 outcome = Outcome.COMMITTED;
             } catch (ConflictException e) {

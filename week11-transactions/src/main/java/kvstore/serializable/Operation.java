@@ -6,11 +6,27 @@ import java.util.List;
 public interface Operation {
     String key();
 
-    /** Adds a value to the end of a key's list. A history appends each value to a key at most once. */
+    /** Adds a value to the end of a key's list, and removes its TTL. Each value is appended to a key at most once. */
     record Append(String key, long value) implements Operation {
         @Override
         public String toString() {
             return "append " + value + " to " + key;
+        }
+    }
+
+    /** Replaces a key's list with a list of one value. With a TTL, the key may expire at any later time. */
+    record Put(String key, long value, boolean hasTtl) implements Operation {
+        @Override
+        public String toString() {
+            return "put " + key + " = [" + value + "]" + (hasTtl ? " with a TTL" : "");
+        }
+    }
+
+    /** Removes a key, whether or not it exists. */
+    record Delete(String key) implements Operation {
+        @Override
+        public String toString() {
+            return "delete " + key;
         }
     }
 

@@ -9,7 +9,7 @@ import java.util.Locale;
  * One attempt of a transaction, as its client observed it.
  *
  * @param id unique in the history
- * @param start a time before the transaction began, on a clock shared by all clients
+ * @param start a time before the transaction could take effect, on a clock shared by all clients
  * @param end a time after the client learned the outcome; ignored if the outcome is unknown
  * @param operations in program order, without reads whose results the client never received
  */
@@ -33,6 +33,14 @@ public record Transaction(int id, Outcome outcome, long start, long end, List<Op
     /** Returns the name used in reports, such as {@code T7}. */
     public String name() {
         return "T" + id;
+    }
+
+    boolean writes() {
+        return writes(operations);
+    }
+
+    static boolean writes(List<Operation> operations) {
+        return !operations.stream().allMatch(Operation.Read.class::isInstance);
     }
 
     @Override

@@ -8,55 +8,95 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import kvstore.repeat.LongTest;
 import kvstore.serializable.Operation.Append;
+import kvstore.serializable.Operation.Delete;
+import kvstore.serializable.Operation.Put;
 import kvstore.serializable.Operation.Read;
 import kvstore.serializable.Transaction.Outcome;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Compares the checker with the definition of strict serializability, by trying every order of small histories. */
 class BruteForceTest {
+    private static final List<Set<String>> KEY_SETS = List.of(Set.of(), Set.of("x"), Set.of("y"), Set.of("x", "y"));
+
+    /** The writes of a history. Each kind includes the earlier ones. */
+    enum Writes {
+        APPENDS,
+        PUTS_AND_DELETES,
+        TTLS
+    }
+
     @Test
     void checkerAgreesWithTryingEveryOrder() {
-        compare(500);
+        compare(500, Writes.APPENDS);
     }
 
-    @Test
+    @ParameterizedTest
+    @EnumSource(names = {"PUTS_AND_DELETES", "TTLS"})
+    void searchAgreesWithTryingEveryOrder(Writes writes) {
+        compare(500, writes);
+    }
+
+    @ParameterizedTest
+    @EnumSource
     @LongTest
-    void checkerAgreesWithTryingEveryOrderOnManyHistories() {
-        compare(100_000);
+    void checkerAgreesWithTryingEveryOrderOnManyHistories(Writes writes) {
+        compare(100_000, writes);
     }
 
-    private static void compare(int histories) {
+    private static void compare(int histories, Writes writes) {
         Random random = new Random(1);
         int valid = 0;
         for (int i = 0; i < histories; i++) {
-            List<Transaction> history = randomHistory(random);
+            List<Transaction> history = randomHistory(random, writes);
             Report report = Serializability.check(history);
 
-            assertThat(report.isValid()).as("%s%n%s", history, report).isEqualTo(hasSerialOrder(history, Map.of()));
+            boolean expected = hasSerialOrder(history, Map.of());
+            if (expected || writes != Writes.TTLS || !hasConcurrentReader(history)) {
+                assertThat(report.isValid()).as("%s%n%s", history, report).isEqualTo(expected);
+            }
             valid += report.isValid() ? 1 : 0;
         }
         assertThat(valid).as("both verdicts are common").isBetween(histories / 5, histories * 4 / 5);
     }
 
+    /** Returns whether P23.3 may excuse the history: it needs a reader of an absent key beside another transaction. */
+    private static boolean hasConcurrentReader(List<Transaction> history) {
+        return history.stream()
+                .filter(each -> !each.writes()
+                        && each.operations().stream()
+                                .anyMatch(read -> ((Read) read).values().isEmpty()))
+                .anyMatch(reader -> history.stream()
+                        .anyMatch(other -> other.id() != reader.id()
+                                && other.start() <= reader.end()
+                                && (other.end() >= reader.start() || other.outcome() == Outcome.UNKNOWN)));
+    }
+
     /** Runs transactions serially, but with stale and corrupt reads, wrong outcomes, and inexact times. */
-    private static List<Transaction> randomHistory(Random random) {
+    private static List<Transaction> randomHistory(Random random, Writes writes) {
         List<Transaction> history = new ArrayList<>();
         List<Map<String, List<Long>>> states = new ArrayList<>(List.of(Map.of()));
         long nextValue = 1;
         for (int id = 2 + random.nextInt(5); id > 0; id--) {
-            Map<String, List<Long>> latest = new HashMap<>(states.get(states.size() - 1));
+            Map<String, List<Long>> latest = expire(
+                    states.get(states.size() - 1), writes == Writes.TTLS ? KEY_SETS.get(random.nextInt(4)) : Set.of());
             Map<String, List<Long>> snapshot =
                     new HashMap<>(random.nextInt(3) == 0 ? states.get(random.nextInt(states.size())) : latest);
             List<Operation> operations = new ArrayList<>();
             for (int count = 1 + random.nextInt(4); count > 0; count--) {
                 String key = random.nextBoolean() ? "x" : "y";
                 if (random.nextBoolean()) {
-                    Append append = new Append(key, nextValue++);
-                    operations.add(append);
-                    apply(append, latest);
-                    apply(append, snapshot);
+                    Operation write = randomWrite(key, nextValue++, writes, random);
+                    if (writes == Writes.TTLS && write instanceof Append) {
+                        operations.add(new Read(key, snapshot.getOrDefault(key, List.of())));
+                    }
+                    operations.add(write);
+                    apply(write, latest);
+                    apply(write, snapshot);
                 } else {
                     operations.add(new Read(key, sometimesCorrupt(snapshot.getOrDefault(key, List.of()), random)));
                 }
@@ -71,6 +111,23 @@ class BruteForceTest {
             history.add(new Transaction(id, outcome, start, start + random.nextInt(10), operations));
         }
         return history;
+    }
+
+    /** A value with a TTL is negative, so that a state needs only lists. */
+    private static Operation randomWrite(String key, long value, Writes writes, Random random) {
+        return switch (writes == Writes.APPENDS ? 0 : random.nextInt(writes == Writes.TTLS ? 5 : 3)) {
+            case 0 -> new Append(key, value);
+            case 1 -> new Delete(key);
+            case 2 -> new Put(key, value, false);
+            default -> new Put(key, -value, true);
+        };
+    }
+
+    /** Returns a copy of the state without those of the keys whose last write had a TTL. */
+    private static Map<String, List<Long>> expire(Map<String, List<Long>> state, Set<String> keys) {
+        Map<String, List<Long>> after = new HashMap<>(state);
+        keys.forEach(key -> after.computeIfPresent(key, (same, list) -> list.get(list.size() - 1) < 0 ? null : list));
+        return after;
     }
 
     private static List<Long> sometimesCorrupt(List<Long> values, Random random) {
@@ -88,6 +145,13 @@ class BruteForceTest {
         if (remaining.stream().noneMatch(each -> each.outcome() == Outcome.COMMITTED)) {
             return true;
         }
+        return KEY_SETS.stream()
+                .map(keys -> expire(state, keys))
+                .distinct()
+                .anyMatch(each -> canContinue(remaining, each));
+    }
+
+    private static boolean canContinue(List<Transaction> remaining, Map<String, List<Long>> state) {
         for (Transaction next : remaining) {
             Map<String, List<Long>> after = new HashMap<>(state);
             if (next.outcome() != Outcome.ABORTED
@@ -111,8 +175,11 @@ class BruteForceTest {
         if (operation instanceof Append append) {
             list.add(append.value());
             state.put(append.key(), list);
-            return true;
+        } else if (operation instanceof Put put) {
+            state.put(put.key(), List.of(put.value()));
+        } else if (operation instanceof Delete) {
+            state.remove(operation.key());
         }
-        return list.equals(((Read) operation).values());
+        return !(operation instanceof Read read) || list.equals(read.values());
     }
 }

@@ -22,7 +22,7 @@ class ListAppendWorkloadTest {
     private static final int TRANSACTIONS = 3000;
 
     private final SimulatedDisk disk = new SimulatedDisk();
-    private final ListAppendWorkload workload = new ListAppendWorkload("list");
+    private final ListAppendWorkload workload = ListAppendWorkload.mixed("list");
 
     @Test
     void interleavedTransactionsAreSerializable() throws IOException {
@@ -68,6 +68,6 @@ class ListAppendWorkloadTest {
 
     private KeyValueStore open() throws IOException {
         return StorageEngine.named("map")
-                .open(Path.of("/data"), StoreOptions.defaults().withDisk(disk));
+                .open(Path.of("/data"), StoreOptions.defaults().withDisk(disk).withTimeSource(workload.timeSource()));
     }
 }

@@ -35,7 +35,7 @@ final class TransactionRun {
     private final StorageEngine engine;
     private final Random random;
     private final CheckCounts tally;
-    private final ListAppendWorkload workload = new ListAppendWorkload("list");
+    private final ListAppendWorkload workload = ListAppendWorkload.mixed("list");
     private SimulatedDisk disk = new SimulatedDisk();
 
     TransactionRun(StorageEngine engine, long seed, CheckCounts tally) {
@@ -118,6 +118,7 @@ final class TransactionRun {
         StoreOptions options = StoreOptions.defaults()
                 .withDurability(Durability.SYNC)
                 .withMemtableBytes(StoreOptions.MIN_MEMTABLE_BYTES)
+                .withTimeSource(workload.timeSource())
                 .withDisk(scheduler);
         return engine.open(CrashScenario.DIRECTORY, options);
     }
