@@ -142,6 +142,26 @@
           </compilerArgs>
         </configuration>
       </plugin>
+      <!-- All integration tests here are long, so other builds do not even start a JVM for them. -->
+      <plugin>
+        <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <skipITs>${tests.skip.long}</skipITs>
+          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
+          <forkCount>1</forkCount>
+          <systemPropertyVariables>
+            <maven.home>${maven.home}</maven.home>
+          </systemPropertyVariables>
+        </configuration>
+        <executions>
+          <execution>
+            <goals>
+              <goal>integration-test</goal>
+              <goal>verify</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-source-plugin</artifactId>
       </plugin>

@@ -14,11 +14,23 @@ import org.apache.kafka.streams.state.WindowBytesStoreSupplier;
  * RocksDB. Name this class in the property {@code dsl.store.suppliers.class}.
  */
 public final class LeveledDslStoreSuppliers implements DslStoreSuppliers {
-    /** Creates the suppliers. Kafka Streams calls this constructor by reflection. */
+    private final KafkaVersion kafka = KafkaVersion.requireSupported();
+
+    /**
+     * Creates the suppliers. Kafka Streams calls this constructor by reflection.
+     *
+     * @throws IllegalStateException if the version of Kafka Streams is not supported
+     */
     public LeveledDslStoreSuppliers() {}
 
     @Override
+    @SuppressWarnings("deprecation") // older versions have only isTimestamped
     public KeyValueBytesStoreSupplier keyValueStore(DslKeyValueParams params) {
+        if (!kafka.supportsHeaders()) {
+            return params.isTimestamped()
+                    ? LeveledStores.persistentTimestampedKeyValueStore(params.name())
+                    : LeveledStores.persistentKeyValueStore(params.name());
+        }
         return switch (params.dslStoreFormat()) {
             case PLAIN -> LeveledStores.persistentKeyValueStore(params.name());
             case TIMESTAMPED -> LeveledStores.persistentTimestampedKeyValueStore(params.name());

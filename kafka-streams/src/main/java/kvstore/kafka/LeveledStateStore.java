@@ -9,7 +9,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Reader;
-import kvstore.StoreOptions;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.Serializer;
 import org.apache.kafka.common.utils.Bytes;
@@ -17,6 +16,7 @@ import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.errors.InvalidStateStoreException;
 import org.apache.kafka.streams.errors.ProcessorStateException;
 import org.apache.kafka.streams.processor.BatchingStateRestoreCallback;
+import org.apache.kafka.streams.processor.ProcessorContext;
 import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.query.Position;
@@ -33,8 +33,10 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The innermost layer of a Kafka Streams key-value store, below Kafka's layers for metrics, caching and change logging.
- * It implements Kafka's lifecycle, exceptions and iterators on top of a {@link TaskStore}, using only Kafka's public
- * API.
+ * It implements Kafka's lifecycle, exceptions and iterators on top of a {@link TaskStore}.
+ *
+ * <p><b>Versions.</b> From 4.3, Kafka passes changelog offsets to {@link #commit}. Older ones call {@link #flush},
+ * then the commit callback, and write the offsets to a checkpoint file.
  *
  * <p><b>Lifecycle.</b> Kafka Streams may initialize a closed store again, when it revives a failed task.
  *
@@ -45,7 +47,7 @@ class LeveledStateStore implements KeyValueStore<Bytes, byte[]> {
 
     private final String name;
     private final String format;
-    private final StoreOptions options;
+    private final Environment environment;
     private final Set<CursorIterator> iterators = ConcurrentHashMap.newKeySet();
 
     /** Null while the store is closed. Written only while holding this object's lock. */
@@ -62,17 +64,17 @@ class LeveledStateStore implements KeyValueStore<Bytes, byte[]> {
     }
 
     /** @param format names the encoding of the values, so that a directory is never read with a different one */
-    LeveledStateStore(String name, String format, StoreOptions options) {
+    LeveledStateStore(String name, String format, Environment environment) {
         this.name = name;
         this.format = format;
-        this.options = options;
+        this.environment = environment;
     }
 
     @Override
     public synchronized void init(StateStoreContext context, StateStore root) {
         TaskStore store;
         try {
-            store = TaskStore.open(name, format, context, options);
+            store = TaskStore.open(name, format, context, environment);
         } catch (IOException e) {
             throw failure("open", e);
         }
@@ -80,7 +82,19 @@ class LeveledStateStore implements KeyValueStore<Bytes, byte[]> {
         position = store.position();
         opened = store; // before registering, which may restore a global store at once
         BatchingStateRestoreCallback restore = records -> write("restore", target -> target.restore(records));
-        context.register(root, restore);
+        if (environment.kafka().usesCheckpointFile()) {
+            context.register(root, restore, () -> commit(Map.of()));
+        } else {
+            context.register(root, restore);
+        }
+    }
+
+    /** Implements a deprecated method that is abstract in Kafka 3.9, where an application's wrapper may call it. */
+    public void init(ProcessorContext context, StateStore root) {
+        if (!(context instanceof StateStoreContext storeContext)) {
+            throw new UnsupportedOperationException("call init(StateStoreContext, StateStore) instead: store=" + name);
+        }
+        init(storeContext, root);
     }
 
     @Override
@@ -224,11 +238,13 @@ class LeveledStateStore implements KeyValueStore<Bytes, byte[]> {
         }
     }
 
-    /** Blocks until all writes are durable. Kafka Streams itself calls {@link #commit} instead. */
+    /** Blocks until all writes are durable. This is not a commit: a processor may call it within a transaction. */
     @Override
     @SuppressWarnings("deprecation")
-    public void flush() {
-        write("flush", store -> store.engine().flush());
+    public synchronized void flush() {
+        if (isOpen()) { // as in commit
+            write("flush", store -> store.engine().flush());
+        }
     }
 
     @Override

@@ -2,7 +2,6 @@ package kvstore.kafka;
 
 import java.util.Objects;
 import java.util.function.Function;
-import kvstore.StoreOptions;
 import org.apache.kafka.common.utils.Bytes;
 import org.apache.kafka.streams.state.HeadersBytesStore;
 import org.apache.kafka.streams.state.HeadersBytesStoreSupplier;
@@ -16,6 +15,8 @@ import org.apache.kafka.streams.state.TimestampedBytesStore;
  *
  * <p>All stores of a JVM that have the same values for the three properties below share one block cache, one memtable
  * budget and one set of threads. Set the properties in the Streams configuration.
+ *
+ * <p>Each method throws {@link IllegalStateException} unless the version of Kafka Streams is 3.9 to 4.4.
  */
 public final class LeveledStores {
     /** The size of the shared block cache, in bytes. Default: one eighth of the maximum heap size. */
@@ -31,7 +32,7 @@ public final class LeveledStores {
 
     /** Returns a supplier of stores that hold plain values, for {@code Stores.keyValueStoreBuilder}. */
     public static KeyValueBytesStoreSupplier persistentKeyValueStore(String name) {
-        return new Supplier(name, options -> new LeveledStateStore(name, "plain", options));
+        return new Supplier(name, environment -> new LeveledStateStore(name, "plain", environment));
     }
 
     /**
@@ -39,19 +40,25 @@ public final class LeveledStores {
      * Stores.timestampedKeyValueStoreBuilder}.
      */
     public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStore(String name) {
-        return new Supplier(name, options -> new TimestampedStore(name, options));
+        return new Supplier(name, environment -> new TimestampedStore(name, environment));
     }
 
-    /** Returns a supplier of stores that keep a timestamp and the record's headers with each value. */
+    /** Returns a supplier of stores that keep a timestamp and the record's headers with each value. Needs Kafka 4.3. */
     public static KeyValueBytesStoreSupplier persistentTimestampedKeyValueStoreWithHeaders(String name) {
+        KafkaVersion kafka = KafkaVersion.requireSupported();
+        if (!kafka.supportsHeaders()) {
+            throw new IllegalStateException("stores with headers require Kafka Streams 4.3 or later; upgrade it, or use"
+                    + " persistentTimestampedKeyValueStore: version=" + kafka.name());
+        }
         return new HeadersSupplier(name);
     }
 
     private static class Supplier implements KeyValueBytesStoreSupplier {
+        private final Environment environment = Environment.detect();
         private final String name;
-        private final Function<StoreOptions, LeveledStateStore> factory;
+        private final Function<Environment, LeveledStateStore> factory;
 
-        Supplier(String name, Function<StoreOptions, LeveledStateStore> factory) {
+        Supplier(String name, Function<Environment, LeveledStateStore> factory) {
             this.name = Objects.requireNonNull(name, "name");
             this.factory = factory;
         }
@@ -63,7 +70,7 @@ public final class LeveledStores {
 
         @Override
         public KeyValueStore<Bytes, byte[]> get() {
-            return factory.apply(StoreOptions.defaults());
+            return factory.apply(environment);
         }
 
         @Override
@@ -76,19 +83,19 @@ public final class LeveledStores {
 
     private static final class HeadersSupplier extends Supplier implements HeadersBytesStoreSupplier {
         HeadersSupplier(String name) {
-            super(name, options -> new HeadersStore(name, options));
+            super(name, environment -> new HeadersStore(name, environment));
         }
     }
 
     private static final class TimestampedStore extends LeveledStateStore implements TimestampedBytesStore {
-        TimestampedStore(String name, StoreOptions options) {
-            super(name, "timestamped", options);
+        TimestampedStore(String name, Environment environment) {
+            super(name, "timestamped", environment);
         }
     }
 
     private static final class HeadersStore extends LeveledStateStore implements HeadersBytesStore {
-        HeadersStore(String name, StoreOptions options) {
-            super(name, "headers", options);
+        HeadersStore(String name, Environment environment) {
+            super(name, "headers", environment);
         }
     }
 }

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * key                            value
  * 0 'f'                          name of the value format
  * 0 'u'                          empty; present if there are writes after the last commit
+ * 0 'c'                          empty; present if the offsets in Kafka's checkpoint file apply to this data
  * 0 'o' partition:int32 topic    changelog offset:int64
  * 0 'p' partition:int32 topic    input offset:int64, a component of the position
  * </pre>
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class StoreMetadata {
     private static final byte[] FORMAT = {0, 'f'};
     private static final byte[] UNCOMMITTED = {0, 'u'};
+    private static final byte[] CHECKPOINT_FILE = {0, 'c'};
     private static final byte[] OFFSETS = {0, 'o'};
     private static final byte[] POSITION = {0, 'p'};
 
@@ -83,9 +85,25 @@ final class StoreMetadata {
         uncommitted = false;
     }
 
-    /** Deletes everything except the value format. Call it after deleting the data, so that a crash repeats both. */
-    void reset() throws IOException {
-        WriteBatch batch = new WriteBatch().delete(UNCOMMITTED);
+    /** Records that Kafka's checkpoint file holds the offsets, and deletes the store's own stale ones. */
+    void followCheckpointFile() throws IOException {
+        WriteBatch batch = new WriteBatch().put(CHECKPOINT_FILE, new byte[0]);
+        deleteAll(OFFSETS, batch);
+        engine.write(batch);
+    }
+
+    boolean followsCheckpointFile() throws IOException {
+        return engine.get(CHECKPOINT_FILE) != null;
+    }
+
+    boolean hasOffsets() throws IOException {
+        return !readAll(OFFSETS).isEmpty();
+    }
+
+    /** Deletes everything except the value format. The data is deleted first, so that a crash repeats both steps. */
+    void clearStore() throws IOException {
+        engine.deleteRange(DataKeys.ALL);
+        WriteBatch batch = new WriteBatch().delete(UNCOMMITTED).delete(CHECKPOINT_FILE);
         deleteAll(OFFSETS, batch);
         deleteAll(POSITION, batch);
         engine.write(batch);

@@ -5,12 +5,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Future;
 import kvstore.Cursor;
 import kvstore.Durability;
 import kvstore.LocalStore;
 import kvstore.StoreOptions;
-import kvstore.TimeSource;
 import kvstore.WriteBatch;
 import kvstore.io.Closing;
 import kvstore.leveled.LeveledEngine;
@@ -20,8 +19,6 @@ import org.apache.kafka.streams.KeyValue;
 import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.query.Position;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The engine of a state store, from the assignment of a task until its revocation. The engine has no write-ahead log,
@@ -31,13 +28,6 @@ import org.slf4j.LoggerFactory;
  * <p><b>Threads.</b> Not thread-safe.
  */
 final class TaskStore implements Closeable {
-    /**
-     * The time after which a commit starts a flush. Otherwise a store with few writes could keep an old offset for days,
-     * and log compaction could remove tombstones that it needs after a crash.
-     */
-    static final long FLUSH_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    private static final Logger LOG = LoggerFactory.getLogger(TaskStore.class);
     private static final int MAX_BATCH_BYTES = 1 << 20;
     private static final int MAX_COUNTED_ENTRIES = 1_000;
 
@@ -46,28 +36,33 @@ final class TaskStore implements Closeable {
     private final LocalStore engine;
     private final StoreMetadata metadata;
     private final Position position;
-    private final TimeSource time;
-    private long lastFlushNanos;
+    private final Future<?> periodicFlush;
+    private final boolean commitOnClose;
 
     private TaskStore(
             StateStoreContext context,
             SharedResources shared,
             LocalStore engine,
             StoreMetadata metadata,
-            TimeSource time)
+            Environment environment)
             throws IOException {
         this.context = context;
         this.shared = shared;
         this.engine = engine;
         this.metadata = metadata;
         this.position = metadata.committedPosition();
-        this.time = time;
-        this.lastFlushNanos = time.steadyNanos();
+        // Before 4.3, Kafka never notifies a global store of a commit. Its writes belong to no transaction.
+        this.commitOnClose = environment.kafka().usesCheckpointFile() && Recovery.isGlobal(context);
+        // Commits cannot drive the flush: under exactly-once, Kafka does not commit the stores of a running task.
+        this.periodicFlush = shared.repeat(environment.flushInterval(), () -> {
+            var unused = engine.flushAsync(); // after a failed flush, the next write or commit throws
+        });
     }
 
     /** Opens or creates the store with this name in the task's state directory. */
-    static TaskStore open(String name, String format, StateStoreContext context, StoreOptions options)
+    static TaskStore open(String name, String format, StateStoreContext context, Environment environment)
             throws IOException {
+        StoreOptions options = environment.options();
         StoreConfig config = StoreConfig.parse(context.appConfigs());
         Path task = context.stateDir().toPath();
         if (options.disk().exists(task.resolve("rocksdb").resolve(name))) {
@@ -86,12 +81,13 @@ final class TaskStore implements Closeable {
             if (!storedFormat.equals(format)) {
                 throw incompatible(task, "values in the format '" + storedFormat + "' instead of '" + format + "'");
             }
-            if (config.exactlyOnce() && metadata.hasUncommittedWrites()) {
-                LOG.warn("emptying a state store that may contain aborted writes: directory={}", task.resolve(name));
-                engine.deleteRange(DataKeys.ALL);
-                metadata.reset();
+            if (config.exactlyOnce()) {
+                Recovery.discardUnreliableData(name, context, metadata, environment);
             }
-            return new TaskStore(context, shared, engine, metadata, options.timeSource());
+            if (environment.kafka().usesCheckpointFile()) {
+                metadata.followCheckpointFile();
+            }
+            return new TaskStore(context, shared, engine, metadata, environment);
         } catch (IOException | RuntimeException | Error e) {
             try (shared) {
                 if (engine != null) {
@@ -168,11 +164,6 @@ final class TaskStore implements Closeable {
     /** Records the offsets after the data, without waiting for the disk. */
     void commit(Map<TopicPartition, @Nullable Long> offsets) throws IOException {
         metadata.commit(offsets, position);
-        long now = time.steadyNanos();
-        if (now - lastFlushNanos >= FLUSH_INTERVAL_NANOS) {
-            lastFlushNanos = now;
-            var unused = engine.flushAsync(); // after a failed flush, the next write or commit throws
-        }
     }
 
     @Nullable
@@ -201,8 +192,12 @@ final class TaskStore implements Closeable {
     /** Makes all writes durable, and releases the directory. */
     @Override
     public void close() throws IOException {
-        try (shared) {
-            engine.close();
+        periodicFlush.cancel(false);
+        try (shared;
+                engine) {
+            if (commitOnClose) {
+                commit(Map.of());
+            }
         }
     }
 }

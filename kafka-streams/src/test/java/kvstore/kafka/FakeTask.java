@@ -1,6 +1,8 @@
 package kvstore.kafka;
 
 import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,15 +18,18 @@ import org.apache.kafka.streams.processor.StateStore;
 import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.processor.TaskId;
 import org.apache.kafka.streams.processor.api.RecordMetadata;
+import org.apache.kafka.streams.processor.internals.InternalProcessorContext;
 import org.jspecify.annotations.Nullable;
 
-/** The context of the task for partition 3. Unlike Kafka's mock, it keeps the restore callback. */
+/** The context of the task for partition 3. Unlike Kafka's mock, it keeps the callbacks. */
 final class FakeTask implements StateStoreContext {
     static final int PARTITION = 3;
 
     private final Map<String, Object> properties = new HashMap<>();
     private @Nullable RecordMetadata input;
     private @Nullable StateRestoreCallback restore;
+    private @Nullable CommitCallback commit;
+    private TaskId id = new TaskId(0, PARTITION);
 
     private record Input(@Nullable String topic, int partition, long offset) implements RecordMetadata {}
 
@@ -37,9 +42,29 @@ final class FakeTask implements StateStoreContext {
         ((BatchingStateRestoreCallback) Objects.requireNonNull(restore)).restoreAll(records);
     }
 
+    void notifyCommit() throws IOException {
+        Objects.requireNonNull(commit).onCommit();
+    }
+
+    void makeGlobal() {
+        id = new TaskId(-1, -1);
+    }
+
+    /** Returns this context with the internal type of Kafka's own. A null topic means that logging is disabled. */
+    StateStoreContext withChangelog(@Nullable String topic) {
+        return (StateStoreContext) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {InternalProcessorContext.class},
+                (proxy, method, arguments) -> method.getName().equals("changelogFor")
+                        ? topic
+                        : StateStoreContext.class
+                                .getMethod(method.getName(), method.getParameterTypes())
+                                .invoke(this, arguments));
+    }
+
     @Override
     public TaskId taskId() {
-        return new TaskId(0, PARTITION);
+        return id;
     }
 
     @Override
@@ -64,7 +89,8 @@ final class FakeTask implements StateStoreContext {
 
     @Override
     public void register(StateStore store, StateRestoreCallback callback, CommitCallback commit) {
-        throw new UnsupportedOperationException();
+        this.restore = callback;
+        this.commit = commit;
     }
 
     @Override

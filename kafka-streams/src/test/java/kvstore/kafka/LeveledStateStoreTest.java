@@ -6,14 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import kvstore.StoreOptions;
-import kvstore.TimeSource;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.waiting.Eventually;
@@ -44,7 +43,6 @@ class LeveledStateStoreTest {
 
     private final FakeTask task = new FakeTask();
     private final SimulatedDisk disk = new SimulatedDisk();
-    private final AtomicLong nanos = new AtomicLong();
     private final List<LeveledStateStore> stores = new ArrayList<>();
     private final LeveledStateStore store = open(disk, "plain");
 
@@ -132,10 +130,22 @@ class LeveledStateStoreTest {
     }
 
     @Test
-    void commitStartsAFlushOnceTheIntervalHasElapsed() throws Exception {
-        put("a");
-        nanos.addAndGet(TaskStore.FLUSH_INTERVAL_NANOS);
-        store.commit(Map.of(CHANGELOG, 1L));
+    void writesAreFlushedPeriodicallyWithoutACommit() throws Exception {
+        store.close();
+        LeveledStateStore flushing = open(disk, "plain", Duration.ofMillis(5));
+
+        flushing.put(key("a"), bytes("1"));
+        Eventually.isTrue(() -> open(disk.killed(), "plain").get(key("a")) != null);
+
+        flushing.delete(key("a"));
+        Eventually.isTrue(() -> open(disk.killed(), "plain").get(key("a")) == null);
+    }
+
+    @Test
+    void offsetOfTheLastCommitIsFlushedPeriodically() throws Exception {
+        store.close();
+
+        open(disk, "plain", Duration.ofMillis(5)).commit(Map.of(CHANGELOG, 1L));
 
         Eventually.isTrue(() -> open(disk.killed(), "plain").committedOffset(CHANGELOG) != null);
     }
@@ -287,24 +297,13 @@ class LeveledStateStoreTest {
     }
 
     private LeveledStateStore open(SimulatedDisk on, String format) {
-        TimeSource time = new TimeSource() {
-            @Override
-            public long wallMillis() {
-                return TimeSource.SYSTEM.wallMillis();
-            }
+        return open(on, format, Duration.ofDays(1));
+    }
 
-            @Override
-            public long steadyNanos() {
-                return nanos.get();
-            }
-
-            @Override
-            public void sleep(long millis) {
-                TimeSource.SYSTEM.sleep(millis);
-            }
-        };
+    private LeveledStateStore open(SimulatedDisk on, String format, Duration flushInterval) {
+        StoreOptions options = StoreOptions.defaults().withDisk(on);
         LeveledStateStore opened = new LeveledStateStore(
-                "counts", format, StoreOptions.defaults().withDisk(on).withTimeSource(time));
+                "counts", format, new Environment(KafkaVersion.requireSupported(), options, flushInterval));
         stores.add(opened);
         opened.init(task, opened);
         return opened;
