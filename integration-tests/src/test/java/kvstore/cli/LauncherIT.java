@@ -12,6 +12,8 @@ import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the {@code kv} launcher in a repository with one source file, using stubs of Java and Maven that print their
@@ -114,6 +116,42 @@ class LauncherIT {
         assertThat(ended.out()).isEqualTo("kv.cmd has a b\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"exit 1", "echo 'a warning of the JVM'; exit 1"})
+    void noServerIsContactedIfTheRecordingNodeDoesNotGetItsPort(String node) throws Exception {
+        assertThat(javaCallsWith(node)).contains("-Xshare:dump").doesNotContain("--connect");
+    }
+
+    @Test
+    void recordingNodeIsContactedOnceItListens() throws Exception {
+        assertThat(javaCallsWith("echo \"node n1 listens on $2\"; exec sleep 60"))
+                .contains("--connect");
+    }
+
+    @Test
+    void recordingNodeDoesNotNotifySystemd() throws Exception {
+        assertThat(javaCallsWith("echo \"socket: ${NOTIFY_SOCKET-unset}\" >>calls"))
+                .contains("socket: unset");
+    }
+
+    /**
+     * Returns the arguments of all JVMs that the launcher's first run starts.
+     *
+     * @param node shell commands that stand in for the node whose classes are recorded; $2 is its address
+     */
+    private String javaCallsWith(String node) throws Exception {
+        program("jdk/bin/java", """
+                #!/bin/sh
+                echo "$*" >>calls
+                while [ "$1" != --address ]; do
+                    [ $# -gt 1 ] || exit 0
+                    shift
+                done
+                """ + node);
+        run(repository("repository"));
+        return Files.readString(directory.resolve("calls"));
+    }
+
     @Test
     void olderJavaIsRefused() throws Exception {
         Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"1.8.0_402\"\n");
@@ -185,6 +223,7 @@ class LauncherIT {
     private KvProcess.Ended run(Path repository) throws Exception {
         return KvProcess.withoutLauncher(directory)
                 .variable("JAVA_HOME", "")
+                .variable("NOTIFY_SOCKET", directory.resolve("notify").toString())
                 .variable("BUILDS", builds.toString())
                 .variable("XDG_CACHE_HOME", directory.resolve("cache").toString())
                 .variable("REPOSITORY", repository.toString())
