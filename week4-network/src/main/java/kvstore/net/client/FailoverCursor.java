@@ -9,12 +9,14 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.net.ConnectionLostException;
 import kvstore.net.RefusedException;
+import kvstore.net.Slots;
 import kvstore.net.v1.Failure.Reason;
 
 /**
  * A cursor with failover. If its server fails, it resumes on another one after the last key returned, so no key is
  * skipped or repeated. The remaining keys come from a later state, so this happens only if the server does not
- * guarantee a point-in-time view anyway and permits it in the {@code ScanPage}.
+ * guarantee a point-in-time view anyway and permits it in the {@code ScanPage}. A range within one hash tag is in one
+ * shard, whose view is a point in time, so its scan never resumes.
  */
 public final class FailoverCursor implements Cursor {
     /** Opens a cursor, blocking until a server responds. */
@@ -24,12 +26,14 @@ public final class FailoverCursor implements Cursor {
 
     private final Opening opening;
     private final boolean descending;
+    private final boolean inOneShard;
     private KeyRange rest;
     private RemoteCursor cursor;
 
     private FailoverCursor(Opening opening, boolean descending, KeyRange range, RemoteCursor cursor) {
         this.opening = opening;
         this.descending = descending;
+        this.inOneShard = Slots.ofRange(range).isPresent();
         this.rest = range;
         this.cursor = cursor;
     }
@@ -44,7 +48,7 @@ public final class FailoverCursor implements Cursor {
             try {
                 return cursor.next();
             } catch (IOException e) {
-                if (!cursor.mayGoOn() || !isOfServer(e)) {
+                if (inOneShard || !cursor.mayGoOn() || !isOfServer(e)) {
                     throw e;
                 }
                 goOn();

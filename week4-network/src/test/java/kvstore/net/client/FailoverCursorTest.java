@@ -46,7 +46,7 @@ class FailoverCursorTest {
         served = new ServedMap();
         WriteBatch batch = new WriteBatch();
         for (int i = 0; i < KEYS; i++) {
-            String key = String.format(Locale.ROOT, "k%03d", i);
+            String key = String.format(Locale.ROOT, "{k}%03d", i);
             keys.add(key);
             batch.put(key.getBytes(UTF_8), new byte[VALUE_BYTES]);
         }
@@ -75,12 +75,22 @@ class FailoverCursorTest {
         assertThatThrownBy(() -> scanWithCut(false, false)).isInstanceOf(ConnectionLostException.class);
     }
 
+    @Test
+    void scanWithinAHashTagNeverMixesTwoMoments() {
+        assertThatThrownBy(() -> scanWithCut(true, false, KeyRange.prefix("{k}".getBytes(UTF_8))))
+                .isInstanceOf(ConnectionLostException.class);
+    }
+
     private List<String> scanWithCut(boolean divided, boolean descending) throws IOException {
+        return scanWithCut(divided, descending, KeyRange.all());
+    }
+
+    private List<String> scanWithCut(boolean divided, boolean descending, KeyRange range) throws IOException {
         List<String> found = new ArrayList<>();
         try (KvServer server = KvServer.start(new Node(served.service, divided), "127.0.0.1", 0);
                 Proxy proxy = new Proxy(server.port());
                 KvClient client = KvClient.connect(proxy.address());
-                Cursor cursor = descending ? client.scanReverse(KeyRange.all()) : client.scan(KeyRange.all())) {
+                Cursor cursor = descending ? client.scanReverse(range) : client.scan(range)) {
             while (cursor.next()) {
                 found.add(new String(cursor.key(), UTF_8));
                 if (found.size() == 2) {
