@@ -79,6 +79,9 @@ public final class GroupStore implements Closeable {
     private final ExtensionState extension;
     private volatile Position position;
 
+    /** The time of the newest log entry, set before its batch is written. */
+    private volatile long applyingMillis;
+
     private GroupStore(
             LocalStore store, SlotOwnership division, ClientSessions clients, ExpiryIndex deadlines, Progress progress)
             throws IOException {
@@ -187,6 +190,7 @@ public final class GroupStore implements Closeable {
     public Applied apply(long term, long index, LogEntry entry) throws IOException {
         Progress before = position.progress;
         long clock = clockAt(before, entry);
+        applyingMillis = clock;
         batch.clear();
         entries.begin(clock, before.getRevision(), WriteApplier.needEntries(entry), !isDividedBy(entry));
         extension.begin(clock);
@@ -338,11 +342,12 @@ public final class GroupStore implements Closeable {
     public Found get(ByteString key, long clockMillis) throws IOException {
         // Read the clock first: a later log entry cannot extend a deadline that has passed by this time.
         long appliedMillis = position.progress.getClockMillis();
-        byte[] stored = store.get(StoredEntry.key(key));
-        if (!division.slots().has(key)) { // checked last, because the key may be dropped as soon as it has moved
-            throw moved();
+        StoredEntry entry = stored(key);
+        if (entry != null && entry.isExpired(applyingMillis)) {
+            // Other readers see a log entry before its position is published, so only the stored clock is exact.
+            appliedMillis = progress(store.get(PROGRESS)).getClockMillis();
+            entry = stored(key);
         }
-        StoredEntry entry = stored == null ? null : StoredEntry.of(stored);
         return entry == null || entry.isExpired(appliedMillis)
                 ? Found.getDefaultInstance()
                 : entry.found(Math.max(clockMillis, appliedMillis));
@@ -351,6 +356,14 @@ public final class GroupStore implements Closeable {
     /** Reads a key from the locally applied state. */
     public Found get(ByteString key) throws IOException {
         return get(key, 0);
+    }
+
+    private @Nullable StoredEntry stored(ByteString key) throws IOException {
+        byte[] stored = store.get(StoredEntry.key(key));
+        if (!division.slots().has(key)) { // checked last, because the key may be dropped as soon as it has moved
+            throw moved();
+        }
+        return stored == null ? null : StoredEntry.of(stored);
     }
 
     /** Returns the error for a request whose keys are moving to other shards. */

@@ -11,6 +11,7 @@ import static kvstore.cluster.state.TestStore.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Path;
 import kvstore.Snapshot;
 import kvstore.net.v1.Change;
@@ -35,6 +36,21 @@ class ExpiryTest {
     @AfterEach
     void close() throws IOException {
         store.close();
+    }
+
+    @Test
+    void getAgreesWithSnapshotsWhileTheExpiringEntryIsApplied() throws Exception {
+        store.at(1_000, put("a", "1", 5), put("b", "1", 5), put("c", "1", 5), put("not removed yet", "1", 5));
+        GroupStore.Position before = store.store().position();
+        store.at(2_000);
+
+        // Recreates the moment between the write of the batch and the publication of its position.
+        Field position = GroupStore.class.getDeclaredField("position");
+        position.setAccessible(true);
+        position.set(store.store(), before);
+
+        assertThat(store.entries()).isEmpty();
+        assertThat(store.value("not removed yet")).isEqualTo("absent");
     }
 
     @Test
