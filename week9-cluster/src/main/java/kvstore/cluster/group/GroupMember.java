@@ -24,6 +24,7 @@ import kvstore.cluster.v1.Checksum;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.Placement;
+import kvstore.cluster.v1.SettingsReply;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.NotProposedException;
 import kvstore.net.Durations;
@@ -234,6 +235,17 @@ public final class GroupMember implements Closeable {
     /** Returns the cluster's settings, if this is its first group. Each change produces a new map instance. */
     public Map<String, ByteString> settings() {
         return machine.store().settings();
+    }
+
+    /**
+     * Returns the settings, and a log index that includes them. That is the commit index, read afterwards: the applied
+     * index advances only after a change is visible and acknowledged.
+     */
+    public SettingsReply settingsWithIndex() {
+        return SettingsReply.newBuilder()
+                .putAllSettings(settings())
+                .setIndex(committed())
+                .build();
     }
 
     /** Returns the number of client IDs allocated, according to the locally applied state. */

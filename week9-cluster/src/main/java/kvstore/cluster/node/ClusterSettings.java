@@ -91,10 +91,7 @@ final class ClusterSettings {
             throw new IOException(
                     "the cluster does not answer now: " + first.quorum().describe(), e);
         }
-        return SettingsReply.newBuilder()
-                .putAllSettings(member.settings())
-                .setIndex(member.applied())
-                .build();
+        return member.settingsWithIndex();
     }
 
     private void check(ChangeSettingRequest request) throws IOException {

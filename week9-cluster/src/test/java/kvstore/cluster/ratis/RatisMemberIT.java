@@ -12,7 +12,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
+import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
+import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.Member;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Write;
@@ -42,6 +44,21 @@ class RatisMemberIT {
             for (GroupMember member : group.running()) {
                 Eventually.isTrue(() -> TestGroup.get(member, "a").equals("1"));
             }
+        }
+    }
+
+    @Test
+    void indexOfTheSettingsIncludesAChangeThatWasJustAcknowledged() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 1)) {
+            group.startAll();
+            GroupMember leader = group.leader();
+
+            long index = leader.write(Settings.change("test/a", ByteString.EMPTY, ByteString.copyFromUtf8("1")))
+                    .thenApply(onApplyThread -> leader.settingsWithIndex().getIndex())
+                    .get();
+
+            assertThat(index)
+                    .isGreaterThanOrEqualTo(leader.use(GroupStore::progress).getIndex());
         }
     }
 
