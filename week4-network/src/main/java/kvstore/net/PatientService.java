@@ -5,10 +5,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -84,6 +88,31 @@ public final class PatientService implements StoreService, Closeable {
     @Override
     public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
         return service.snapshot(forwarded);
+    }
+
+    @Override
+    public void getAtomically(List<Request> gets, Executor workers, Consumer<Reply> answer) {
+        getAtomically(gets, workers, answer, System.nanoTime() + timeout.toNanos());
+    }
+
+    /** Retries the gets of unavailable shards in one call, so that they still share their snapshots. */
+    private void getAtomically(List<Request> gets, Executor workers, Consumer<Reply> answer, long endNanos) {
+        boolean mayRetry = System.nanoTime() - endNanos < 0;
+        Set<Long> unavailable = ConcurrentHashMap.newKeySet();
+        AtomicInteger missing = new AtomicInteger(gets.size());
+        service.getAtomically(gets, workers, reply -> {
+            if (mayRetry && isFailure(reply, Reason.UNAVAILABLE)) {
+                unavailable.add(reply.getId());
+            } else {
+                answer.accept(reply);
+            }
+            if (missing.decrementAndGet() == 0 && !unavailable.isEmpty()) {
+                List<Request> rest = gets.stream()
+                        .filter(get -> unavailable.contains(get.getId()))
+                        .toList();
+                later(() -> getAtomically(rest, workers, answer, endNanos));
+            }
+        });
     }
 
     @Override

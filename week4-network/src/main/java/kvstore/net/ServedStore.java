@@ -1,12 +1,12 @@
 package kvstore.net;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -15,10 +15,12 @@ import kvstore.Entry;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.Snapshot;
+import kvstore.Transactions.SnapshotSource;
 import kvstore.net.link.Failures;
 import kvstore.net.link.MessageSizes;
 import kvstore.net.link.Ranges;
 import kvstore.net.link.ReadConditions;
+import kvstore.net.link.SnapshotGets;
 import kvstore.net.link.SoftwareVersion;
 import kvstore.net.link.Workers;
 import kvstore.net.store.GroupedWrites;
@@ -161,11 +163,25 @@ public final class ServedStore implements StoreService, Closeable {
     }
 
     @Override
+    public void getAtomically(List<Request> gets, Executor workers, Consumer<Reply> answer) {
+        Executor thread = readSpeed.isQuick() && gets.size() <= READS_AT_ONCE ? Runnable::run : readers;
+        thread.execute(() -> {
+            long began = System.nanoTime();
+            SnapshotGets.serve(open(store::snapshot, Runnable::run), gets, Runnable::run, answer);
+            readSpeed.done(began, gets.size());
+        });
+    }
+
+    @Override
     public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
+        return open(transactions::snapshot, readers);
+    }
+
+    private static CompletableFuture<Snapshot> open(SnapshotSource source, Executor thread) {
         CompletableFuture<Snapshot> snapshot = new CompletableFuture<>();
-        readers.execute(() -> {
+        thread.execute(() -> {
             try {
-                snapshot.complete(transactions.snapshot());
+                snapshot.complete(source.snapshot());
             } catch (IOException | RuntimeException | Error e) {
                 snapshot.completeExceptionally(e);
             }
@@ -225,15 +241,7 @@ public final class ServedStore implements StoreService, Closeable {
      * @param entry must not be modified afterwards
      */
     public static Found found(@Nullable Entry entry, long version) {
-        if (entry == null) {
-            return Found.getDefaultInstance();
-        }
-        Found.Builder found = Found.newBuilder()
-                .setValue(UnsafeByteOperations.unsafeWrap(entry.value()))
-                .setVersion(version);
-        entry.timeToLive().ifPresent(left -> found.setTtlMillis(left.toMillis()));
-        entry.expiry().ifPresent(expiry -> found.setDeadlineMillis(expiry.toEpochMilli()));
-        return found.build();
+        return SnapshotGets.found(entry, version);
     }
 
     private void maintain(Request request, Consumer<Reply> answer) {

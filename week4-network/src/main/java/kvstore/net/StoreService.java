@@ -3,9 +3,11 @@ package kvstore.net;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import kvstore.Snapshot;
 import kvstore.net.link.Failures;
+import kvstore.net.link.SnapshotGets;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.HelloReply;
@@ -26,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code Write}: an atomic batch of puts, deletes and touches. {@code INCR}, for instance, reads an entry,
  *       computes the new value, and writes it with a compare-and-set on the version. A failed condition is reported in
  *       {@code Written}, and the command is retried.
+ *   <li>{@link #getAtomically}, for {@code MGET} and other reads of several keys.
  *   <li>{@link #snapshot}, for {@code KEYS}, {@code SCAN} and {@code DBSIZE}.
  * </ul>
  *
@@ -54,6 +57,18 @@ public interface StoreService {
      * @param answer receives one reply per request, with the request's ID, in any order and on any thread
      */
     void ask(List<Request> requests, Consumer<Reply> answer);
+
+    /**
+     * Like {@link #ask} for gets, but reads all keys of a shard at one instant. The replies have no versions.
+     *
+     * <p>If a shard is {@code UNAVAILABLE}, all of its gets fail, and may be retried together. After {@code
+     * SNAPSHOT_GONE}, the whole call must be repeated.
+     *
+     * @param workers threads that may block on disk I/O
+     */
+    default void getAtomically(List<Request> gets, Executor workers, Consumer<Reply> answer) {
+        SnapshotGets.serve(snapshot(false), gets, workers, answer);
+    }
 
     /**
      * Reads a key on the calling thread, if that is faster than a handoff to another thread.

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -112,9 +113,18 @@ public final class RequestMetrics {
 
         @Override
         public void ask(List<Request> requests, Consumer<Reply> answer) {
+            service.ask(requests, measuring(requests, answer));
+        }
+
+        @Override
+        public void getAtomically(List<Request> gets, Executor workers, Consumer<Reply> answer) {
+            service.getAtomically(gets, workers, measuring(gets, answer));
+        }
+
+        private Consumer<Reply> measuring(List<Request> requests, Consumer<Reply> answer) {
             long begun = System.nanoTime();
             Set<Long> commits = commitIds(requests);
-            service.ask(requests, reply -> {
+            return reply -> {
                 switch (reply.getResultCase()) {
                     case FOUND -> stats.gets.addSince(begun);
                     case WRITTEN -> stats.writes.addSince(begun);
@@ -126,7 +136,7 @@ public final class RequestMetrics {
                     (reply.getWritten().getRefusedCondition() == 0 ? committed : conflicts).increment();
                 }
                 answer.accept(reply);
-            });
+            };
         }
 
         /** Measures a scan only until its snapshot is open; the remaining time depends on the client. */

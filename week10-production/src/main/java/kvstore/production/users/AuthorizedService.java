@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kvstore.Cursor;
@@ -57,6 +58,16 @@ final class AuthorizedService implements StoreService {
 
     @Override
     public void ask(List<Request> requests, Consumer<Reply> answer) {
+        authorize(requests, answer, allowed -> service.ask(allowed, answer));
+    }
+
+    @Override
+    public void getAtomically(List<Request> gets, Executor workers, Consumer<Reply> answer) {
+        authorize(gets, answer, allowed -> service.getAtomically(allowed, workers, answer));
+    }
+
+    /** Replies to the requests that are denied or audited, and passes on the others. */
+    private void authorize(List<Request> requests, Consumer<Reply> answer, Consumer<List<Request>> proceed) {
         Rights rights;
         try {
             rights = guard.rightsOf(caller);
@@ -78,7 +89,7 @@ final class AuthorizedService implements StoreService {
             }
         }
         if (!allowed.isEmpty()) {
-            service.ask(allowed, answer);
+            proceed.accept(allowed);
         }
     }
 

@@ -306,6 +306,17 @@ class UsersIT {
         }
     }
 
+    @Test
+    void readOfSeveralKeysNeedsTheRightForEach() throws Exception {
+        try (TlsLineClient redis =
+                new TlsLineClient(cluster.running(cluster.leader()).redis(), cluster.nobody())) {
+            assertThat(redis.ask("AUTH several " + cluster.addUser("several"))).containsExactly("+OK");
+
+            assertThat(redis.ask("EXISTS several:1 several:2")).containsExactly(":0");
+            assertThat(redis.ask("MGET several:1 secret:1").get(0)).startsWith("-NOPERM");
+        }
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

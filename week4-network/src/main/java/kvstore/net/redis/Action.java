@@ -19,17 +19,31 @@ sealed interface Action {
      *     newer entries after a conflict
      * @param parts per-key actions whose replies are summed, used if a cluster cannot execute this action atomically.
      *     Empty if atomicity is required
+     * @param readOnly whether the action is known to need no versions and to change nothing
      */
     record OnEntries(
             List<ByteString> reads,
             List<ByteString> finds,
             boolean together,
             Function<WriteBuffer, Answer> decide,
-            Supplier<List<OnEntries>> parts)
+            Supplier<List<OnEntries>> parts,
+            boolean readOnly)
             implements Action {
+        OnEntries(
+                List<ByteString> reads,
+                List<ByteString> finds,
+                boolean together,
+                Function<WriteBuffer, Answer> decide,
+                Supplier<List<OnEntries>> parts) {
+            this(reads, finds, together, decide, parts, false);
+        }
 
         OnEntries(List<ByteString> reads, boolean together, Function<WriteBuffer, Answer> decide) {
             this(reads, List.of(), together, decide, List::of);
+        }
+
+        OnEntries asReadOnly() {
+            return new OnEntries(reads, finds, together, decide, parts, true);
         }
     }
 
@@ -38,7 +52,7 @@ sealed interface Action {
 
     /** Returns an action with a fixed reply that does not access the store. */
     static OnEntries answer(Answer answer) {
-        return new OnEntries(List.of(), false, draft -> answer);
+        return new OnEntries(List.of(), false, draft -> answer).asReadOnly();
     }
 
     /** Returns a blind write: an action that reads nothing. */

@@ -40,6 +40,12 @@ record Command(String name, int arity, Set<String> flags, Keys keys, Preparation
     /** Cannot be part of a transaction. */
     static final String ALONE = "no_multi";
 
+    /** As {@link Preparation#prepare}. */
+    Action prepare(List<ByteString> words, Session session) {
+        Action action = preparation.prepare(words, session);
+        return flags.contains(READS) && action instanceof Action.OnEntries read ? read.asReadOnly() : action;
+    }
+
     void checkArity(int words) {
         if (arity > 0 ? words != arity : words < -arity) {
             throw CommandException.wrongNumberOfArguments(name);

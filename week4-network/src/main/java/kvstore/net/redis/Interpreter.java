@@ -63,7 +63,7 @@ final class Interpreter {
                 transaction.add(words);
                 return Action.answer(Answer.QUEUED);
             }
-            return command.preparation().prepare(words, session);
+            return command.prepare(words, session);
         } catch (CommandException e) {
             return Action.answer(e.answer());
         }

@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * retries.
  *
  * <p>So 32 pipelined commands take one read and one write, and a transaction needs no special handling.
+ *
+ * <p>A batch that only reads needs no write. If one of its commands reads several keys, it reads a snapshot.
  */
 final class OptimisticBatch {
     private final RedisServer.Shared shared;
@@ -88,7 +90,26 @@ final class OptimisticBatch {
     }
 
     private void read() {
-        ReadSet.read(shared.service(), actions, entries -> loop.run(() -> decide(entries)));
+        if (needsOnlySnapshot()) {
+            readAtomically();
+        } else {
+            ReadSet.read(shared.service(), actions, entries -> loop.run(() -> decide(entries)));
+        }
+    }
+
+    private boolean needsOnlySnapshot() {
+        boolean severalKeys = false;
+        for (OnEntries action : actions) {
+            if (!action.readOnly()) {
+                return false;
+            }
+            severalKeys |= action.together();
+        }
+        return severalKeys;
+    }
+
+    private void readAtomically() {
+        ReadSet.readAtomically(shared, actions, entries -> loop.run(() -> decide(entries)));
     }
 
     private void decide(ReadSet entries) {
@@ -105,7 +126,11 @@ final class OptimisticBatch {
             return;
         }
         TentativeResults decisions = new TentativeResults(actions.subList(0, Math.max(1, possible)), entries);
-        if (decisions.isDone()) {
+        if (entries.isAtomic() && decisions.hasChanges()) {
+            again(); // The keys have changed since the first read, and the write needs their versions.
+            return;
+        }
+        if (entries.isAtomic() || decisions.isDone()) {
             finish(decisions.answers());
             return;
         }
@@ -152,8 +177,8 @@ final class OptimisticBatch {
     private boolean isDivided(Write write, Failure failure, TentativeResults decisions, ReadSet entries) {
         List<OnEntries> together = decisions.actions();
         if (write.getChangesCount() == 0) {
-            // A cluster cannot check conditions across slots, so these reads are not atomic.
-            finish(decisions.answers());
+            // A cluster cannot check conditions across slots, but reads from a snapshot need no check.
+            readAtomically();
         } else if (together.size() > 1) {
             Collection<List<Integer>> groups = Failures.isCrossSlot(failure) ? decisions.bySlots() : List.of();
             if (groups.size() > 1) {

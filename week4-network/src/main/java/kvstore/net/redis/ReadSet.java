@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -31,6 +32,12 @@ final class ReadSet {
     /** Smaller values are not counted, because their total is insignificant. */
     private static final int LARGE_BYTES = 64 << 10;
 
+    /** A snapshot is lost only when the node that holds it fails. */
+    private static final int SNAPSHOT_ATTEMPTS = 3;
+
+    /** A version that no watched key has. */
+    private static final long DELETED_SINCE = -1;
+
     private final Map<ByteString, Found> found = new HashMap<>();
     private final Map<ByteString, Failure> failed = new HashMap<>();
     private final Set<ByteString> letGo = new HashSet<>();
@@ -40,30 +47,90 @@ final class ReadSet {
 
     private final AtomicLong largeBytes = new AtomicLong();
 
-    private ReadSet() {}
+    /** {@code null} if the keys are read separately; otherwise the threads for {@link StoreService#getAtomically}. */
+    private final @Nullable Executor snapshotReaders;
 
-    /** @param done called on the thread that reads the last entry, possibly before this method returns */
-    static void read(StoreService service, List<OnEntries> actions, Consumer<ReadSet> done) {
-        ReadSet entries = new ReadSet();
-        for (OnEntries action : actions) {
-            action.reads().forEach(key -> entries.read(service, key, true));
-        }
-        for (OnEntries action : actions) {
-            action.finds().forEach(key -> entries.read(service, key, false));
-        }
-        if (entries.slow.isEmpty()) {
-            done.accept(entries);
-        } else {
-            entries.askForSlow(service, done);
-        }
+    private ReadSet(@Nullable Executor snapshotReaders) {
+        this.snapshotReaders = snapshotReaders;
     }
 
-    private void read(StoreService service, ByteString key, boolean value) {
+    /**
+     * Reads each key separately, with its version.
+     *
+     * @param done called on the thread that reads the last entry, possibly before this method returns
+     */
+    static void read(StoreService service, List<OnEntries> actions, Consumer<ReadSet> done) {
+        new ReadSet(null).fetch(service, actions, done);
+    }
+
+    /** Like {@link #read}, but reads all keys of a shard at one instant. The versions are valid only for WATCH. */
+    static void readAtomically(RedisServer.Shared shared, List<OnEntries> actions, Consumer<ReadSet> done) {
+        readSnapshot(shared, actions, SNAPSHOT_ATTEMPTS, snapshot -> {
+            if (actions.stream().allMatch(OnEntries::readOnly)) {
+                done.accept(snapshot);
+            } else {
+                snapshot.addVersions(shared.service(), actions, done);
+            }
+        });
+    }
+
+    private static void readSnapshot(
+            RedisServer.Shared shared, List<OnEntries> actions, int attempts, Consumer<ReadSet> done) {
+        new ReadSet(shared.readers()).fetch(shared.service(), actions, entries -> {
+            if (attempts > 1 && entries.hasLostSnapshot()) {
+                readSnapshot(shared, actions, attempts - 1, done);
+            } else {
+                done.accept(entries);
+            }
+        });
+    }
+
+    private boolean hasLostSnapshot() {
+        return failed.values().stream().anyMatch(failure -> failure.getReason() == Failure.Reason.SNAPSHOT_GONE);
+    }
+
+    /**
+     * Adds the versions that a snapshot lacks. They are read after the snapshot: a key that still has its watched
+     * version then, had it in the snapshot too.
+     */
+    private void addVersions(StoreService service, List<OnEntries> actions, Consumer<ReadSet> done) {
+        ReadSet later = new ReadSet(null);
+        actions.stream()
+                .flatMap(action -> action.finds().stream())
+                .filter(key ->
+                        found.getOrDefault(key, Found.getDefaultInstance()).hasValue())
+                .forEach(key -> later.add(service, key, false));
+        later.askForSlow(service, versions -> {
+            versions.found.forEach((key, entry) -> {
+                long version = entry.hasValue() ? entry.getVersion() : DELETED_SINCE;
+                found.put(key, get(key).toBuilder().setVersion(version).build());
+            });
+            found.keySet().removeAll(versions.failed.keySet());
+            failed.putAll(versions.failed);
+            done.accept(this);
+        });
+    }
+
+    boolean isAtomic() {
+        return snapshotReaders != null;
+    }
+
+    private void fetch(StoreService service, List<OnEntries> actions, Consumer<ReadSet> done) {
+        for (OnEntries action : actions) {
+            action.reads().forEach(key -> add(service, key, true));
+        }
+        for (OnEntries action : actions) {
+            action.finds().forEach(key -> add(service, key, false));
+        }
+        askForSlow(service, done);
+    }
+
+    private void add(StoreService service, ByteString key, boolean value) {
         if (found.containsKey(key) || letGo.contains(key)) {
             return;
         }
         // The empty key never exists, but clients may request it.
-        Found entry = key.isEmpty() ? Found.getDefaultInstance() : service.findNow(key);
+        Found entry = key.isEmpty() ? Found.getDefaultInstance() : isAtomic() ? null : service.findNow(key);
         if (entry == null) {
             found.put(key, Found.getDefaultInstance());
             slow.add(Request.newBuilder()
@@ -78,9 +145,13 @@ final class ReadSet {
     }
 
     private void askForSlow(StoreService service, Consumer<ReadSet> done) {
+        if (slow.isEmpty()) {
+            done.accept(this);
+            return;
+        }
         AtomicReferenceArray<@Nullable Reply> replies = new AtomicReferenceArray<>(slow.size());
         AtomicInteger missing = new AtomicInteger(slow.size());
-        service.ask(slow, reply -> {
+        Consumer<Reply> receiver = reply -> {
             int place = (int) reply.getId();
             if (slow.get(place).getGet().getWithoutValue()) {
                 replies.set(place, withoutValue(reply));
@@ -93,7 +164,12 @@ final class ReadSet {
                 }
                 done.accept(this);
             }
-        });
+        };
+        if (snapshotReaders == null) {
+            service.ask(slow, receiver);
+        } else {
+            service.getAtomically(slow, snapshotReaders, receiver);
+        }
     }
 
     /** Strips the value, which older cluster nodes send even when it was not requested. */

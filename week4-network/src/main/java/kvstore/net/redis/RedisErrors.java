@@ -13,7 +13,7 @@ final class RedisErrors {
 
     static CommandException of(Failure failure) {
         String kind = switch (failure.getReason()) {
-            case UNAVAILABLE -> "TRYAGAIN ";
+            case UNAVAILABLE, SNAPSHOT_GONE -> "TRYAGAIN ";
             case WRITES_STOPPED, DISK_FULL -> "MISCONF ";
             case DENIED -> "NOPERM ";
             case INVALID -> Failures.isCrossSlot(failure) ? "CROSSSLOT " : "ERR ";

@@ -19,6 +19,7 @@ import io.grpc.netty.shaded.io.netty.util.concurrent.GlobalEventExecutor;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import kvstore.Limits;
@@ -76,15 +77,17 @@ public final class RedisServer implements Closeable {
             ServerInfo info,
             ClientMemory memory,
             ContendedKeys contended,
+            Executor readers,
             Claim claim) {
         Shared as(Caller caller) {
-            return new Shared(service.as(caller), interpreter, info, memory, contended, caller.claim());
+            return new Shared(service.as(caller), interpreter, info, memory, contended, readers, caller.claim());
         }
     }
 
     private final String host;
     private final EventLoopGroup loops;
     private final ExecutorService workers = Workers.few("kv-redis-scan");
+    private final ExecutorService readers = Workers.few("kv-redis-read");
     private final ClientLimit limit = new ClientLimit(MAX_CLIENTS, "Redis' protocol");
     private final ChannelGroup connections = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
     private final Protection protection;
@@ -102,6 +105,7 @@ public final class RedisServer implements Closeable {
                 info,
                 new ClientMemory(maxClientBytes),
                 new ContendedKeys(),
+                readers,
                 Claim.UNCHECKED);
         this.loops =
                 new MultiThreadIoEventLoopGroup(NETWORK_THREADS, Workers.named("kv-redis"), NioIoHandler.newFactory());
@@ -206,6 +210,7 @@ public final class RedisServer implements Closeable {
 
     private void stopThreads() {
         Workers.close(workers);
+        Workers.close(readers);
         loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).awaitUninterruptibly(SECONDS_TO_DRAIN, TimeUnit.SECONDS);
     }
 

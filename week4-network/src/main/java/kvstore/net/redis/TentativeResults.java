@@ -74,6 +74,10 @@ final class TentativeResults {
         return draft.isEmpty();
     }
 
+    boolean hasChanges() {
+        return draft.changeCount() > 0;
+    }
+
     Write write() {
         boolean apart = true;
         for (int i = 0; i < actions.size(); i++) {

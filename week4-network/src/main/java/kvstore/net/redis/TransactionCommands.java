@@ -65,13 +65,14 @@ final class TransactionCommands {
             actions.add(action);
         }
         boolean together = reads.size() + finds.size() > 1;
-        return new OnEntries(reads, finds, together, draft -> execute(draft, watched, actions), List::of);
+        boolean readOnly = watched.isEmpty() && actions.stream().allMatch(OnEntries::readOnly);
+        return new OnEntries(reads, finds, together, draft -> execute(draft, watched, actions), List::of, readOnly);
     }
 
     /** Prepares a queued command. Invalid arguments fail only that command; the others still execute. */
     private OnEntries prepare(List<ByteString> words, Session session) {
         try {
-            return (OnEntries) table.find(words).preparation().prepare(words, session);
+            return (OnEntries) table.find(words).prepare(words, session);
         } catch (CommandException e) {
             return Action.answer(e.answer());
         }

@@ -24,7 +24,12 @@ public final class LatencyAverage {
 
     /** Records a finished task that started at the given {@link System#nanoTime}. */
     public void done(long beganNanos) {
-        long nanos = Math.min(System.nanoTime() - beganNanos, MAX_NANOS);
+        done(beganNanos, 1);
+    }
+
+    /** Records the mean latency of consecutive tasks as one sample. */
+    public void done(long beganNanos, int tasks) {
+        long nanos = Math.min((System.nanoTime() - beganNanos) / Math.max(1, tasks), MAX_NANOS);
         long average = averageNanos;
         averageNanos = average + (nanos - average) / REMEMBERED;
     }

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import kvstore.Snapshot;
 import kvstore.cluster.divided.CompositeSnapshot;
 import kvstore.cluster.divided.MergedWatch;
@@ -32,6 +34,7 @@ import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
 import kvstore.net.link.ReadConditions;
+import kvstore.net.link.SnapshotGets;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
@@ -181,13 +184,28 @@ final class ClusterService implements StoreService, Closeable {
     private Map<String, CompletableFuture<Snapshot>> shardSnapshots(SlotMap slots) {
         Map<String, CompletableFuture<Snapshot>> parts = new HashMap<>();
         for (PlacedGroup group : slots.groups()) {
-            parts.put(
-                    group.getGroup(),
-                    groups.find(group.getGroup())
-                            .map(here -> here.service().snapshot(group.getSlots(), false))
-                            .orElseGet(() -> others.snapshot(group)));
+            parts.put(group.getGroup(), shardSnapshot(group));
         }
         return parts;
+    }
+
+    private CompletableFuture<Snapshot> shardSnapshot(PlacedGroup group) {
+        return groups.find(group.getGroup())
+                .map(here -> here.service().snapshot(group.getSlots(), false))
+                .orElseGet(() -> others.snapshot(group));
+    }
+
+    /** Contacts only the shards that own the keys, so that the failure of another shard causes no delay. */
+    @Override
+    public void getAtomically(List<Request> gets, Executor workers, Consumer<Reply> answer) {
+        SlotMap slots = slots();
+        if (slots == null) {
+            SnapshotGets.serve(groups.first().service().snapshot(Slots.COUNT, false), gets, workers, answer);
+            return;
+        }
+        gets.stream()
+                .collect(Collectors.groupingBy(get -> slots.groupOf(get.getGet().getKey())))
+                .forEach((shard, some) -> SnapshotGets.serve(shardSnapshot(shard), some, workers, answer));
     }
 
     @Override

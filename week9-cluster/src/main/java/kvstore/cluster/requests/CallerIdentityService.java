@@ -3,6 +3,7 @@ package kvstore.cluster.requests;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import kvstore.Snapshot;
@@ -70,6 +71,11 @@ public final class CallerIdentityService implements StoreService {
             }
         }
         node.ask(checked, answer);
+    }
+
+    @Override
+    public void getAtomically(List<Request> gets, Executor workers, Consumer<Reply> answer) {
+        node.getAtomically(gets, workers, answer);
     }
 
     private Request withinRights(Request request) {

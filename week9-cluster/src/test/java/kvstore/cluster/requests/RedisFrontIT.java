@@ -68,6 +68,8 @@ class RedisFrontIT {
             assertThat(redis.ask("SET redis/lock me NX EX 100")).isEqualTo("+OK");
             assertThat(redis.ask("SET redis/lock you NX EX 100")).startsWith("$-1");
             assertThat(redis.ask("INCR redis/counter")).isEqualTo(":1");
+            assertThat(redis.ask("EXISTS redis/lock redis/counter redis/absent"))
+                    .isEqualTo(":2");
             assertThat(redis.ask("TTL redis/lock")).matches(":\\d+");
             assertThat(client.get("redis/lock".getBytes(UTF_8))).isEqualTo("me".getBytes(UTF_8));
 
