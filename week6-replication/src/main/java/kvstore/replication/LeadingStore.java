@@ -195,7 +195,7 @@ public final class LeadingStore implements LocalStore {
      * this call is known to have been current and to survive a failover. Requires as many standbys as a write does.
      */
     public CompletableFuture<@Nullable Void> confirmLead() {
-        CompletableFuture<@Nullable Void> round = copies.beginRound(replicated.position());
+        CompletableFuture<@Nullable Void> round = copies.beginRound(replicated.visiblePosition());
         synchronized (changeSignal) {
             changeSignal.notifyAll();
         }

@@ -1,12 +1,13 @@
 package kvstore.replication;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import kvstore.Snapshot;
 import kvstore.net.RefusedException;
 import kvstore.net.StoreService;
@@ -55,20 +56,25 @@ public final class QuorumReads implements StoreService {
 
     @Override
     public void ask(List<Request> requests, Consumer<Reply> answer) {
-        List<Request> reads = new ArrayList<>(requests);
-        reads.removeIf(request -> !request.hasGet());
-        List<Request> others = new ArrayList<>(requests);
-        others.removeIf(Request::hasGet);
-        if (!others.isEmpty()) {
-            service.ask(others, answer);
-        }
-        if (!reads.isEmpty()) {
-            service.ask(
-                    reads,
-                    reply -> Callbacks.whenDone(
-                            confirmed(),
-                            (nothing, failure) -> answer.accept(failure == null ? reply : refused(reply))));
-        }
+        Set<Long> reads = requests.stream()
+                .filter(QuorumReads::onlyReads)
+                .map(Request::getId)
+                .collect(Collectors.toSet());
+        service.ask(requests, reply -> {
+            // A failed condition is a read too: it writes nothing that the standbys would confirm.
+            if (reads.contains(reply.getId()) || reply.getWritten().getRefusedCondition() > 0) {
+                Callbacks.whenDone(
+                        confirmed(), (nothing, failure) -> answer.accept(failure == null ? reply : refused(reply)));
+            } else {
+                answer.accept(reply);
+            }
+        });
+    }
+
+    private static boolean onlyReads(Request request) {
+        return request.hasGet()
+                || (request.getWrite().getConditionsCount() > 0
+                        && request.getWrite().getChangesCount() == 0);
     }
 
     private CompletableFuture<@Nullable Void> confirmed() {

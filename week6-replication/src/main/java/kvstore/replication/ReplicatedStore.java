@@ -33,6 +33,9 @@ final class ReplicatedStore implements Closeable {
     private volatile @Nullable ReplicationState state;
     private volatile long position;
 
+    /** Whether the store may be ahead of {@link #position}. */
+    private volatile boolean writeInFlight;
+
     private ReplicatedStore(
             KeyValueStore store, Path directory, StoreOptions options, long keepBytes, @Nullable ReplicationState state)
             throws IOException {
@@ -125,6 +128,15 @@ final class ReplicatedStore implements Closeable {
     }
 
     /**
+     * Returns a position that includes every operation that a completed read has seen. The store shows a batch to
+     * readers before {@link #position} advances.
+     */
+    long visiblePosition() {
+        ReplicationState current = state;
+        return writeInFlight ? lastOperation(store) + (current == null ? 0 : current.offset()) : position;
+    }
+
+    /**
      * Writes batches to the store atomically. They are logged separately, so that a replica can resume at any batch
      * boundary.
      */
@@ -132,10 +144,15 @@ final class ReplicatedStore implements Closeable {
         for (WriteBatch batch : batches) {
             changes.add(WriteBatchInternal.operations(batch));
         }
-        changes.ready();
-        store.write(all);
-        long next = position + all.size();
-        position = next;
+        writeInFlight = true;
+        try {
+            changes.ready();
+            store.write(all);
+            long next = position + all.size();
+            position = next;
+        } finally {
+            writeInFlight = false;
+        }
     }
 
     @Override

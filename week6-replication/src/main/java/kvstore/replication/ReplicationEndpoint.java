@@ -52,8 +52,10 @@ public final class ReplicationEndpoint extends ReplicationGrpc.ReplicationImplBa
                     reply.hasRefusal() || reply.getBatchesCount() > 0 || reply.getRound() != request.getRound();
             if (wait > 0 && !hasNews) {
                 store.awaitNews(request.getAfter(), reply.getRound(), wait);
+                // Measured first: the standby takes the reply to include all writes up to this time.
+                int waitedMillis = (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
                 reply = store.fetch(request).toBuilder()
-                        .setWaitedMillis((int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began))
+                        .setWaitedMillis(waitedMillis)
                         .build();
             }
             standby.onNext(reply);

@@ -5,12 +5,26 @@ import static kvstore.replication.Machine.catchUp;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import kvstore.ForwardingStore;
+import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
+import kvstore.net.ServedStore;
+import kvstore.net.v1.Change;
+import kvstore.net.v1.Condition;
+import kvstore.net.v1.Reply;
+import kvstore.net.v1.Request;
+import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests synchronous replication, in which a write waits for standbys. */
 class SyncStandbysTest {
@@ -73,6 +87,57 @@ class SyncStandbysTest {
 
                 assertThat(read).isCompleted();
             }
+        }
+    }
+
+    @Test
+    void readOfAWriteInFlightIsConfirmedOnlyOnceTheStandbyHasThatWrite() throws IOException {
+        Queue<Runnable> onceVisible = new ArrayDeque<>();
+        KeyValueStore engine = new ForwardingStore(here.open()) {
+            @Override
+            public void write(WriteBatch batch) throws IOException {
+                super.write(batch);
+                onceVisible.remove().run();
+            }
+        };
+        LeaderOptions one = LeaderOptions.defaults().withConfirmations(1);
+        try (LeadingStore leader = LeadingStore.open(engine, Machine.DIRECTORY, here.options(), one);
+                Standby standby = there.follow(new DirectLink(leader))) {
+            catchUp(standby, new DirectLink(leader));
+            Queue<CompletableFuture<@Nullable Void>> reads = new ArrayDeque<>();
+            onceVisible.add(() -> reads.add(leader.confirmLead()));
+            leader.writeHere(new WriteBatch().put(bytes("a"), bytes("1")));
+
+            leader.fetch(standby.request(0).toBuilder().setRound(1).build()); // acknowledges only the round
+            assertThat(reads.element()).isNotDone();
+
+            catchUp(standby, new DirectLink(leader));
+            assertThat(reads.element()).isCompleted();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void conditionThatWritesNothingIsAQuorumRead(boolean holds) throws IOException {
+        Write.Builder write = Write.newBuilder()
+                .addConditions(Condition.newBuilder()
+                        .setKey(ByteString.copyFromUtf8("a"))
+                        .setAbsent(holds));
+        if (!holds) {
+            write.addChanges(Change.newBuilder().setKey(ByteString.copyFromUtf8("a")));
+        }
+        try (LeadingStore leader = here.lead(LeaderOptions.defaults().withConfirmations(1));
+                Standby standby = there.follow(new DirectLink(leader))) {
+            catchUp(standby, new DirectLink(leader));
+            CompletableFuture<Reply> reply = new CompletableFuture<>();
+            try (ServedStore served = new ServedStore(leader, "map")) { // closing waits for the evaluation
+                new QuorumReads(served, leader)
+                        .ask(List.of(Request.newBuilder().setWrite(write).build()), reply::complete);
+            }
+            assertThat(reply).isNotDone();
+
+            catchUp(standby, new DirectLink(leader));
+            assertThat(reply.join().hasWritten()).isTrue();
         }
     }
 
