@@ -2,11 +2,14 @@ package kvstore.leveled;
 
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import kvstore.CorruptionException;
 import kvstore.KeyFilter;
 import kvstore.KeyRange;
@@ -28,7 +31,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p><b>Errors.</b> A failed compaction changes nothing and is retried later, because a full disk may have free space
  * by then. Corruption stops compaction permanently, because a retry would read the same corrupt data. Flushes and reads
- * continue in both cases.
+ * continue in both cases. Each {@linkplain Kind kind} of work backs off separately, so that a compaction that does not
+ * fit on the disk cannot starve the work that would free space.
  *
  * <p><b>Threads.</b> Thread-safe. Waits are uninterruptible and preserve the caller's interrupt status.
  */
@@ -55,14 +59,16 @@ final class Compactor {
 
     private final ArrayDeque<Request> requests = new ArrayDeque<>();
 
+    /** The kinds of work that have failed, each with the time of its next attempt. */
+    private final Map<Kind, Long> retryAtNanos = new EnumMap<>(Kind.class);
+
     private final BackgroundWork background;
 
     private boolean started;
     private boolean ended;
     private boolean running;
-    private boolean waitsAfterFailure;
+    private Kind currentKind = Kind.MERGE;
     private long flushedSinceWrite;
-    private long retryAt;
     private long lastDeletionFlushNanos = System.nanoTime();
 
     private volatile boolean stopping;
@@ -98,6 +104,14 @@ final class Compactor {
             this.range = range;
             this.age = age;
         }
+    }
+
+    private enum Kind {
+        DELETION_FLUSH,
+        TABLE_DROP,
+        MERGE,
+        RANGE_RECLAIM,
+        EXPIRY
     }
 
     /** A task for the compaction thread. */
@@ -165,7 +179,7 @@ final class Compactor {
     /** Returns whether a compaction is running or pending. */
     boolean isBusy() {
         synchronized (monitor) {
-            boolean mayRun = started && !stopped && !waitsAfterFailure && !ended;
+            boolean mayRun = started && !stopped && retryAtNanos.isEmpty() && !ended;
             LevelSet current = tables.current();
             return running
                     || !requests.isEmpty()
@@ -200,7 +214,7 @@ final class Compactor {
             } catch (OutOfMemoryError e) {
                 tables.counters().gaveUp();
                 done(e);
-                return 0;
+                return stopping ? 0 : IDLE_MILLIS;
             }
         }
 
@@ -255,8 +269,9 @@ final class Compactor {
     private void done(@Nullable Throwable failure) {
         synchronized (monitor) {
             running = false;
-            waitsAfterFailure = failure != null;
-            retryAt = System.nanoTime() + RETRY_NANOS;
+            if (failure != null) {
+                retryAtNanos.put(currentKind, System.nanoTime() + RETRY_NANOS);
+            }
             while (failure != null && !requests.isEmpty()) {
                 finish(requests.element(), failure);
             }
@@ -290,28 +305,40 @@ final class Compactor {
             }
             return null;
         }
-        waitsAfterFailure &= System.nanoTime() - retryAt < 0 && requests.isEmpty();
-        return waitsAfterFailure ? null : choose();
+        return plan(Kind.DELETION_FLUSH, this::forUnflushedDeletions)
+                .or(this::choose)
+                .orElse(null);
     }
 
-    private @Nullable Work choose() {
+    private Optional<Work> choose() {
+        long now = System.nanoTime();
+        retryAtNanos.values().removeIf(retryAt -> now - retryAt >= 0 || !requests.isEmpty());
         LevelSet current = tables.current();
-        Levels levels = current.levels();
-        Optional<Work> due =
-                reclaimer.urgent(current).or(() -> picker.pick(levels).map(this::merging));
-        if (due.isPresent()) {
-            return due.get();
-        }
+        return plan(Kind.TABLE_DROP, () -> reclaimer.dropCovered(current))
+                .or(() -> plan(Kind.RANGE_RECLAIM, () -> reclaimer.urgent(current)))
+                .or(() -> plan(Kind.MERGE, () -> picker.pick(current.levels()).map(this::merging)))
+                .or(() -> plan(Kind.MERGE, () -> forRequests(current)))
+                .or(() -> plan(Kind.RANGE_RECLAIM, () -> reclaimer.next(current)))
+                .or(() -> plan(Kind.EXPIRY, this::forExpiry))
+                .or(() -> plan(Kind.MERGE, () -> Optional.ofNullable(whenIdle(current.levels()))));
+    }
+
+    /** Plans work of one kind, unless that kind is backing off. The next failure is attributed to it. */
+    private Optional<Work> plan(Kind kind, Supplier<Optional<Work>> planner) {
+        currentKind = kind;
+        return retryAtNanos.containsKey(kind) ? Optional.empty() : planner.get();
+    }
+
+    private Optional<Work> forRequests(LevelSet current) {
         while (!requests.isEmpty()) {
             Request request = requests.peek();
             Optional<Compaction> next = picker.pickWithin(seenBy(request, current), request.range, request.age);
             if (next.isPresent()) {
-                return merging(next.get());
+                return next.map(this::merging);
             }
             finish(request, null);
         }
-        Optional<Work> cleanup = reclaimer.next(current).or(this::forExpiry).or(this::forUnflushedDeletions);
-        return cleanup.isPresent() ? cleanup.get() : whenIdle(levels);
+        return Optional.empty();
     }
 
     private Optional<Work> forUnflushedDeletions() {
@@ -320,6 +347,9 @@ final class Compactor {
             return Optional.empty();
         }
         lastDeletionFlushNanos = now;
+        // The flush runs on its own thread, and would fail if a retry filled the disk again at the same time.
+        long afterFlush = now + DELETION_FLUSH_NANOS / 2;
+        retryAtNanos.replaceAll((kind, retryAt) -> retryAt - afterFlush < 0 ? afterFlush : retryAt);
         return Optional.of(new Work(tables::flushDeletions, "flushing deletions"));
     }
 

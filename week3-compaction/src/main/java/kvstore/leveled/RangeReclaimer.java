@@ -68,7 +68,7 @@ final class RangeReclaimer {
 
     /** Returns a task that should run before the required compactions. */
     Optional<Work> urgent(LevelSet current) {
-        return current.ranges().size() > MAX_WAITING_TOMBSTONES ? next(current) : dropCovered(current);
+        return current.ranges().size() > MAX_WAITING_TOMBSTONES ? next(current) : Optional.empty();
     }
 
     /** Returns the next task, if there is one. */
@@ -84,7 +84,8 @@ final class RangeReclaimer {
                         : Optional.of(new Work(() -> prune(current), "removing obsolete range tombstones")));
     }
 
-    private Optional<Work> dropCovered(LevelSet current) {
+    /** Returns a task that frees space without writing a table, if there is one. */
+    Optional<Work> dropCovered(LevelSet current) {
         if (current.ranges().isEmpty()) {
             return Optional.empty();
         }

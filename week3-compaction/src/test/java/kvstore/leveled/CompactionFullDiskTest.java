@@ -23,7 +23,9 @@ import kvstore.TableOptions;
 import kvstore.directory.FileNames;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -52,6 +54,32 @@ class CompactionFullDiskTest {
         }
 
         assertThat(room).as("room for several tables").isBetween(20_000L, MAX_BYTES - 1);
+    }
+
+    @Test
+    void rangeDeletionFreesSpaceWhileARequiredCompactionDoesNotFit() throws Exception {
+        SimulatedDisk disk = new SimulatedDisk();
+        StoreOptions options =
+                StoreOptions.defaults().withDurability(Durability.OS).withDisk(disk);
+        Random random = new Random(1);
+        try (KeyValueStore store = StorageEngine.named("leveled").open(DIRECTORY, options.withoutCompaction())) {
+            for (int table = 0; table < 6; table++) {
+                for (int i = 0; i < 200; i++) {
+                    store.put((i + "/" + table).getBytes(UTF_8), value(random).getBytes(UTF_8));
+                }
+                store.flush();
+            }
+        }
+        long usedBytes = disk.usedBytes();
+        disk.limitBytes(usedBytes + usedBytes / 4);
+
+        try (KeyValueStore store = StorageEngine.named("leveled").open(DIRECTORY, options)) {
+            Eventually.isTrue(() -> value(store, "compactions_given_up") > 0);
+            store.deleteRange(KeyRange.all());
+
+            Eventually.isTrue(() -> disk.usedBytes() < usedBytes / 4 || value(store, "compactions_given_up") > 3);
+            assertThat(disk.usedBytes()).isLessThan(usedBytes / 4);
+        }
     }
 
     /**
