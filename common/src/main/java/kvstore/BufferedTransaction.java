@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import kvstore.WriteBuffer.Write;
@@ -25,10 +23,9 @@ final class BufferedTransaction implements StoreTransaction {
     private final Thread owner = Thread.currentThread();
     private final WriteBuffer writes = new WriteBuffer();
     private final View checked = new View(true);
-    private final Map<KeyRange, ReadSet.Read> reads = new LinkedHashMap<>();
-    private final List<TransactionCursor> scans = new ArrayList<>(0);
+    private final TransactionReads reads = new TransactionReads();
     private final List<TransactionCursor> openCursors = new ArrayList<>(0);
-    private int readCount;
+    private boolean inBody;
 
     /** Volatile so that another thread can close a transaction that has ended. */
     private volatile boolean ended;
@@ -92,12 +89,13 @@ final class BufferedTransaction implements StoreTransaction {
     @Override
     public void commit() throws IOException {
         checkOpen();
+        if (inBody) {
+            throw new IllegalStateException("the body of transact must not call commit(); return from it to commit");
+        }
         try (BufferedTransaction ending = this) {
             ending.checkActive();
-            for (TransactionCursor scan : scans) {
-                scan.forEachRead(read -> reads.put(read.range(), read));
-            }
-            store.writeIf(new ReadSet(snapshot, List.copyOf(reads.values())), writes.batch());
+            openCursors.forEach(TransactionCursor::recordSeen);
+            store.writeIf(new ReadSet(snapshot, reads.merged()), writes.batch());
         }
     }
 
@@ -131,10 +129,17 @@ final class BufferedTransaction implements StoreTransaction {
         openCursors.remove(openCursors.lastIndexOf(cursor));
     }
 
-    /** Adds to the number of entries that the commit must validate, unless that would exceed the limit. */
-    void countReads(int more) {
-        Limits.checkTransactionReads((long) readCount + more);
-        readCount += more;
+    /** Runs the body of {@link KeyValueStore#transact}. If the body could commit, an exception would not roll back. */
+    static <T extends @Nullable Object> T runBody(Body<T> body, StoreTransaction transaction) throws IOException {
+        if (!(transaction instanceof BufferedTransaction buffered)) {
+            return body.run(transaction);
+        }
+        buffered.inBody = true;
+        try {
+            return body.run(transaction);
+        } finally {
+            buffered.inBody = false;
+        }
     }
 
     /** Returns the expiry time that a buffered write would have if it were committed now. */
@@ -199,10 +204,7 @@ final class BufferedTransaction implements StoreTransaction {
 
         private void recordRead(byte[] key, boolean found) {
             if (validated) {
-                reads.computeIfAbsent(KeyRange.only(key), range -> {
-                    countReads(1);
-                    return new ReadSet.Read(range, found ? 1 : 0);
-                });
+                reads.addKey(key, found);
             }
         }
 
@@ -219,12 +221,9 @@ final class BufferedTransaction implements StoreTransaction {
         private Cursor open(KeyRange range, boolean descending) throws IOException {
             Objects.requireNonNull(range, "range");
             checkActive();
-            TransactionCursor cursor =
-                    new TransactionCursor(BufferedTransaction.this, snapshot, writes, range, descending, validated);
+            TransactionCursor cursor = new TransactionCursor(
+                    BufferedTransaction.this, snapshot, writes, range, descending, validated ? reads : null);
             openCursors.add(cursor);
-            if (validated) {
-                scans.add(cursor);
-            }
             return cursor;
         }
     }

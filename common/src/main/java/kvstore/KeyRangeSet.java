@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A union of key ranges. Lookups take logarithmic time.
@@ -31,8 +32,19 @@ public final class KeyRangeSet {
 
     /** Returns whether a range of the set contains the key. */
     public boolean contains(byte[] key) {
+        return rangeOf(key) != null;
+    }
+
+    /** Returns the range of the set that contains the key, if any. */
+    @Nullable
+    KeyRange rangeOf(byte[] key) {
         Map.Entry<byte[], KeyRange> floor = ranges.floorEntry(key);
-        return floor != null && floor.getValue().contains(key);
+        return floor != null && floor.getValue().contains(key) ? floor.getValue() : null;
+    }
+
+    /** Returns the disjoint ranges in ascending order. */
+    Iterable<KeyRange> ranges() {
+        return ranges.values();
     }
 
     /** Returns whether the set and the range have a key in common. */

@@ -88,7 +88,7 @@ public interface KeyValueStore extends Reader, Closeable {
         Objects.requireNonNull(body, "body");
         return Transactions.retry(timeout, remaining -> {
             try (StoreTransaction transaction = beginTransaction(remaining)) {
-                T result = body.run(transaction);
+                T result = BufferedTransaction.runBody(body, transaction);
                 transaction.commit();
                 return result;
             }

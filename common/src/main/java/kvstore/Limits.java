@@ -20,7 +20,7 @@ public final class Limits {
      */
     public static final int MAX_EXPIRING_VALUE_BYTES = MAX_VALUE_BYTES - ExpiringValue.HEADER_BYTES;
 
-    /** The maximum number of entries that a transaction reads. A get or scan that finds nothing counts as one. */
+    /** The maximum number of distinct entries that a transaction reads. A get or scan that finds nothing counts as one. */
     public static final int MAX_TRANSACTION_READS = 10_000;
 
     private static final Duration LONGEST = Duration.ofMillis(ExpiringValue.MOST_MILLIS);

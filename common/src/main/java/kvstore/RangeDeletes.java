@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import kvstore.codec.OperationCursor;
+import kvstore.codec.Operations;
 
 /**
  * Range deletion by point deletes, for implementations of {@link KeyValueStore} that have no range tombstones.
@@ -54,32 +55,57 @@ public final class RangeDeletes {
      * {@link KeyValueStore#writeIf} with the result.
      */
     public static void writeIf(KeyValueStore store, ReadSet reads, WriteBatch batch) throws IOException {
-        List<ReadSet.Read> allReads = new ArrayList<>(reads.reads());
-        long cost = allReads.stream().mapToLong(ReadSet.Read::cost).sum();
-        NavigableSet<byte[]> puts = new TreeSet<>(Arrays::compareUnsigned);
+        NavigableSet<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
+        ReadSet allReads = withDeletedRanges(reads, batch, keys);
         WriteBatch expanded = new WriteBatch();
         OperationCursor operation = new OperationCursor().reset(batch.operations);
         while (operation.next()) {
             switch (operation.kind()) {
                 case PUT -> {
                     WriteBatchInternal.putStored(expanded, operation.key(), operation.value());
-                    puts.add(operation.key());
+                    keys.add(operation.key());
                 }
                 case DELETE -> expanded.delete(operation.key());
-                case DELETE_RANGE -> {
-                    KeyRange range = WriteBatchInternal.range(operation);
-                    ReadSet.Read read = deleteStored(reads.snapshot(), range, cost, expanded);
-                    allReads.add(read);
-                    cost += read.cost();
-                    deletePuts(puts, range, expanded);
-                }
+                case DELETE_RANGE -> deleteKeys(keys, WriteBatchInternal.range(operation), expanded);
             }
         }
-        store.writeIf(new ReadSet(reads.snapshot(), allReads), expanded);
+        store.writeIf(allReads, expanded);
+    }
+
+    /**
+     * Adds the batch's deleted ranges to the reads. They are merged with the reads that they overlap, so that no entry
+     * counts twice.
+     *
+     * @param storedKeys receives the keys of the merged ranges
+     */
+    private static ReadSet withDeletedRanges(ReadSet reads, WriteBatch batch, NavigableSet<byte[]> storedKeys)
+            throws IOException {
+        KeyRangeSet merged = new KeyRangeSet();
+        OperationCursor operation = new OperationCursor().reset(batch.operations);
+        while (operation.next()) {
+            if (operation.kind() == Operations.Kind.DELETE_RANGE) {
+                merged.add(WriteBatchInternal.range(operation));
+            }
+        }
+        List<ReadSet.Read> allReads = new ArrayList<>();
+        for (ReadSet.Read read : reads.reads()) {
+            if (merged.overlaps(read.range())) {
+                merged.add(read.range());
+            } else {
+                allReads.add(read);
+            }
+        }
+        long cost = allReads.stream().mapToLong(ReadSet.Read::cost).sum();
+        for (KeyRange range : merged.ranges()) {
+            ReadSet.Read read = readKeys(reads.snapshot(), range, cost, storedKeys);
+            allReads.add(read);
+            cost += read.cost();
+        }
+        return new ReadSet(reads.snapshot(), allReads);
     }
 
     /** @param cost the cost of the reads so far, so that a range that is too large is rejected early */
-    private static ReadSet.Read deleteStored(Snapshot snapshot, KeyRange range, long cost, WriteBatch expanded)
+    private static ReadSet.Read readKeys(Snapshot snapshot, KeyRange range, long cost, NavigableSet<byte[]> keys)
             throws IOException {
         int entries = 0;
         try (Cursor cursor = snapshot.scan(range)) {
@@ -89,16 +115,16 @@ public final class RangeDeletes {
                             + " keys atomically, including those that the transaction has read, and "
                             + range.describe() + " has more; KeyValueStore.deleteRange deletes it in steps");
                 }
-                expanded.delete(cursor.key());
+                keys.add(cursor.key());
             }
         }
         return new ReadSet.Read(range, entries);
     }
 
-    private static void deletePuts(NavigableSet<byte[]> puts, KeyRange range, WriteBatch expanded) {
-        for (byte[] key = puts.ceiling(range.start()); key != null && range.contains(key); key = puts.higher(key)) {
+    private static void deleteKeys(NavigableSet<byte[]> keys, KeyRange range, WriteBatch expanded) {
+        for (byte[] key = keys.ceiling(range.start()); key != null && range.contains(key); key = keys.higher(key)) {
             expanded.delete(key);
-            puts.remove(key);
+            keys.remove(key);
         }
     }
 }

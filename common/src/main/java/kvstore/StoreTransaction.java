@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Cursor#next} has returned {@code false}. Writes outside transactions and expired TTLs count as changes. Writes alone
  * never conflict, and neither does a transaction that only reads.
  *
- * <p><b>Limits.</b> A transaction reads at most {@link Limits#MAX_TRANSACTION_READS} entries, excluding {@link
+ * <p><b>Limits.</b> A transaction reads at most {@link Limits#MAX_TRANSACTION_READS} distinct entries, excluding {@link
  * #unchecked} reads. Its writes have the limits of a {@link WriteBatch}. A call that exceeds a limit throws {@link
  * IllegalArgumentException}. After the transaction's timeout, calls throw {@link TransactionTimeoutException}.
  *

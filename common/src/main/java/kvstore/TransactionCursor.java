@@ -8,7 +8,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import kvstore.WriteBuffer.Write;
 import org.jspecify.annotations.Nullable;
 
@@ -22,14 +21,14 @@ final class TransactionCursor implements Cursor {
     private final WriteBuffer writes;
     private final KeyRange range;
     private final boolean descending;
-    private final boolean checked;
+    private final @Nullable TransactionReads reads;
     private final int sequence;
 
     /** The parts of the range to read from the snapshot, in scan order. */
     private final List<KeyRange> parts;
 
-    /** For each part, the number of its entries up to {@link #reached}. */
-    private final int[] entries;
+    /** For each part, whether it has an entry up to {@link #reached}. */
+    private final boolean[] hasEntries;
 
     private int part = -1;
     private @Nullable Cursor stored;
@@ -49,29 +48,26 @@ final class TransactionCursor implements Cursor {
     private boolean exhausted;
     private boolean closed;
 
-    /** @param checked whether the reads count towards the transaction's limit */
+    /** @param reads receives the reads; {@code null} if they are not validated */
     TransactionCursor(
             BufferedTransaction transaction,
             Snapshot snapshot,
             WriteBuffer writes,
             KeyRange range,
             boolean descending,
-            boolean checked) {
+            @Nullable TransactionReads reads) {
         this.transaction = transaction;
         this.snapshot = snapshot;
         this.writes = writes;
         this.range = range;
         this.descending = descending;
-        this.checked = checked;
+        this.reads = reads;
         this.sequence = writes.sequence();
         this.parts = writes.undeletedParts(range);
-        this.entries = new int[parts.size()];
+        this.hasEntries = new boolean[parts.size()];
         this.nextWrite = writes.next(range, descending, null, sequence);
         if (descending) {
             Collections.reverse(parts);
-        }
-        if (checked) {
-            transaction.countReads(parts.size());
         }
     }
 
@@ -93,15 +89,16 @@ final class TransactionCursor implements Cursor {
         byte[] key = peekStored();
         Write write = nextWrite;
         if (key == null && write == null) {
+            recordEmptyParts();
             exhausted = true;
             return;
         }
         int order = key == null ? 1 : write == null ? -1 : compareInScanOrder(key, write.key);
-        if (order <= 0) {
-            if (checked && entries[part] > 0) { // the first entry was counted with the part
-                transaction.countReads(1);
+        if (order <= 0 && key != null) {
+            if (reads != null) {
+                reads.addKey(key, true);
             }
-            entries[part]++;
+            hasEntries[part] = true;
             nextStored = null;
             reached = key;
             current = null;
@@ -136,13 +133,20 @@ final class TransactionCursor implements Cursor {
         return nextStored;
     }
 
-    /** Reports the ranges of the snapshot that the results so far depend on. */
-    void forEachRead(Consumer<ReadSet.Read> action) {
-        KeyRange seen = seen();
-        for (int i = 0; i < parts.size(); i++) {
-            KeyRange read = parts.get(i).intersection(seen);
-            if (!read.isEmpty()) {
-                action.accept(new ReadSet.Read(read, entries[i]));
+    private void recordEmptyParts() {
+        for (int i = 0; i < parts.size() && reads != null; i++) {
+            if (!hasEntries[i]) {
+                reads.addEmpty(parts.get(i));
+            }
+        }
+    }
+
+    /** Records the ranges of the snapshot that the results so far depend on. */
+    void recordSeen() {
+        if (reads != null) {
+            KeyRange seen = seen();
+            for (KeyRange each : parts) {
+                reads.addRange(each.intersection(seen));
             }
         }
     }
@@ -198,6 +202,7 @@ final class TransactionCursor implements Cursor {
     public void close() throws IOException {
         if (!closed) {
             transaction.closing(this);
+            recordSeen();
             closed = true;
             onEntry = false;
             closeStored();

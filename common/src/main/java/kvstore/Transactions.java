@@ -42,10 +42,18 @@ public final class Transactions {
         long start = System.nanoTime();
         Duration remaining = timeout;
         long backoff = MIN_BACKOFF_NANOS;
+        ConflictException last = null;
         for (int conflicts = 1; ; conflicts++) {
             try {
                 return attempt.run(remaining);
+            } catch (TransactionTimeoutException e) {
+                // An attempt knows only the remaining time. An earlier timeout is that of a nested transaction.
+                if (last == null || Duration.ofNanos(System.nanoTime() - start).compareTo(timeout) < 0) {
+                    throw e;
+                }
+                throw new TransactionTimeoutException(timeout, conflicts - 1, last);
             } catch (ConflictException conflict) {
+                last = conflict;
                 backoff = Math.min(MAX_BACKOFF_NANOS, conflicts == 1 ? System.nanoTime() - start : 2 * backoff);
                 LockSupport.parkNanos(ThreadLocalRandom.current().nextLong(MIN_BACKOFF_NANOS + backoff));
                 if (Thread.currentThread().isInterrupted()) {
@@ -66,7 +74,8 @@ public final class Transactions {
         return interrupted;
     }
 
-    private static void checkTimeout(Duration timeout) {
+    /** Rejects a timeout that is not positive. */
+    public static void checkTimeout(Duration timeout) {
         if (timeout.isNegative() || timeout.isZero()) {
             throw new IllegalArgumentException("a transaction's timeout must be positive: timeout=" + timeout);
         }

@@ -26,6 +26,7 @@ import kvstore.TransactionTimeoutException;
 import kvstore.WriteBatch;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.LongTest;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +85,31 @@ class TransactionTest {
     void transactGivesUpAtItsTimeout() throws IOException {
         assertThatThrownBy(() -> store.transact(Duration.ofMillis(5), this::alwaysConflict))
                 .isInstanceOf(TransactionTimeoutException.class);
+
+        assertThat(store.get(Y)).isNull();
+    }
+
+    @Test
+    @LongTest
+    void timeoutDuringAnAttemptReportsTheWholeTimeoutAndTheConflicts() {
+        assertThatThrownBy(() -> store.transact(SECOND, transaction -> {
+                    while (attempts.get() > 0) {
+                        transaction.get(X); // until the timeout
+                    }
+                    return alwaysConflict(transaction);
+                }))
+                .hasMessageEndingWith("timeoutMillis=1000, conflicts=1")
+                .hasCauseInstanceOf(ConflictException.class);
+    }
+
+    @Test
+    void commitInTheBodyIsRejectedBeforeItWrites() throws IOException {
+        assertThatThrownBy(() -> store.transact(transaction -> {
+                    copyXToY(transaction);
+                    transaction.commit();
+                    return X;
+                }))
+                .hasMessageContaining("must not call commit()");
 
         assertThat(store.get(Y)).isNull();
     }
@@ -194,6 +220,37 @@ class TransactionTest {
                     .hasMessageContaining("reads at most 10000 entries");
             assertThat(transaction.unchecked().get(Y)).isNull();
         }
+    }
+
+    @Test
+    void overlappingScansCountEachEntryOnce() throws IOException {
+        fill(200);
+
+        try (StoreTransaction transaction = store.beginTransaction()) {
+            for (int taken = 0; taken < 200; taken++) {
+                try (Cursor queue = transaction.scan(KeyRange.all())) {
+                    assertThat(queue.next()).isTrue();
+                    transaction.delete(queue.key());
+                }
+            }
+            transaction.commit();
+        }
+
+        assertThat(count(store)).isOne();
+    }
+
+    @Test
+    void getScanAndRangeDeletionOfAnEntryCountOnce() throws IOException {
+        fill(Limits.MAX_TRANSACTION_READS - 1);
+
+        try (StoreTransaction transaction = store.beginTransaction()) {
+            assertThat(transaction.get(X)).isNotNull();
+            assertThat(count(transaction)).isEqualTo(Limits.MAX_TRANSACTION_READS);
+            transaction.deleteRange(KeyRange.prefix(bytes("k")));
+            transaction.commit();
+        }
+
+        assertThat(count(store)).isOne();
     }
 
     @Test

@@ -1,0 +1,61 @@
+package kvstore;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import kvstore.ReadSet.Read;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects the reads from one snapshot. Overlapping reads are merged, so an entry counts only once towards {@link
+ * Limits#MAX_TRANSACTION_READS}, and is validated only once.
+ */
+final class TransactionReads {
+    /** One read per distinct key, and per scan that found nothing. */
+    private final Map<KeyRange, Read> counted = new LinkedHashMap<>();
+
+    /** {@code null} until the first scan, because most transactions only get keys. */
+    private @Nullable KeyRangeSet scanned;
+
+    /** Records a key of a get or scan, unless that would exceed the limit. */
+    void addKey(byte[] key, boolean found) {
+        count(KeyRange.only(key), found ? 1 : 0);
+    }
+
+    /** Records a scan that found nothing, unless that would exceed the limit. */
+    void addEmpty(KeyRange range) {
+        count(range, 0);
+        addRange(range);
+    }
+
+    private void count(KeyRange range, int entries) {
+        counted.computeIfAbsent(range, same -> {
+            Limits.checkTransactionReads(counted.size() + 1L);
+            return new Read(range, entries);
+        });
+    }
+
+    /** Records a scanned range. Each of its entries must be recorded with {@link #addKey} too. */
+    void addRange(KeyRange range) {
+        if (scanned == null) {
+            scanned = new KeyRangeSet();
+        }
+        scanned.add(range);
+    }
+
+    /** Returns the reads as disjoint ranges. */
+    List<Read> merged() {
+        if (scanned == null) {
+            return List.copyOf(counted.values());
+        }
+        Map<KeyRange, Integer> entries = new LinkedHashMap<>();
+        for (Read read : counted.values()) {
+            KeyRange scan = scanned.rangeOf(read.range().start());
+            entries.merge(scan == null ? read.range() : scan, read.entries(), Integer::sum);
+        }
+        scanned.ranges().forEach(range -> entries.putIfAbsent(range, 0));
+        return entries.entrySet().stream()
+                .map(each -> new Read(each.getKey(), each.getValue()))
+                .toList();
+    }
+}
