@@ -53,7 +53,7 @@ final class MapViews {
         public boolean contains(@Nullable Object other) {
             return other instanceof Map.Entry<?, ?> entry
                     && entry.getValue() != null
-                    && Objects.deepEquals(entry.getValue(), map.get(entry.getKey()));
+                    && map.matches(entry.getValue(), map.get(entry.getKey()));
         }
 
         @Override
@@ -61,15 +61,9 @@ final class MapViews {
             return other instanceof Map.Entry<?, ?> entry && map.remove(entry.getKey(), entry.getValue());
         }
 
-        /** Keeps an entry whose value changes after the filter has accepted it. */
         @Override
         public boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
-            Objects.requireNonNull(filter, "filter");
-            boolean removed = false;
-            for (Map.Entry<K, V> entry : this) {
-                removed |= filter.test(entry) && remove(entry);
-            }
-            return removed;
+            return map.removeIf(Objects.requireNonNull(filter, "filter"));
         }
 
         @Override
@@ -107,13 +101,13 @@ final class MapViews {
 
         @Override
         public boolean contains(@Nullable Object other) {
-            return stream().anyMatch(value -> Objects.deepEquals(other, value));
+            return stream().anyMatch(value -> map.matches(other, value));
         }
 
         @Override
         public boolean remove(@Nullable Object other) {
             for (Map.Entry<?, V> entry : map.entrySet()) {
-                if (Objects.deepEquals(other, entry.getValue()) && map.remove(entry.getKey(), other)) {
+                if (map.matches(other, entry.getValue()) && map.remove(entry.getKey(), other)) {
                     return true;
                 }
             }

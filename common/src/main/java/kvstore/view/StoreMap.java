@@ -1,7 +1,9 @@
 package kvstore.view;
 
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.AbstractMap;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -14,8 +16,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.StoreTransaction;
+import kvstore.Transactions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +33,18 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p><b>Keys and values</b> must not be {@code null}. Keys are identified and ordered by their {@linkplain Codec
- * encodings}, and {@link #comparator} has the same order. Values are compared with {@link Objects#deepEquals}. The
- * {@code equals} and {@code hashCode} methods of the map and its entries are unsuitable for arrays, as in any map.
- * Writing a key removes its TTL.
+ * encodings}, and {@link #comparator} has the same order. Two values match if they are {@linkplain Objects#deepEquals
+ * equal}, or have the same class and encoding. The {@code equals} and {@code hashCode} methods of the map and its
+ * entries use those of the values, as in any map. Writing a key removes its TTL.
  *
  * <p><b>Atomicity.</b> Each method that reads and writes an entry, such as {@code put}, {@code merge} or {@code
  * pollFirstEntry}, is one {@linkplain KeyValueStore#transact transaction}. After a conflict, a function is called
  * again, so it must have no side effects and must not write to the map. Bulk operations are not atomic, except that
  * {@link #clear} has the guarantees of {@link KeyValueStore#deleteRange}. On a sharded store, polling requires a key
  * space with a hash tag.
+ *
+ * <p>A map never joins the caller's transaction: inside {@code transact}, it writes immediately, on every attempt. A slow
+ * function on a frequently updated key can starve, and then fails at the {@linkplain #withTimeout timeout}.
  *
  * <p><b>Iterators</b> are weakly consistent: they return each key at most once and in order, and may or may not reflect
  * concurrent writes. They need not be closed. {@link #size} scans the whole map.
@@ -66,7 +74,20 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
     /** Returns a map of the keys in one key space. */
     public static <K, V> StoreMap<K, V> of(KeyValueStore store, KeySpace space, Codec<K> keys, Codec<V> values) {
         return new StoreMap<>(
-                new TypedStore<>(store, space, keys, values), new Bounds(space.range(), space.range()), false);
+                new TypedStore<>(store, space, keys, values, StoreTransaction.DEFAULT_TIMEOUT),
+                new Bounds(space.range(), space.range()),
+                false);
+    }
+
+    /**
+     * Returns a view of the same entries with another timeout for each transaction, including its retries. Submaps and
+     * collection views inherit it. The default is {@link StoreTransaction#DEFAULT_TIMEOUT}.
+     *
+     * @throws IllegalArgumentException if the timeout is not positive
+     */
+    public StoreMap<K, V> withTimeout(Duration timeout) {
+        Transactions.checkTimeout(timeout);
+        return new StoreMap<>(store.withTimeout(timeout), bounds, descending);
     }
 
     @Override
@@ -113,7 +134,7 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
     /** Writes the entries one at a time, without reading them. A {@link kvstore.WriteBatch} loads data faster. */
     @Override
     public void putAll(Map<? extends K, ? extends V> entries) {
-        entries.forEach((key, value) -> store.put(writeKey(key), value));
+        entries.forEach((key, value) -> store.put(writeKey(key), store.encodeValue(value)));
     }
 
     @Override
@@ -149,12 +170,29 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
     /** Removes a key without decoding its value. */
     boolean removeKey(@Nullable Object key) {
         Optional<byte[]> stored = lookupKey(key);
-        return stored.isPresent() && store.deleteIfPresent(stored.get());
+        return stored.isPresent() && store.deleteIf(stored.get(), value -> true);
     }
 
     private boolean compareAndSet(byte[] key, Object expected, byte @Nullable [] value) {
-        Optional<V> before = store.exchangeIf(key, found -> Objects.deepEquals(expected, found.orElse(null)), value);
-        return Objects.deepEquals(expected, before.orElse(null));
+        Optional<V> before = store.exchangeIf(key, found -> matches(expected, found.orElse(null)), value);
+        return matches(expected, before.orElse(null));
+    }
+
+    boolean matches(@Nullable Object expected, @Nullable V found) {
+        return store.matches(expected, found);
+    }
+
+    /** Keeps an entry whose stored value changes after the filter has accepted it. */
+    boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
+        Iterator<WriteThroughEntry> entries =
+                new PagedIterator<>(store, bounds.keys(), descending, WriteThroughEntry::new);
+        boolean removed = false;
+        while (entries.hasNext()) {
+            WriteThroughEntry entry = entries.next();
+            removed |= filter.test(entry)
+                    && store.deleteIf(entry.storedKey, value -> Arrays.equals(value, entry.storedValue));
+        }
+        return removed;
     }
 
     @Override
@@ -397,15 +435,19 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
 
     private final class WriteThroughEntry extends AbstractMap.SimpleEntry<K, V> {
         private final byte[] storedKey;
+        private byte[] storedValue;
 
         WriteThroughEntry(byte[] key, byte[] value) {
-            super(store.decodeKey(key), store.decodeValue(key, value));
+            super(store.decodeKey(key), store.decodeValue(key, value.clone())); // a codec may retain the array
+            this.storedValue = value;
             this.storedKey = key;
         }
 
         @Override
         public V setValue(V value) {
-            store.put(storedKey, value);
+            byte[] encoded = store.encodeValue(value);
+            store.put(storedKey, encoded);
+            storedValue = encoded;
             return super.setValue(value);
         }
     }

@@ -2,6 +2,7 @@ package kvstore.view;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,7 @@ final class TypedStore<K, V> {
     private final KeySpace space;
     private final Codec<K> keys;
     private final Codec<V> values;
+    private final Duration timeout;
 
     /** An operation that returns a result. */
     @FunctionalInterface
@@ -36,11 +38,16 @@ final class TypedStore<K, V> {
     @FunctionalInterface
     interface Decoder<T> extends BiFunction<byte[], byte[], T> {}
 
-    TypedStore(KeyValueStore store, KeySpace space, Codec<K> keys, Codec<V> values) {
+    TypedStore(KeyValueStore store, KeySpace space, Codec<K> keys, Codec<V> values, Duration timeout) {
         this.store = Objects.requireNonNull(store, "store");
         this.space = Objects.requireNonNull(space, "space");
         this.keys = Objects.requireNonNull(keys, "keys");
         this.values = Objects.requireNonNull(values, "values");
+        this.timeout = timeout;
+    }
+
+    TypedStore<K, V> withTimeout(Duration other) {
+        return new TypedStore<>(store, space, keys, values, other);
     }
 
     /** @throws ClassCastException if the codec does not accept the key's type */
@@ -53,29 +60,49 @@ final class TypedStore<K, V> {
         return values.encode(Objects.requireNonNull(value, "value"));
     }
 
+    /**
+     * Returns whether the caller's object is equal to a decoded value, or has its class and encoding. Every read decodes
+     * a new object, so a class without {@code equals} would otherwise never match.
+     */
+    @SuppressWarnings("unchecked")
+    boolean matches(@Nullable Object expected, @Nullable V found) {
+        if (expected == null || found == null) {
+            return false;
+        }
+        if (Objects.deepEquals(expected, found)) {
+            return true;
+        }
+        try {
+            return expected.getClass() == found.getClass()
+                    && Arrays.equals(encodeValue((V) expected), encodeValue(found));
+        } catch (IllegalArgumentException | ClassCastException e) {
+            return false; // an object that the codec rejects cannot be in the store
+        }
+    }
+
     int compare(K one, K other) {
         return Arrays.compareUnsigned(encodeKey(one), encodeKey(other));
     }
 
     K decodeKey(byte[] key) {
-        return decode(keys, space.fromStored(key), "", key);
+        return decode(keys, space.fromStored(key), "", key, "");
     }
 
     V decodeValue(byte[] key, byte[] value) {
-        return decode(values, value, "the value of ", key);
+        return decode(values, value, "the value of ", key, "; keySet().remove deletes the entry without decoding it");
     }
 
     Map.Entry<K, V> decodeEntry(byte[] key, byte[] value) {
         return Map.entry(decodeKey(key), decodeValue(key, value));
     }
 
-    private static <T> T decode(Codec<T> codec, byte[] bytes, String part, byte[] key) {
+    private static <T> T decode(Codec<T> codec, byte[] bytes, String part, byte[] key, String remedy) {
         try {
             return Objects.requireNonNull(codec.decode(bytes), "the codec returned null");
         } catch (RuntimeException e) {
             throw new IllegalStateException(
                     "cannot decode " + part + KeyRange.only(key).describe() + ": " + e.getMessage()
-                            + "; use the codec that wrote it, and keep other data in another key space",
+                            + "; use the codec that wrote it, and keep other data in another key space" + remedy,
                     e);
         }
     }
@@ -154,20 +181,21 @@ final class TypedStore<K, V> {
         });
     }
 
-    /** Atomically deletes a key without decoding its value. Returns whether the key existed. */
-    boolean deleteIfPresent(byte[] key) {
+    /** Atomically deletes a key if its stored value satisfies the condition. Returns whether the key was deleted. */
+    boolean deleteIf(byte[] key, Predicate<byte[]> condition) {
         return transact(transaction -> {
-            boolean present = transaction.get(key) != null;
-            if (present) {
+            byte[] value = transaction.get(key);
+            boolean deletes = value != null && condition.test(value);
+            if (deletes) {
                 transaction.delete(key);
             }
-            return present;
+            return deletes;
         });
     }
 
-    void put(byte[] key, V value) {
+    void put(byte[] key, byte[] value) {
         try {
-            store.put(key, encodeValue(value));
+            store.put(key, value);
         } catch (IOException e) {
             throw unchecked(e);
         }
@@ -206,7 +234,7 @@ final class TypedStore<K, V> {
     }
 
     private <T> T transact(StoreTransaction.Body<T> body) {
-        return call(source -> source.transact(body));
+        return call(source -> source.transact(timeout, body));
     }
 
     private <T> T call(Io<KeyValueStore, T> operation) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -21,6 +22,7 @@ import kvstore.ForwardingStore;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
+import kvstore.TransactionTimeoutException;
 import kvstore.view.Codec;
 import kvstore.view.KeySpace;
 import kvstore.view.StoreMap;
@@ -63,6 +65,56 @@ class StoreMapTest {
         assertThat(map.values().stream().findFirst()).contains(0);
 
         assertThat(store.stats().value("open_views")).hasValue(0);
+    }
+
+    @Test
+    void removeIfNeedsNoEqualsMethod() {
+        Map<Integer, StringBuilder> texts = textsWithoutEquals();
+
+        assertThat(texts.values().removeIf(text -> text.charAt(0) == 'a')).isTrue();
+        assertThat(texts.keySet()).containsExactly(2);
+        assertThat(texts.entrySet().removeIf(entry -> true)).isTrue();
+        assertThat(texts).isEmpty();
+    }
+
+    @Test
+    @SuppressWarnings("CollectionIncompatibleType") // the missing equals is the point
+    void valueWithoutEqualsMatchesByItsEncoding() {
+        Map<Integer, StringBuilder> texts = textsWithoutEquals();
+        StringBuilder read = texts.get(1);
+
+        assertThat(texts.containsValue(read)).isTrue();
+        assertThat(texts.remove(2, read)).isFalse();
+        assertThat(texts.replace(1, read, new StringBuilder("c"))).isTrue();
+        assertThat(texts.values().remove(texts.get(2))).isTrue();
+        assertThat(texts).hasToString("{1=c}");
+    }
+
+    private Map<Integer, StringBuilder> textsWithoutEquals() {
+        Codec<StringBuilder> codec = Codec.of(
+                text -> bytes(text.toString()),
+                stored -> new StringBuilder(Codec.strings().decode(stored)));
+        Map<Integer, StringBuilder> texts = StoreMap.of(store, SPACE, Codec.integers(), codec);
+        texts.putAll(Map.of(1, new StringBuilder("a"), 2, new StringBuilder("b")));
+        return texts;
+    }
+
+    @Test
+    void errorForAnUndecodableValueExplainsHowToRemoveIt() {
+        textsWithoutEquals();
+
+        assertThatIllegalStateException().isThrownBy(() -> map.remove(1)).withMessageContaining("keySet().remove");
+    }
+
+    @Test
+    void starvingFunctionFailsAtTheTimeoutOfTheMap() {
+        Map<Integer, Integer> limited = StoreMap.of(store, SPACE, Codec.integers(), Codec.integers())
+                .withTimeout(Duration.ofMillis(5))
+                .tailMap(0);
+
+        assertThatThrownBy(() -> limited.compute(1, (key, value) -> map.merge(key, 1, Integer::sum)))
+                .hasCauseInstanceOf(TransactionTimeoutException.class)
+                .hasMessageContaining("timeoutMillis=5");
     }
 
     @Test
