@@ -60,6 +60,41 @@ class CsvImportTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"key,value\na,1\n", "\uFEFFValue;Key\r\n1;a\r\n", "\nkey;value\na;1", "sep=:\nkey:value\na:1"})
+    void headerWithKeyAndValueNeedsNoOption(String file) {
+        assertThat(imported(file)).isEqualTo("a\t1\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Pairs", "Pairs,", "Pairs, by key", "# a,b;c|d", "\"5 inch", "Date,2024-03-01\n,", "A\n\nB\n"})
+    void titlesAndCommentsAboveTheHeaderAreSkipped(String title) {
+        assertThat(imported(title + "\nkey,value\n#a,1\n")).isEqualTo("#a\t1\n");
+        assertThat(imported(title + "\r\nid;name\r\n#a;2\r\n", "--key", "id", "--value", "name"))
+                .isEqualTo("#a\t2\n");
+    }
+
+    @Test
+    void skippedTitleIsReportedAndCountsInLineNumbers() {
+        assertThat(run.input("Pairs\n\nkey,value\n a,1\n").kv("import", "-")).isZero();
+
+        assertThat(run.errors()).contains("line 3 is the header", "line 4 has a key");
+    }
+
+    @Test
+    void dataAboveTheHeaderIsNotSkipped() {
+        assertThat(run.input("a,1\nkey,value\nz,2\n").kv("import", "-")).isEqualTo(2);
+
+        assertThat(run.errors()).contains("line 2 names the columns, but line 1 above it may be data");
+    }
+
+    @Test
+    void tabSeparatedLineIsNeverTakenForAHeader() {
+        assertThat(imported("key,value,\t1\nkey\tvalue\n")).isEqualTo("key\tvalue\nkey,value,\t1\n");
+    }
+
     @Test
     void blankRowsAreLeftOutAndTheCaseOfANameIsNot() {
         assertThat(imported("ID,Id,Name\n\n,,\n   \n1,2,x\n", "--key", "Id", "--value", "name"))

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
                     + " {\"key\":\"…\",\"value\":\"…\"} with key_b64 and value_b64 for bytes that are not UTF-8, or"
                     + " key, tab, value (see 'kv scan --help' for the escapes).",
             "",
-            "For a CSV file, choose the columns:",
+            "For a CSV file, choose the columns, unless they are called key and value:",
             "  kv import users.csv --key id --value name",
             "  kv import users.csv --key id                 the whole row as JSON",
             "  kv import pairs.csv --format csv --no-header",

@@ -21,7 +21,7 @@ final class ImportFlags {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "lines, csv or tsv. Default lines, or csv if one of the CSV options is given.")
+            description = "lines, csv or tsv. Default lines, or csv with a CSV option or the header key,value.")
     @Nullable
     String format;
 
@@ -77,16 +77,15 @@ final class ImportFlags {
         }
         Optional<Character> separator = chosen.equals("tsv") && delimiter == null ? Optional.of('\t') : separator();
         TextFile file = TextFile.open(in, name, Optional.ofNullable(encoding).map(ImportFlags::charset));
-        return chosen.equals("lines")
-                ? new EntryLines(file, format != null)
-                : new CsvEntries(
-                        file,
-                        new CsvOptions(
-                                separator,
-                                !noHeader,
-                                Optional.ofNullable(key),
-                                Optional.ofNullable(value),
-                                Optional.ofNullable(skipSpaces)));
+        CsvOptions csv = new CsvOptions(
+                separator,
+                !noHeader,
+                Optional.ofNullable(key),
+                Optional.ofNullable(value),
+                Optional.ofNullable(skipSpaces));
+        boolean isCsv = !chosen.equals("lines")
+                || (format == null && !EntryLines.mayRead(file) && CsvEntries.hasHeader(file, csv));
+        return isCsv ? new CsvEntries(file, csv) : new EntryLines(file, format != null);
     }
 
     private Optional<Character> separator() {

@@ -4,6 +4,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import kvstore.cli.terminal.ByteOrderMark;
@@ -25,7 +26,7 @@ public final class TextFile {
 
     private TextFile(CountedInput file, InputStream text) {
         this.file = file;
-        this.text = text;
+        this.text = text instanceof BufferedInputStream ? text : new BufferedInputStream(text, BUFFER_BYTES);
     }
 
     /**
@@ -103,6 +104,11 @@ public final class TextFile {
         return new IllegalArgumentException(
                 what + " is not UTF-8; name the encoding, which is --encoding windows-1252 for most Excel files,"
                         + " or convert the file: iconv -f WINDOWS-1252 -t UTF-8 FILE | kv import -");
+    }
+
+    /** Returns the next bytes of the text as one character each, without consuming them. */
+    public String peek(int maxBytes) throws IOException {
+        return new String(head(text, maxBytes), StandardCharsets.ISO_8859_1);
     }
 
     /** The bytes of the text, in UTF-8. */

@@ -36,12 +36,27 @@ final class ColumnMapping {
         names = names(firstRow, options.hasHeader());
         boolean isPair = !options.hasHeader() && names.size() == 2;
         key = find(options.key().orElse(isPair ? "1" : "key"));
-        boolean isWholeRow = options.key().isPresent() && options.value().isEmpty();
+        boolean isWholeRow = isWholeRow(options);
         value = isWholeRow ? WHOLE_ROW : find(options.value().orElse(isPair ? "2" : "value"));
         if (isWholeRow && new HashSet<>(names).size() < names.size()) {
             throw new IllegalArgumentException(
                     "two columns have the same name; choose the values with --value: " + listed());
         }
+    }
+
+    /** Returns whether a row has the names of the selected columns. */
+    static boolean areNamedIn(List<String> row, CsvOptions options) {
+        return isNamedIn(row, options.key().orElse("key"))
+                && (isWholeRow(options) || isNamedIn(row, options.value().orElse("value")));
+    }
+
+    private static boolean isNamedIn(List<String> row, String name) {
+        return row.stream()
+                .anyMatch(cell -> name.equalsIgnoreCase(new String(cell.getBytes(ISO_8859_1), UTF_8).strip()));
+    }
+
+    private static boolean isWholeRow(CsvOptions options) {
+        return options.key().isPresent() && options.value().isEmpty();
     }
 
     private static List<String> names(List<String> firstRow, boolean hasHeader) {

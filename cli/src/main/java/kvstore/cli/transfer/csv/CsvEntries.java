@@ -5,9 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
-import java.io.BufferedInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -37,29 +35,40 @@ public final class CsvEntries implements EntrySource {
     private @Nullable ColumnMapping columns;
     private boolean reportsLeadingSpace;
 
-    /** @throws IllegalArgumentException if the delimiter is ambiguous */
+    /** @throws IllegalArgumentException if the delimiter or the header is ambiguous */
     public CsvEntries(TextFile file, CsvOptions options) throws IOException {
         this.file = file;
         this.options = options;
-        InputStream text = new BufferedInputStream(file.text(), HEAD_BYTES);
-        String head = new String(TextFile.head(text, HEAD_BYTES), ISO_8859_1);
-        Delimiter found = Delimiter.of(head, options.delimiter());
-        rows = new RowCollector(options.skipSpaces().orElseGet(() -> detectSpaces(found, head)));
+        String head = file.peek(HEAD_BYTES);
+        Header header = Header.find(head, options).orElseGet(() -> Header.firstRow(head, options.delimiter()));
+        if (header.hasTitle()) {
+            remarks.add("line " + (header.linesAbove() + 1) + " is the header; the text above it was skipped");
+        }
+        rows = new RowCollector(options.skipSpaces().orElseGet(() -> detectSpaces(header)));
         reportsLeadingSpace = options.skipSpaces().isEmpty();
-        CsvReader<List<String>> reader = CsvReader.builder()
-                .fieldSeparator(found.character())
+        CsvReader<List<String>> reader =
+                parser(header.separator()).build(rows, new InputStreamReader(file.text(), ISO_8859_1));
+        reader.skipLines(header.linesAbove());
+        iterator = reader.iterator();
+    }
+
+    /** Returns whether a file has a header that names the selected columns. Consumes no input. */
+    public static boolean hasHeader(TextFile file, CsvOptions options) throws IOException {
+        return Header.find(file.peek(HEAD_BYTES), options).isPresent();
+    }
+
+    static CsvReader.CsvReaderBuilder parser(char separator) {
+        return CsvReader.builder()
+                .fieldSeparator(separator)
                 .trimWhitespacesAroundQuotes(true)
                 .allowUnclosedQuote(false)
                 .extraFieldStrategy(FieldMismatchStrategy.IGNORE) // the Columns class checks the field count
                 .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .maxBufferSize(Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES)
-                .build(rows, new InputStreamReader(text, ISO_8859_1));
-        reader.skipLines(found.isDeclared() ? 1 : 0);
-        iterator = reader.iterator();
+                .maxBufferSize(Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES);
     }
 
-    private boolean detectSpaces(Delimiter delimiter, String head) {
-        boolean spaced = delimiter.isFollowedBySpaces(head);
+    private boolean detectSpaces(Header header) {
+        boolean spaced = header.isSpaced();
         if (spaced) {
             remarks.add("the first row has a space after each separator, so such spaces were dropped in all rows;"
                     + " --no-skip-spaces keeps them");
@@ -106,7 +115,7 @@ public final class CsvEntries implements EntrySource {
         }
     }
 
-    private static boolean isBlank(List<String> cells) {
+    static boolean isBlank(List<String> cells) {
         return cells.stream().allMatch(cells.size() == 1 ? String::isBlank : String::isEmpty);
     }
 

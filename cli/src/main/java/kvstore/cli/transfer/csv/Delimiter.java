@@ -1,5 +1,6 @@
 package kvstore.cli.transfer.csv;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -26,11 +27,13 @@ record Delimiter(char character, boolean isDeclared) {
      * @throws IllegalArgumentException if the separator is ambiguous
      */
     static Delimiter of(String text, Optional<Character> given) {
+        Optional<Character> declared = declaredIn(text);
+        return new Delimiter(given.or(() -> declared).orElseGet(() -> inFirstRow(text)), declared.isPresent());
+    }
+
+    static Optional<Character> declaredIn(String text) {
         Matcher declaration = DECLARATION.matcher(text);
-        if (declaration.lookingAt()) {
-            return new Delimiter(given.orElse(declaration.group(1).charAt(0)), true);
-        }
-        return new Delimiter(given.orElseGet(() -> inFirstRow(text)), false);
+        return declaration.lookingAt() ? Optional.of(declaration.group(1).charAt(0)) : Optional.empty();
     }
 
     /**
@@ -50,7 +53,8 @@ record Delimiter(char character, boolean isDeclared) {
         return cells.length > 1 && Stream.of(cells).skip(1).allMatch(cell -> cell.startsWith(" "));
     }
 
-    private static char inFirstRow(String text) {
+    /** Returns the characters that may separate the first row; at least one. */
+    static List<Character> candidates(String text) {
         TreeSet<Character> found = new TreeSet<>();
         boolean isQuoted = false;
         for (int at = 0; at < text.length(); at++) {
@@ -63,10 +67,15 @@ record Delimiter(char character, boolean isDeclared) {
                 found.add(character);
             }
         }
+        return found.isEmpty() ? List.of(',') : List.copyOf(found);
+    }
+
+    private static char inFirstRow(String text) {
+        List<Character> found = candidates(text);
         if (found.size() > 1) {
             throw new IllegalArgumentException("the first row has more than one character that may separate"
                     + " its columns; specify the delimiter, as in --delimiter ';'");
         }
-        return found.isEmpty() ? ',' : found.first();
+        return found.get(0);
     }
 }
