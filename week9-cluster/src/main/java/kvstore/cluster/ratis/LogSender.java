@@ -290,12 +290,15 @@ final class LogSender extends LogAppenderBase {
 
     /**
      * Sends new entries to a distant follower while waiting for its next response. Polls for them, because a thread
-     * that is blocked on a socket cannot be woken.
+     * that is blocked on a socket cannot be woken. Returns in time for {@link #awaitAnswer} to send the next heartbeat.
      *
      * @return whether a response has arrived
      */
     private boolean pipelineUntilAnswer(Connection used) throws IOException {
-        while (window.isOpen() && isRunning() && getFollower().getNextIndex() == matchIndex() + 1) {
+        while (window.isOpen()
+                && isRunning()
+                && getHeartbeatWaitTimeMs() > PAUSE_MILLIS
+                && getFollower().getNextIndex() == matchIndex() + 1) {
             AppendEntriesRequestProto more =
                     nextEntries(Math.max(window.nextIndex(), matchIndex() + 1), window.freeBytes());
             if (more != null) {

@@ -56,6 +56,35 @@ class PipeliningIT {
         }
     }
 
+    /** The new connections never see a fast fsync, so they keep pipelining for longer than the election timeout. */
+    @Test
+    void slowDisksCauseNoElection(@TempDir Path directory) throws Exception {
+        try (DelayProxy proxy = new DelayProxy(Duration.ofMillis(10));
+                TestGroup group = new TestGroup(directory, 3);
+                FollowerDisks disks = new FollowerDisks()) {
+            startBehind(proxy, group);
+            GroupMember leader = group.leader();
+            writeToAll(group, leader);
+            long term = leader.term();
+            disks.slowDown(leader.timing().maxElectionTimeout().multipliedBy(2));
+            proxy.cut();
+
+            for (int i = 0; i < 3; i++) {
+                writeToAll(group, leader);
+            }
+
+            assertThat(disks.hasDelayed()).isTrue();
+            assertThat(group.leader().term()).isEqualTo(term);
+        }
+    }
+
+    /** The followers learn of the commit from a heartbeat, by which the leader also measures the round trip. */
+    private static void writeToAll(TestGroup group, GroupMember leader) {
+        leader.write(put("key", "value")).join();
+        long written = leader.committed();
+        group.running().forEach(member -> member.reach(written).join());
+    }
+
     private static void startBehind(DelayProxy proxy, TestGroup group) throws Exception {
         List<Member> advertised = new ArrayList<>();
         for (Member member : group.members()) {
