@@ -69,14 +69,17 @@ public final class EtcdImport {
             verify(page);
             advance(page, start);
         });
-        long last = source.count().getHeader().getRevision();
-        if (last > revision) {
-            source.readEvents(revision, last, this::requireExpiry);
-        }
         long leases = 0;
         for (LeaseStatus lease : source.leases()) {
             loader.addLease(lease.getID(), source.grantedTtl(lease.getID()));
             leases++;
+        }
+        long last = source.count().getHeader().getRevision(); // after everything that is copied has been read
+        if (last > revision) {
+            source.readEvents(revision, last, event -> {
+                requireExpiry(event);
+                loader.addLease(event.getPrevKv().getLease(), 0); // it may have ended after its TTL was read
+            });
         }
         long keys = loader.finish(last + 1);
         if (keys != start.getCount() || done != 2 * keys) {

@@ -85,7 +85,7 @@ public final class SourceEtcd implements Closeable {
         void accept(List<KeyValue> page) throws IOException;
     }
 
-    private SourceEtcd(String name, ManagedChannel channel) {
+    SourceEtcd(String name, ManagedChannel channel) {
         this.name = name;
         this.channel = channel;
         this.authorized = channel;

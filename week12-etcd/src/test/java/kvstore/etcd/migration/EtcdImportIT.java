@@ -11,7 +11,16 @@ import static kvstore.etcd.testing.Requests.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.ClientCall;
+import io.grpc.ClientInterceptor;
+import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
+import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.Optional;
 import kvstore.cluster.node.ContinuedCluster;
@@ -36,7 +45,11 @@ class EtcdImportIT {
     Path directory;
 
     private EtcdImport.Result importFrom(SourceEtcd.Options options, EtcdImport.Progress progress) throws IOException {
-        try (SourceEtcd source = SourceEtcd.connect(options, RealDisk.instance());
+        return importFrom(SourceEtcd.connect(options, RealDisk.instance()), progress);
+    }
+
+    private EtcdImport.Result importFrom(SourceEtcd source, EtcdImport.Progress progress) throws IOException {
+        try (source;
                 ContinuedCluster cluster = ContinuedCluster.begin(
                         directory.resolve("n1"), TestCluster.newMember("n1"), TestCluster.options())) {
             EtcdImport.Result result = EtcdImport.run(source, cluster, progress);
@@ -92,6 +105,33 @@ class EtcdImportIT {
                     .hasMessageContaining("'late' was changed during the import");
 
             assertThat(directory.resolve("n1")).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void writeWhileTheLeasesAreReadFailsTheImport() throws Exception {
+        try (RealEtcd etcd = RealEtcd.start(directory);
+                EtcdClient client = EtcdClient.to(etcd.url())) {
+            client.call(grant(1, 600));
+            ClientInterceptor lateWriter = new ClientInterceptor() {
+                @Override
+                public <Q, R> ClientCall<Q, R> interceptCall(
+                        MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
+                    if ("LeaseTimeToLive".equals(method.getBareMethodName())) {
+                        client.call(put("late", "1"));
+                    }
+                    return next.newCall(method, options);
+                }
+            };
+            ManagedChannel channel = NettyChannelBuilder.forAddress(new InetSocketAddress(
+                            InetAddress.getLoopbackAddress(),
+                            EtcdClient.addressOf(etcd.url()).port()))
+                    .usePlaintext()
+                    .intercept(lateWriter)
+                    .build();
+
+            assertThatThrownBy(() -> importFrom(new SourceEtcd(etcd.url(), channel), (done, total) -> {}))
+                    .hasMessageContaining("'late' was changed during the import");
         }
     }
 
