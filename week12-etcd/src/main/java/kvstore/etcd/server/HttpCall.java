@@ -1,9 +1,13 @@
 package kvstore.etcd.server;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
+import com.google.gson.JsonPrimitive;
 import com.google.gson.JsonStreamParser;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
@@ -31,6 +35,7 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -52,6 +57,8 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
 
     /** Bounds the memory of the parsed body, in which a value takes fifty times the space of its shortest text. */
     private static final int MAX_JSON_VALUES = 100_000;
+
+    private static final int CJSON_DIGITS = 14;
 
     private final Channel connection;
     private final MethodDescriptor<Q, R> method;
@@ -100,7 +107,39 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
                 ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype();
         Message.Builder request = ((Message) prototype).newBuilderForType();
         PARSER.merge(json.toString(), request);
+        rejectRoundedRevisions(json, request.getDescriptorForType());
         return (Q) request.build();
+    }
+
+    /** Lua's cjson prints 14 digits, and a restored cluster's revisions have 16. A watch would silently skip events. */
+    private static void rejectRoundedRevisions(JsonElement json, Descriptor type) {
+        if (json instanceof JsonArray messages) {
+            messages.forEach(message -> rejectRoundedRevisions(message, type));
+        } else if (json instanceof JsonObject message) {
+            for (FieldDescriptor field : type.getFields()) {
+                JsonElement value = message.get(message.has(field.getName()) ? field.getName() : field.getJsonName());
+                if (value != null && field.getType() == FieldDescriptor.Type.MESSAGE) {
+                    rejectRoundedRevisions(value, field.getMessageType());
+                } else if (value instanceof JsonPrimitive number && isRevision(field) && isRounded(number)) {
+                    throw new EtcdException(
+                            Status.Code.INVALID_ARGUMENT,
+                            "the revision has been rounded; send all its digits, as a string: " + field.getName() + "="
+                                    + number);
+                }
+            }
+        }
+    }
+
+    private static boolean isRevision(FieldDescriptor field) {
+        return field.getName().endsWith("revision") || field.getName().equals("rev");
+    }
+
+    /** Returns whether a number is too long for cjson, and has an exponent in place of its last digits. */
+    private static boolean isRounded(JsonPrimitive json) {
+        BigDecimal number = json.getAsBigDecimal();
+        return number.scale() < 0
+                && number.precision() <= CJSON_DIGITS
+                && number.precision() - number.scale() > CJSON_DIGITS;
     }
 
     @Override

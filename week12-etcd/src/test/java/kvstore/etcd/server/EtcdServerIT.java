@@ -265,6 +265,18 @@ class EtcdServerIT {
         assertThat(HTTP.send(request, BodyHandlers.ofString()).statusCode()).isEqualTo(403);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            txn   | {"compare": [{"key": "YQ==", "modRevision": 1.7985761088701e+15}]} | has been rounded
+            range | {"key": "YQ==", "revision": "1.7985761088701e+15"}                 | has been rounded
+            range | {"key": "YQ==", "revision": 1798576108870100}                      | future revision
+            range | {"key": "YQ==", "revision": 1.798576108870091e+15}                 | future revision
+            range | {"key": "YQ==", "revision": 1e+6, "limit": 1e+18}                  | future revision
+            """)
+    void gatewayRejectsOnlyRevisionsThatHaveLostDigits(String method, String body, String error) throws Exception {
+        assertThat(post("/v3/kv/" + method, body).body()).contains(error);
+    }
+
     @Test
     void gatewayRejectsAnOversizedBody() throws Exception {
         assertThat(post("/v3/kv/put", " ".repeat(4 << 20)).body()).contains("request is too large");
