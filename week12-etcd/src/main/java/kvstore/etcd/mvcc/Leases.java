@@ -3,10 +3,14 @@ package kvstore.etcd.mvcc;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import kvstore.KeyRange;
+import kvstore.etcd.v1.Command;
 import kvstore.etcd.v1.KeyVersion;
 import kvstore.etcd.v1.LeaseRecord;
 import kvstore.etcd.v3.LeaseLeasesResponse;
@@ -89,12 +93,57 @@ public final class Leases {
     /** Returns the keys of a lease, in order. */
     List<ByteString> keysOf(long id) throws IOException {
         List<ByteString> attached = new ArrayList<>();
-        byte[] prefix = StoredKeys.attachment(id, ByteString.EMPTY);
         records.scan(
-                prefix,
-                Objects.requireNonNull(KeyRange.prefix(prefix).to()),
+                StoredKeys.attachment(id, ByteString.EMPTY),
+                endOfAttachments(id, ByteString.EMPTY),
                 (key, empty) -> attached.add(StoredKeys.userKey(key, 1)));
         return attached;
+    }
+
+    /** Returns the leases that a command renews, or attaches keys to in any of its branches. */
+    public static Set<Long> usedBy(Command command) {
+        Set<Long> ids = new HashSet<>();
+        ids.add(
+                command.hasKeepAlive()
+                        ? command.getKeepAlive().getID()
+                        : command.getPut().getLease());
+        var unused = RequestValidator.anyOperation(command.getTxn(), operation -> {
+            ids.add(operation.getRequestPut().getLease());
+            return false;
+        });
+        ids.remove(NONE);
+        return ids;
+    }
+
+    /** Returns whether every key of the leases has one of the prefixes. Seeks past each prefix instead of reading it. */
+    public boolean haveOnlyKeysUnder(Set<Long> ids, List<ByteString> prefixes) throws IOException {
+        for (long id : ids) {
+            ByteString key = firstKey(id, StoredKeys.attachment(id, ByteString.EMPTY));
+            while (key != null) {
+                Optional<ByteString> prefix =
+                        prefixes.stream().filter(key::startsWith).findFirst();
+                if (prefix.isEmpty()) {
+                    return false;
+                }
+                key = firstKey(id, endOfAttachments(id, prefix.get()));
+            }
+        }
+        return true;
+    }
+
+    /** Returns the key of a lease's first attachment record from a stored key on. */
+    private @Nullable ByteString firstKey(long id, byte[] from) throws IOException {
+        List<ByteString> first = new ArrayList<>(1);
+        records.scan(from, endOfAttachments(id, ByteString.EMPTY), (key, empty) -> {
+            first.add(StoredKeys.userKey(key, 1));
+            return false;
+        });
+        return first.isEmpty() ? null : first.get(0);
+    }
+
+    private static byte[] endOfAttachments(long id, ByteString prefix) {
+        return Objects.requireNonNull(
+                KeyRange.prefix(StoredKeys.attachment(id, prefix)).to());
     }
 
     /** Deletes a lease, and the keys that {@link #keysOf} has returned for it in one revision. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeControl;
 import kvstore.cluster.node.NodeName;
@@ -64,23 +65,21 @@ final class AdminService {
     void addTo(Dispatcher methods) {
         methods.unary(
                 ClusterGrpc.getMemberListMethod(),
-                (request, call) -> (request.getLinearizable()
-                                ? backend.awaitReadable(true).thenCompose(current -> refreshUrls())
-                                : refreshUrls())
+                (request, call) -> (request.getLinearizable() ? backend.awaitReadable(true) : backend.awaitCaughtUp())
+                        .thenCompose(current -> refreshUrls())
                         .thenApplyAsync(refreshed -> members(), backend.scans()));
         methods.unary(
                 MaintenanceGrpc.getStatusMethod(),
-                (request, call) -> CompletableFuture.supplyAsync(this::status, backend.scans()));
-        methods.unary(
-                MaintenanceGrpc.getAlarmMethod(), (request, call) -> CompletableFuture.completedFuture(alarm(request)));
+                (request, call) -> backend.awaitCaughtUp().thenApplyAsync(current -> status(), backend.scans()));
+        methods.unary(MaintenanceGrpc.getAlarmMethod(), (request, call) -> whenCaughtUp(() -> alarm(request)));
         // The LSM tree returns free space by itself, so there is nothing to do.
         methods.unary(
                 MaintenanceGrpc.getDefragmentMethod(),
-                (request, call) -> CompletableFuture.completedFuture(
+                (request, call) -> whenCaughtUp(() ->
                         DefragmentResponse.newBuilder().setHeader(header()).build()));
         methods.unary(
                 AuthGrpc.getAuthStatusMethod(),
-                (request, call) -> CompletableFuture.completedFuture(AuthStatusResponse.newBuilder()
+                (request, call) -> whenCaughtUp(() -> AuthStatusResponse.newBuilder()
                         .setHeader(header())
                         .setEnabled(Access.isEnabledFor(call.caller()))
                         .build()));
@@ -90,6 +89,12 @@ final class AdminService {
                         .setHeader(header())
                         .setToken(methods.access().authenticate(call.caller(), request))
                         .build()));
+    }
+
+    /** Every response has the revision, which must not decrease at a restart. */
+    private <R> CompletableFuture<R> whenCaughtUp(Supplier<R> response) {
+        CompletableFuture<Void> caughtUp = backend.awaitCaughtUp();
+        return caughtUp.thenApplyAsync(current -> response.get(), caughtUp.isDone() ? Runnable::run : backend.scans());
     }
 
     private ResponseHeader header() {

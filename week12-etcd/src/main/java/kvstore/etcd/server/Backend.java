@@ -8,19 +8,19 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.Supplier;
+import java.util.function.BooleanSupplier;
 import kvstore.cluster.requests.ExtensionHost;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.CountCache;
-import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.Leases;
 import kvstore.etcd.mvcc.Operations;
 import kvstore.etcd.mvcc.RangeQuery;
 import kvstore.etcd.mvcc.RequestValidator;
@@ -35,49 +35,51 @@ import kvstore.etcd.v3.TxnRequest;
 import kvstore.etcd.v3.TxnResponse;
 import kvstore.etcd.watch.Replica;
 import kvstore.net.RefusedException;
-import kvstore.net.link.Callbacks;
-import kvstore.net.link.Failures;
 import kvstore.net.link.Workers;
 import kvstore.net.v1.Failure.Reason;
 
 /**
  * Runs requests on the cluster. Writes go through the Raft log; reads wait for a barrier and then use the local replica.
  *
- * <p>etcd's clients do not number their writes, so the cluster cannot deduplicate them. A write is therefore retried
- * only if it is certain that it was not applied.
- *
  * <p>Thread-safe. Futures complete on threads that must not be blocked.
  */
 final class Backend implements Replica, Closeable {
-    private static final Executor AFTER_PAUSE =
-            CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
-
     /** With the default failover timeout this gives etcd's request timeout of 7 seconds. */
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(4);
 
     private final ExtensionHost host;
-    private final long timeoutNanos;
+    private final BooleanSupplier hasCaughtUp;
+    private final Retries retries;
+    private final ServedRevision revision;
     private final CountCache counts = new CountCache();
 
     /** Separate pools, so that long scans do not delay gets. */
     private final ExecutorService gets = Workers.few("kv-etcd-get");
 
     private final ExecutorService scans = Workers.few("kv-etcd-scan");
-    private volatile boolean isClosed;
 
-    Backend(ExtensionHost host) {
+    /** @param hasCaughtUp whether this replica has every write that was committed before the node started */
+    Backend(ExtensionHost host, BooleanSupplier hasCaughtUp) {
         this.host = host;
-        this.timeoutNanos = host.timing().failoverTimeout().plus(COMMIT_TIMEOUT).toNanos();
+        this.hasCaughtUp = hasCaughtUp;
+        this.retries = new Retries(
+                host.timing().failoverTimeout().plus(COMMIT_TIMEOUT),
+                () -> host.leader().isPresent());
+        this.revision = new ServedRevision(host::revision);
     }
 
     @Override
     public long revision() {
-        return host.revision();
+        return revision.get();
     }
 
     @Override
     public <T> T read(Budget budget, Read<T> read) throws IOException {
-        return host.read(snapshot -> read.from(new KeySpace(snapshot, budget)));
+        return host.read(snapshot -> {
+            KeySpace keys = new KeySpace(snapshot, budget);
+            revision.advanceTo(keys);
+            return read.from(keys);
+        });
     }
 
     /** Returns the threads for work that may block. */
@@ -88,13 +90,19 @@ final class Backend implements Replica, Closeable {
     /**
      * Completes when this replica may serve a read.
      *
-     * @param linearizable otherwise the replica need only have the writes that were made through this node
+     * @param linearizable otherwise the replica need only have the writes that were made through this node, or
+     *     before it started
      */
     CompletableFuture<Void> awaitReadable(boolean linearizable) {
         if (revision() == 0) { // either the API is disabled, or this node has not replayed its log yet
-            return retrying(host::readBarrier, true).thenRun(this::requireEnabled);
+            return retries.read(host::readBarrier).thenRun(this::requireEnabled);
         }
-        return retrying(linearizable ? host::readBarrier : host::ownWrites, true);
+        return retries.read(linearizable || !hasCaughtUp.getAsBoolean() ? host::readBarrier : host::ownWrites);
+    }
+
+    /** Completes when this replica, which starts from its last flush, is at least as recent as before the restart. */
+    CompletableFuture<Void> awaitCaughtUp() {
+        return hasCaughtUp.getAsBoolean() ? CompletableFuture.completedFuture(null) : retries.read(host::readBarrier);
     }
 
     private void requireEnabled() {
@@ -128,41 +136,65 @@ final class Backend implements Replica, Closeable {
     }
 
     /** Runs a transaction. One without puts and deletions stays out of the log. */
-    CompletableFuture<TxnResponse> txn(TxnRequest request, Budget budget) {
+    CompletableFuture<TxnResponse> txn(TxnRequest request, Call<?> call) {
         if (RequestValidator.anyOperation(request, op -> op.hasRequestPut() || op.hasRequestDeleteRange())) {
-            return write(Command.newBuilder().setTxn(request), TxnResponse.parser());
+            return write(Command.newBuilder().setTxn(request), TxnResponse.parser(), call);
         }
         RequestValidator.check(request);
         boolean hasReads = request.getSuccessCount() + request.getFailureCount() > 0;
         boolean linearizable = !hasReads
                 || RequestValidator.anyOperation(
                         request, op -> !op.getRequestRange().getSerializable());
-        return read(linearizable, budget, keys -> Operations.read(keys, request));
+        return read(linearizable, call.budget(), keys -> Operations.read(keys, request));
     }
 
     /** Grants a lease, and chooses a random ID if the request has none. */
-    CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request) {
+    CompletableFuture<LeaseGrantResponse> grant(LeaseGrantRequest request, Call<?> call) {
         long id = request.getID() == 0 ? LeaseIds.RANDOM.nextLong(1, Long.MAX_VALUE) : request.getID();
-        return write(Command.newBuilder().setGrant(request.toBuilder().setID(id)), LeaseGrantResponse.parser());
+        return write(Command.newBuilder().setGrant(request.toBuilder().setID(id)), LeaseGrantResponse.parser(), call);
     }
 
-    /** IDs are unpredictable, because any user who knows one can attach keys to its lease. */
+    /** IDs are unpredictable, because any user who knows one can use its lease while that has no keys. */
     private static final class LeaseIds {
         private static final SecureRandom RANDOM = new SecureRandom();
     }
 
-    <R> CompletableFuture<R> write(Command.Builder builder, Parser<R> response) {
+    /**
+     * Runs a client's write, unless its call ends before it is proposed.
+     *
+     * <p>The right to use a lease is checked by a read, and not when the command is applied: replicas of older releases
+     * would skip that check, and diverge.
+     */
+    <R> CompletableFuture<R> write(Command.Builder builder, Parser<R> response, Call<?> call) {
         Command command = builder.build();
         RequestValidator.check(command);
+        Set<Long> leases = Leases.usedBy(command);
+        if (leases.isEmpty() || call.permissions().writesAllKeys()) {
+            return propose(command, response, call.ended()::isDone);
+        }
+        List<ByteString> writable = call.permissions().rights().writes();
+        return read(true, gets, Budget.UNLIMITED, keys -> new Leases(keys).haveOnlyKeysUnder(leases, writable))
+                .thenCompose(isAllowed -> {
+                    Permissions.require(isAllowed);
+                    return propose(command, response, call.ended()::isDone);
+                });
+    }
+
+    /** Runs a write on the server's own behalf. */
+    <R> CompletableFuture<R> writeAsServer(Command.Builder command, Parser<R> response) {
+        return propose(command.build(), response, () -> false);
+    }
+
+    private <R> CompletableFuture<R> propose(Command command, Parser<R> response, BooleanSupplier isCanceled) {
         ByteString bytes = command.toByteString();
         boolean addsData = command.hasPut()
                 || command.hasGrant()
                 || (command.hasTxn() && RequestValidator.anyOperation(command.getTxn(), RequestOp::hasRequestPut));
-        Supplier<CompletableFuture<R>> attempt =
-                () -> host.propose(bytes, addsData).thenApply(result -> parse(result, response));
+        Retries.Attempt<R> attempt =
+                isAbandoned -> host.propose(bytes, addsData, isAbandoned).thenApply(result -> parse(result, response));
         return revision() == 0
-                ? awaitReadable(true).thenCompose(enabled -> retrying(attempt, false))
-                : retrying(attempt, false);
+                ? awaitReadable(true).thenCompose(enabled -> retries.write(attempt, isCanceled))
+                : retries.write(attempt, isCanceled);
     }
 
     private static <R> R parse(ByteString bytes, Parser<R> response) {
@@ -181,48 +213,9 @@ final class Backend implements Replica, Closeable {
         }
     }
 
-    /** @param isIdempotent whether an attempt with an unknown outcome may be repeated */
-    private <T> CompletableFuture<T> retrying(Supplier<CompletableFuture<T>> attempt, boolean isIdempotent) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        run(attempt, isIdempotent, result);
-        return result.isDone()
-                ? result
-                : result.orTimeout(timeoutNanos, TimeUnit.NANOSECONDS)
-                        .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(failure)));
-    }
-
-    private Throwable explain(Throwable failure) {
-        return failure instanceof TimeoutException
-                ? (host.leader().isEmpty() ? EtcdError.NO_LEADER : EtcdError.TIMEOUT).exception()
-                : failure;
-    }
-
-    private <T> void run(Supplier<CompletableFuture<T>> attempt, boolean isIdempotent, CompletableFuture<T> result) {
-        if (isClosed) {
-            result.completeExceptionally(EtcdError.STOPPED.exception());
-        }
-        if (result.isDone()) {
-            return;
-        }
-        Callbacks.whenDone(attempt.get(), result, (value, failure) -> {
-            Throwable cause = failure == null ? null : Failures.unwrap(failure);
-            Reason reason = cause instanceof RefusedException refused ? refused.reason() : null;
-            if (cause == null) {
-                result.complete(value);
-            } else if (isIdempotent || reason == Reason.UNAVAILABLE) {
-                AFTER_PAUSE.execute(() -> run(attempt, isIdempotent, result));
-            } else if (reason == null) {
-                result.completeExceptionally(cause);
-            } else {
-                result.completeExceptionally(
-                        (reason == Reason.DISK_FULL ? EtcdError.NO_SPACE : EtcdError.LEADER_FAILED).exception());
-            }
-        });
-    }
-
     @Override
     public void close() {
-        isClosed = true;
+        retries.close();
         Workers.close(gets);
         Workers.close(scans);
     }

@@ -8,6 +8,8 @@ import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.Operations;
+import kvstore.etcd.v1.Command;
 import kvstore.etcd.v3.Compare;
 import kvstore.etcd.v3.DeleteRangeRequest;
 import kvstore.etcd.v3.KeyValue;
@@ -22,6 +24,7 @@ import kvstore.etcd.v3.TxnRequest;
 import kvstore.etcd.v3.TxnResponse;
 import kvstore.etcd.watch.WatchHub;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.Failures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,6 +33,9 @@ import org.slf4j.LoggerFactory;
  * create revision wins. A waiter watches only its predecessor, so a release wakes one waiter.
  *
  * <p>These are the keys of etcd's client-side recipes, so both kinds of contender can compete for one name.
+ *
+ * <p>All attempts with one lease share a key, and may run on different nodes in any order. Each attempt therefore
+ * writes the key, and one that gives up deletes it only if no other attempt can have succeeded with it.
  */
 final class Contenders {
     private static final Logger LOG = LoggerFactory.getLogger(Contenders.class);
@@ -72,54 +78,59 @@ final class Contenders {
                         .setCreateRevision(revision));
     }
 
-    /** Joins a queue, and completes at its front. If the wait fails or the call is canceled, leaves the queue. */
+    /** Joins a queue, and completes at its front. If the wait fails or is canceled, leaves the queue. */
     CompletableFuture<Winner> acquire(ByteString name, long lease, ByteString value, Call<?> call) {
         KeySpan queue = queue(name);
         call.permissions().checkWrite(queue);
         CompletableFuture<Long> leased = lease == 0
-                ? backend.grant(LeaseGrantRequest.newBuilder()
-                                .setTTL(DEFAULT_TTL_SECONDS)
-                                .build())
+                ? backend.grant(
+                                LeaseGrantRequest.newBuilder()
+                                        .setTTL(DEFAULT_TTL_SECONDS)
+                                        .build(),
+                                call)
                         .thenApply(LeaseGrantResponse::getID)
                 : CompletableFuture.completedFuture(lease);
-        return leased.thenCompose(id -> join(name, id, value, call))
-                .thenCompose(own -> awaitFront(queue, own, call)
-                        .thenApply(header -> new Winner(own, header))
-                        .whenComplete((winner, failure) -> {
-                            if (failure != null || call.ended().isDone()) {
-                                leave(own);
-                            }
-                        }));
+        return leased.thenCompose(id -> join(name, id, value, call)).thenCompose(joined -> {
+            LeaderKey own = LeaderKey.newBuilder()
+                    .setName(name)
+                    .setKey(joined.getKey())
+                    .setLease(joined.getLease())
+                    .setRev(joined.getCreateRevision())
+                    .build();
+            return awaitFront(queue, own, call)
+                    .thenApply(header -> new Winner(own, header))
+                    .exceptionallyCompose(failure -> {
+                        leave(queue, joined);
+                        return CompletableFuture.failedFuture(afterWrite(failure));
+                    });
+        });
     }
 
-    /** A second attempt with the same lease keeps its place, and only updates the value. */
-    private CompletableFuture<LeaderKey> join(ByteString name, long lease, ByteString value, Call<?> call) {
+    /** Replaces {@code no leader}, which promises that nothing was written. */
+    private static Throwable afterWrite(Throwable failure) {
+        return Failures.unwrap(failure) instanceof EtcdException rejected && rejected.is(EtcdError.NO_LEADER)
+                ? EtcdError.TIMEOUT.exception()
+                : failure;
+    }
+
+    /** Puts the contender's key, and returns that version. A second attempt with the same lease keeps its place. */
+    private CompletableFuture<KeyValue> join(ByteString name, long lease, ByteString value, Call<?> call) {
         ByteString key = queue(name).key().concat(ByteString.copyFromUtf8(Long.toString(lease, 16)));
-        RequestOp put = RequestOp.newBuilder()
-                .setRequestPut(
-                        PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease))
-                .build();
-        TxnRequest putUnlessEqual = TxnRequest.newBuilder()
-                .addCompare(Compare.newBuilder()
-                        .setKey(key)
-                        .setTarget(Compare.CompareTarget.VALUE)
-                        .setValue(value))
-                .addFailure(put)
-                .build();
+        PutRequest.Builder put =
+                PutRequest.newBuilder().setKey(key).setValue(value).setLease(lease);
         TxnRequest request = TxnRequest.newBuilder()
-                .addSuccess(RequestOp.newBuilder().setRequestTxn(putUnlessEqual))
+                .addSuccess(RequestOp.newBuilder().setRequestPut(put))
                 .addSuccess(get(key))
                 .build();
-        return backend.txn(request, call.budget())
-                .thenApply(response -> LeaderKey.newBuilder()
-                        .setName(name)
-                        .setKey(key)
-                        .setLease(lease)
-                        .setRev(response.getResponses(1)
-                                .getResponseRange()
-                                .getKvs(0)
-                                .getCreateRevision())
-                        .build());
+        return backend.txn(request, call)
+                .thenApply(
+                        response -> response.getResponses(1).getResponseRange().getKvs(0));
+    }
+
+    private static RequestOp delete(ByteString key) {
+        return RequestOp.newBuilder()
+                .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(key))
+                .build();
     }
 
     private static RequestOp get(ByteString key) {
@@ -136,7 +147,10 @@ final class Contenders {
         TxnRequest request = ifCreatedAt(own.getKey(), own.getRev())
                 .addSuccess(RequestOp.newBuilder().setRequestRange(predecessor))
                 .build();
-        return backend.txn(request, call.budget()).thenCompose(response -> {
+        // The call's budget fails once the call has ended, which would make a winner leave.
+        CompletableFuture<TxnResponse> read =
+                backend.read(true, Budget.UNLIMITED, keys -> Operations.read(keys, request));
+        return read.thenCompose(response -> {
             if (!response.getSucceeded()) {
                 throw new EtcdException(Status.Code.UNKNOWN, "mutex: session is expired");
             }
@@ -168,8 +182,30 @@ final class Contenders {
         return changed;
     }
 
-    private void leave(LeaderKey own) {
-        Callbacks.whenDone(release(own), (response, failure) -> {
+    /**
+     * Deletes the version that an attempt has written, unless a later attempt has replaced it. A key that an earlier
+     * attempt created also stays if it is at the front, because that attempt may have succeeded.
+     */
+    private void leave(KeySpan queue, KeyValue joined) {
+        RequestOp delete = delete(joined.getKey());
+        Compare.Builder isUnchanged = Compare.newBuilder()
+                .setKey(joined.getKey())
+                .setTarget(Compare.CompareTarget.MOD)
+                .setModRevision(joined.getModRevision());
+        Compare.Builder isAtFront = Compare.newBuilder()
+                .setKey(queue.key())
+                .setRangeEnd(queue.end())
+                .setTarget(Compare.CompareTarget.CREATE)
+                .setResult(Compare.CompareResult.GREATER)
+                .setCreateRevision(joined.getCreateRevision() - 1);
+        RequestOp deleteUnlessAtFront = RequestOp.newBuilder()
+                .setRequestTxn(TxnRequest.newBuilder().addCompare(isAtFront).addFailure(delete))
+                .build();
+        Command.Builder command = Command.newBuilder()
+                .setTxn(TxnRequest.newBuilder()
+                        .addCompare(isUnchanged)
+                        .addSuccess(joined.getVersion() == 1 ? delete : deleteUnlessAtFront));
+        Callbacks.whenDone(backend.writeAsServer(command, TxnResponse.parser()), (response, failure) -> {
             if (failure != null) {
                 LOG.debug("a contender stays in its queue until its lease expires", failure);
             }
@@ -177,11 +213,10 @@ final class Contenders {
     }
 
     /** Deletes a contender's key, unless it has been deleted and created again. */
-    CompletableFuture<TxnResponse> release(LeaderKey own) {
+    CompletableFuture<TxnResponse> release(LeaderKey own, Call<?> call) {
         TxnRequest request = ifCreatedAt(own.getKey(), own.getRev())
-                .addSuccess(RequestOp.newBuilder()
-                        .setRequestDeleteRange(DeleteRangeRequest.newBuilder().setKey(own.getKey())))
+                .addSuccess(delete(own.getKey()))
                 .build();
-        return backend.txn(request, Budget.UNLIMITED);
+        return backend.txn(request, call);
     }
 }

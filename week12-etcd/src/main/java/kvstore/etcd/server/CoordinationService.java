@@ -70,7 +70,7 @@ final class CoordinationService {
         methods.unary(
                 ElectionGrpc.getResignMethod(),
                 (request, call) -> contenders
-                        .release(authorized(request.getLeader(), call))
+                        .release(authorized(request.getLeader(), call), call)
                         .thenApply(done -> ResignResponse.newBuilder()
                                 .setHeader(done.getHeader())
                                 .build()));
@@ -81,7 +81,7 @@ final class CoordinationService {
         call.permissions().checkWrite(KeySpan.only(request.getKey()));
         Command.Builder delete = Command.newBuilder()
                 .setDeleteRange(DeleteRangeRequest.newBuilder().setKey(request.getKey()));
-        return backend.write(delete, DeleteRangeResponse.parser())
+        return backend.write(delete, DeleteRangeResponse.parser(), call)
                 .thenApply(deleted -> UnlockResponse.newBuilder()
                         .setHeader(deleted.getHeader())
                         .build());
@@ -104,7 +104,7 @@ final class CoordinationService {
         TxnRequest txn = Contenders.ifCreatedAt(leader.getKey(), leader.getRev())
                 .addSuccess(RequestOp.newBuilder().setRequestPut(put))
                 .build();
-        return backend.txn(txn, call.budget()).thenApply(response -> {
+        return backend.txn(txn, call).thenApply(response -> {
             if (!response.getSucceeded()) {
                 throw new EtcdException(Status.Code.UNKNOWN, "election: not leader");
             }

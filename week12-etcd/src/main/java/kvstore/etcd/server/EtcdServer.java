@@ -57,7 +57,7 @@ public final class EtcdServer implements Closeable {
         ExtensionHost host = node.extension();
         Identity identity = new Identity(clusterNode.status(), host::term);
         CallMemory memory = new CallMemory(heapBytes / 4, System::nanoTime);
-        this.backend = new Backend(host);
+        this.backend = new Backend(host, node::knowsSettings);
         WatchHub hub = new WatchHub(backend, this::dispatchWatches, heapBytes / 8);
         this.dispatcher = new Dispatcher(
                 supervision, identity, memory, () -> host.leader().isPresent(), node::hasRecentSettings);
@@ -118,7 +118,7 @@ public final class EtcdServer implements Closeable {
         }
         CompactionRequest.Builder request = CompactionRequest.newBuilder().setRevision(revision.getAsLong());
         try {
-            backend.write(Command.newBuilder().setCompact(request), CompactionResponse.parser())
+            backend.writeAsServer(Command.newBuilder().setCompact(request), CompactionResponse.parser())
                     .join();
         } catch (CompletionException e) {
             boolean wasDoneByAnother =

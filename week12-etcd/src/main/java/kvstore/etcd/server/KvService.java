@@ -24,19 +24,19 @@ final class KvService {
         });
         methods.unary(KVGrpc.getPutMethod(), (request, call) -> {
             call.permissions().checkWrite(KeySpan.only(request.getKey()));
-            return backend.write(Command.newBuilder().setPut(request), PutResponse.parser());
+            return backend.write(Command.newBuilder().setPut(request), PutResponse.parser(), call);
         });
         methods.unary(KVGrpc.getDeleteRangeMethod(), (request, call) -> {
             call.permissions().checkWrite(new KeySpan(request.getKey(), request.getRangeEnd()));
-            return backend.write(Command.newBuilder().setDeleteRange(request), DeleteRangeResponse.parser());
+            return backend.write(Command.newBuilder().setDeleteRange(request), DeleteRangeResponse.parser(), call);
         });
         methods.unary(KVGrpc.getTxnMethod(), (request, call) -> {
             call.permissions().check(request);
-            return backend.txn(request, call.budget());
+            return backend.txn(request, call);
         });
         methods.unary(KVGrpc.getCompactMethod(), (request, call) -> {
             call.permissions().checkWrite(KeySpan.ALL); // it discards the history of every key
-            return backend.write(Command.newBuilder().setCompact(request), CompactionResponse.parser());
+            return backend.write(Command.newBuilder().setCompact(request), CompactionResponse.parser(), call);
         });
     }
 }

@@ -25,19 +25,21 @@ final class LeaseService {
     void addTo(Dispatcher methods) {
         methods.unary(LeaseGrpc.getLeaseGrantMethod(), (request, call) -> {
             call.permissions().checkWritesAnyKey();
-            return backend.grant(request);
+            return backend.grant(request, call);
         });
         methods.unary(
                 LeaseGrpc.getLeaseRevokeMethod(),
                 (request, call) -> backend.write(
                         call.permissions().restrict(Command.newBuilder().setRevoke(request), true),
-                        LeaseRevokeResponse.parser()));
+                        LeaseRevokeResponse.parser(),
+                        call));
         // Only the leader knows the group's current time, so this read goes through the log.
         methods.unary(
                 LeaseGrpc.getLeaseTimeToLiveMethod(),
                 (request, call) -> backend.write(
                         call.permissions().restrict(Command.newBuilder().setTimeToLive(request), false),
-                        LeaseTimeToLiveResponse.parser()));
+                        LeaseTimeToLiveResponse.parser(),
+                        call));
         methods.unary(LeaseGrpc.getLeaseLeasesMethod(), (request, call) -> {
             call.checkRead(KeySpan.ALL);
             return backend.read(true, call.budget(), keys -> new Leases(keys).list());
@@ -61,7 +63,7 @@ final class LeaseService {
             isRequested = false;
             call.permissions().checkWritesAnyKey();
             CompletableFuture<LeaseKeepAliveResponse> renewal =
-                    backend.write(Command.newBuilder().setKeepAlive(request), LeaseKeepAliveResponse.parser());
+                    backend.write(Command.newBuilder().setKeepAlive(request), LeaseKeepAliveResponse.parser(), call);
             inFlight.add(renewal);
             call.when(renewal, response -> onReady());
             call.execute(this::onReady);

@@ -1,5 +1,6 @@
 package kvstore.etcd.server;
 
+import com.google.protobuf.ByteString;
 import java.util.List;
 import kvstore.KeyRange;
 import kvstore.etcd.mvcc.EtcdError;
@@ -20,6 +21,10 @@ record Permissions(Rights rights) {
 
     void checkWrite(KeySpan span) {
         require(rights.isAdmin() || rights.mayWrite(rangeOf(span)));
+    }
+
+    boolean writesAllKeys() {
+        return rights.isAdmin() || rights.writes().contains(ByteString.EMPTY);
     }
 
     /** Leases take space in the log, so only a user who may write some key may grant or renew one. */
@@ -69,7 +74,7 @@ record Permissions(Rights rights) {
         return span.toKeyRange();
     }
 
-    private static void require(boolean allowed) {
+    static void require(boolean allowed) {
         if (!allowed) {
             throw EtcdError.PERMISSION_DENIED.exception();
         }

@@ -10,9 +10,12 @@ import static kvstore.etcd.testing.Requests.revoke;
 import static kvstore.etcd.testing.Requests.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v1.CommandResult;
@@ -34,6 +37,25 @@ class LeaseTest {
         replica.tick(1);
 
         assertThat(describe(replica.events(4))).containsExactly("4: a deleted (was 1)", "4: b deleted (was 1)");
+    }
+
+    @Test
+    void everyKeyOfALeaseMustHaveAPermittedPrefix() throws Exception {
+        replica.apply(grant(1, 10), grant(2, 10), put("z", "").setLease(2));
+        for (String key : List.of("a1", "a2", "b", "c1")) {
+            replica.apply(put(key, "").setLease(1));
+        }
+
+        assertThat(hasOnlyKeysUnder("c", "a1", "a", "b")).isTrue();
+        assertThat(hasOnlyKeysUnder("")).isTrue();
+        assertThat(hasOnlyKeysUnder("a", "c")).isFalse();
+        assertThat(hasOnlyKeysUnder("a", "b")).isFalse();
+    }
+
+    private boolean hasOnlyKeysUnder(String... prefixes) throws Exception {
+        List<ByteString> permitted =
+                Stream.of(prefixes).map(ByteString::copyFromUtf8).toList();
+        return replica.read(Budget.UNLIMITED, keys -> new Leases(keys).haveOnlyKeysUnder(Set.of(1L), permitted));
     }
 
     @Test

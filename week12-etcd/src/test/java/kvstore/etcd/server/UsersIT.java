@@ -7,6 +7,8 @@ import static kvstore.etcd.testing.Requests.compare;
 import static kvstore.etcd.testing.Requests.delete;
 import static kvstore.etcd.testing.Requests.get;
 import static kvstore.etcd.testing.Requests.grant;
+import static kvstore.etcd.testing.Requests.keepAlive;
+import static kvstore.etcd.testing.Requests.lock;
 import static kvstore.etcd.testing.Requests.op;
 import static kvstore.etcd.testing.Requests.put;
 import static kvstore.etcd.testing.Requests.revoke;
@@ -126,6 +128,19 @@ class UsersIT {
         try (EtcdClient bob = withCertificate(ownKeys("bob"))) {
             assertDenied(bob, revoke(5));
             assertDenied(bob, LeaseTimeToLiveRequest.newBuilder().setID(5).setKeys(true));
+        }
+    }
+
+    @Test
+    void leaseWithTheKeysOfAnotherUserCannotBeRenewedOrAttachedTo() throws Exception {
+        try (EtcdClient eve = withCertificate(ownKeys("eve"))) {
+            eve.call(grant(6, 600), put("eve/1", "x").setLease(6), lock("eve/job", 6), keepAlive(6));
+            cluster.leader().client().call(put("shared/lock", "x").setLease(6));
+
+            assertDenied(eve, keepAlive(6));
+            assertDenied(eve, put("eve/2", "x").setLease(6));
+            assertDenied(eve, txn().addFailure(op(txn(put("eve/2", "x").setLease(6)))));
+            assertDenied(eve, lock("eve/other", 6));
         }
     }
 

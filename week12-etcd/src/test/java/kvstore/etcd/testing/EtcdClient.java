@@ -102,11 +102,19 @@ public final class EtcdClient implements Closeable {
                 request);
     }
 
+    /** Makes a call, and gives up at a deadline. */
+    public Message callWithin(long millis, Message.Builder builder) {
+        Message request = builder.build();
+        return ClientCalls.blockingUnaryCall(
+                channel,
+                methodFor(request),
+                CallOptions.DEFAULT.withDeadlineAfter(millis, TimeUnit.MILLISECONDS),
+                request);
+    }
+
     /** Makes the calls one after the other, and returns the last response. */
     public Message call(Message.Builder first, Message.Builder... more) {
-        Message request = first.build();
-        Message response = ClientCalls.blockingUnaryCall(
-                channel, methodFor(request), CallOptions.DEFAULT.withDeadlineAfter(5, TimeUnit.MINUTES), request);
+        Message response = callWithin(TimeUnit.MINUTES.toMillis(5), first);
         for (Message.Builder next : more) {
             response = call(next);
         }

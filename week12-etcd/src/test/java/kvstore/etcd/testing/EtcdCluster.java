@@ -2,14 +2,17 @@ package kvstore.etcd.testing;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.Stream;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
@@ -34,7 +37,7 @@ public final class EtcdCluster implements Closeable {
     private final Path directory;
     private final Encryption encryption;
     private final ClusterTiming timing;
-    private final Map<String, Running> running = new TreeMap<>();
+    private final Map<String, Running> running = new ConcurrentSkipListMap<>();
     private volatile long freeBytes = DISK_BYTES;
 
     /** One node, with a client that has the node's own credentials. */
@@ -120,6 +123,48 @@ public final class EtcdCluster implements Closeable {
 
     public void stop(String name) throws IOException {
         Objects.requireNonNull(running.remove(name), name).close();
+    }
+
+    /**
+     * Restarts a node with the files that {@code kill -9} would leave, so without its memtables. The node stays {@linkplain
+     * #isolate isolated}.
+     */
+    public Running crashAndRestart(Running node) throws IOException {
+        String name = NodeName.of(node.node.status().getNode());
+        isolate(node, true);
+        node.server.close();
+        Path home = directory.resolve(name);
+        Map<Path, byte[]> image = new HashMap<>();
+        for (Path file : storeFiles(home)) {
+            image.put(file, Files.readAllBytes(file));
+        }
+        stop(name);
+        for (Path file : storeFiles(home)) {
+            if (!image.containsKey(file)) {
+                Files.delete(file);
+            }
+        }
+        for (Map.Entry<Path, byte[]> file : image.entrySet()) {
+            Files.write(file.getKey(), file.getValue());
+        }
+        start(name);
+        return node(name);
+    }
+
+    /** Returns the files of a node's store. Its Raft log is always durable, and needs no copy. */
+    private static List<Path> storeFiles(Path home) throws IOException {
+        try (Stream<Path> files = Files.walk(home)) {
+            return files.filter(file -> file.endsWith("state-1/" + file.getFileName()))
+                    .toList();
+        }
+    }
+
+    /** Flushes a node's memtables by restarting it. */
+    public void flush(Running node) throws Exception {
+        String name = NodeName.of(node.node.status().getNode());
+        stop(name);
+        start(name);
+        awaitReady();
     }
 
     public void fillDisks() {

@@ -14,6 +14,7 @@ import kvstore.etcd.v3.Event;
 import kvstore.etcd.v3.LeaseGrantRequest;
 import kvstore.etcd.v3.LeaseKeepAliveRequest;
 import kvstore.etcd.v3.LeaseRevokeRequest;
+import kvstore.etcd.v3.LockRequest;
 import kvstore.etcd.v3.PutRequest;
 import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.RangeResponse;
@@ -103,6 +104,10 @@ public final class Requests {
 
     public static LeaseKeepAliveRequest.Builder keepAlive(long id) {
         return LeaseKeepAliveRequest.newBuilder().setID(id);
+    }
+
+    public static LockRequest.Builder lock(String name, long lease) {
+        return LockRequest.newBuilder().setName(bytes(name)).setLease(lease);
     }
 
     /** Describes key-value pairs, such as {@code a=1}. */

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.cluster.contacts.ClusterTiming;
@@ -68,6 +69,15 @@ public final class ExtensionHost {
      * @param addsData whether to reject the command when the disks are full
      */
     public CompletableFuture<ByteString> propose(ByteString command, boolean addsData) {
+        return propose(command, addsData, () -> false);
+    }
+
+    /**
+     * As {@link #propose(ByteString, boolean)}, for a caller that may give up.
+     *
+     * @param isAbandoned tested after a wait for the leader; if true, the command is not proposed
+     */
+    public CompletableFuture<ByteString> propose(ByteString command, boolean addsData, BooleanSupplier isAbandoned) {
         Write.Builder write = Write.newBuilder()
                 .addChanges(Change.newBuilder()
                         .setKind(Change.Kind.EXTENSION)
@@ -77,7 +87,10 @@ public final class ExtensionHost {
         CompletableFuture<Reply> reply = isLeaderLost()
                 ? readIndexes
                         .join()
-                        .thenCompose(reached -> send(Request.newBuilder().setWrite(write)))
+                        .thenCompose(reached -> isAbandoned.getAsBoolean()
+                                ? CompletableFuture.failedFuture(
+                                        new RefusedException(Reason.UNAVAILABLE, "request canceled"))
+                                : send(Request.newBuilder().setWrite(write)))
                 : send(Request.newBuilder().setWrite(write));
         return reply.thenApply(applied -> {
             acknowledged.accumulateAndGet(applied.getLogIndex(), Math::max);
