@@ -840,6 +840,13 @@
         <module>benchmarks/peers</module>
       </modules>
     </profile>
+    <!-- The controlled thread schedules, which need Fray and a second JDK. See docs/labs/schedules.md. -->
+    <profile>
+      <id>schedules</id>
+      <modules>
+        <module>integration-tests/schedules</module>
+      </modules>
+    </profile>
     <!-- Runs soak experiments instead of the tests, for -Dsoak.minutes. See docs/labs/soak.md. -->
     <profile>
       <id>soak</id>

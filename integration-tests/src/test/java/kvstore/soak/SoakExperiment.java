@@ -67,7 +67,6 @@ record SoakExperiment(String name, Trial trial) {
                 test("closing", "threads.CloseIT", Map.of("times beside", "closings beside threads")),
                 test("interrupts", "threads.InterruptIT", Map.of("interrupts", "interrupts")),
                 test("resources", "threads.ResourcesIT", Map.of("times; no", "openings with nothing left")),
-                test("lincheck", "threads.LincheckIT", Map.of("runs of", "runs of Lincheck")),
                 test("full heaps", "realworld.MemoryIT", Map.of("are there", "writes there after a full heap")),
                 new SoakExperiment("kills of processes", RealWorld::kills),
                 test(

@@ -30,7 +30,7 @@ final class AdaptiveYield {
 
     @SuppressWarnings("ThreadPriorityCheck") // yields to the threads it waits for; affects only performance
     AdaptiveYield() {
-        this(System::nanoTime, Thread::yield);
+        this(() -> System.nanoTime(), Thread::yield); // controlled schedules cannot intercept System::nanoTime
     }
 
     /** @param clock a nanosecond clock with an arbitrary origin */

@@ -1,4 +1,4 @@
-package kvstore.threads;
+package kvstore.lab.bugs;
 
 import static kvstore.lab.Entries.bytes;
 import static kvstore.lab.Entries.text;
@@ -22,7 +22,7 @@ import kvstore.codec.OperationCursor;
 import org.jspecify.annotations.Nullable;
 
 /** Stores with a planted race, each of a kind that real stores have had. None is visible to a single thread. */
-enum PlantedRace implements UnaryOperator<KeyValueStore> {
+public enum PlantedRace implements UnaryOperator<KeyValueStore> {
     /** Each operation of a batch is committed separately. */
     TORN_BATCH {
         @Override
@@ -136,14 +136,14 @@ enum PlantedRace implements UnaryOperator<KeyValueStore> {
         }
     },
 
-    /** The two halves of a scan read at different points in time. */
+    /** A scan reads the keys before {@code k4} and the other keys at different points in time. */
     SCAN_OF_TWO_MOMENTS {
         @Override
         public KeyValueStore apply(KeyValueStore real) {
             return new ForwardingStore(real) {
                 @Override
                 public Cursor scan(KeyRange range) throws IOException {
-                    byte[] middle = bytes(RandomCalls.KEYS.get(RandomCalls.KEYS.size() / 2));
+                    byte[] middle = bytes("k4");
                     Cursor first = store.scan(KeyRange.of(range.from(), middle));
                     giveOthersTime();
                     return new TwoCursors(first, store.scan(KeyRange.of(middle, range.to())));

@@ -1,0 +1,51 @@
+package kvstore.schedules;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import kvstore.CompactionStrategy;
+import kvstore.Durability;
+import kvstore.KeyValueStore;
+import kvstore.StorageEngine;
+import kvstore.StoreOptions;
+import kvstore.io.sim.SimulatedDisk;
+import kvstore.schedules.CallHistory.Effect;
+
+/** The engine and the options that a trial tests, with its simulated disk and clock. */
+record Subject(StorageEngine engine, StoreOptions options, SimulatedDisk disk, TickClock clock) {
+    private static final List<StorageEngine> ENGINES = StorageEngine.all();
+
+    static Subject random(SplittableRandom random) {
+        SimulatedDisk disk = new SimulatedDisk();
+        TickClock clock = new TickClock();
+        StoreOptions options = StoreOptions.defaults()
+                .withDisk(disk)
+                .withTimeSource(clock)
+                .withMemtableBytes(Trial.MEMTABLE_BYTES)
+                .withDurability(Durability.values()[random.nextInt(Durability.values().length)])
+                .withCompaction(CompactionStrategy.values()[random.nextInt(CompactionStrategy.values().length)]);
+        return new Subject(ENGINES.get(random.nextInt(ENGINES.size())), options, disk, clock);
+    }
+
+    boolean compacts() {
+        return engine.name().equals("leveled");
+    }
+
+    /** Reads a checkpoint or a closed store after all TTLs have elapsed. */
+    Effect contentsOf(Path directory) throws IOException {
+        TickClock later = new TickClock();
+        later.sleep(Value.NEVER);
+        try (KeyValueStore store = engine.open(directory, options.withTimeSource(later))) {
+            Map<String, Value> found = Client.scan(store, false);
+            return Effect.read(
+                    found.toString(), model -> model.liveAt(Value.NEVER).equals(found));
+        }
+    }
+
+    @Override
+    public String toString() {
+        return "engine " + engine.name() + ", durability " + options.durability();
+    }
+}
