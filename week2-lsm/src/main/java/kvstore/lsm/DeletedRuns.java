@@ -117,7 +117,7 @@ final class DeletedRuns {
             Run run = runs[index];
             List<Run> parts = run.splits().incrementAndGet() > MAX_SPLITS
                     ? List.of()
-                    : List.of(run.part(START, key), run.part(Arrays.copyOf(key, key.length + 1), END));
+                    : List.of(run.part(START, key), run.part(successor(key), END));
             replace(index, index + 1, parts);
             evict();
         }
@@ -242,6 +242,11 @@ final class DeletedRuns {
             }
         }
         return low;
+    }
+
+    /** Returns the smallest key after the given one. */
+    static byte[] successor(byte[] key) {
+        return Arrays.copyOf(key, key.length + 1);
     }
 
     private static int compare(byte[] one, byte[] other) {

@@ -62,7 +62,7 @@ final class LsmCursor implements Cursor {
 
     private boolean firstLive(RunSkippingCursor start) throws IOException {
         boolean found = nextLive();
-        entries = start.finish();
+        entries = start.finish(found);
         return found;
     }
 

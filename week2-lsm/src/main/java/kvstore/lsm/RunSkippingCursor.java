@@ -25,8 +25,8 @@ final class RunSkippingCursor extends EntryCursor {
     private EntryCursor entries;
     private long tombstones;
 
-    /** The part of the range up to the last lookup. It ends at a tombstone, so appends to a queue stay outside it. */
-    private @Nullable KeyRange empty;
+    /** The part of the range up to the last lookup. */
+    private @Nullable KeyRange visited;
 
     RunSkippingCursor(LsmReadPoint point, KeyRange range, boolean descending, DeletedRuns runs) {
         this.point = point;
@@ -50,11 +50,10 @@ final class RunSkippingCursor extends EntryCursor {
 
     /** Seeks past the run that contains the current tombstone. Returns {@code false} if there is no such run. */
     private boolean seekPastRun() throws IOException {
-        int offset = entries.keyOffset();
-        byte[] key = Arrays.copyOfRange(entries.keyArray(), offset, offset + entries.keyLength());
-        KeyRange upToKey = KeyRange.of(range.from(), Arrays.copyOf(key, key.length + 1));
+        byte[] key = key();
+        KeyRange upToKey = KeyRange.of(range.from(), DeletedRuns.successor(key));
         KeyRange fromKey = KeyRange.of(key, range.to());
-        empty = descending ? fromKey : upToKey;
+        visited = descending ? fromKey : upToKey;
         KeyRange remaining = descending ? upToKey : fromKey;
         KeyRange trimmed = runs.trim(remaining, descending, version);
         if (trimmed.equals(remaining)) {
@@ -66,12 +65,24 @@ final class RunSkippingCursor extends EntryCursor {
         return true;
     }
 
-    /** Reports the tombstones, and returns the underlying cursor, which the caller uses and closes from now on. */
-    EntryCursor finish() {
-        if (empty != null && tombstones >= MIN_TOMBSTONES) {
-            runs.scanned(empty, version);
+    /**
+     * Reports the tombstones, and returns the underlying cursor, which the caller uses and closes from now on.
+     *
+     * @param onLiveEntry if false, the run ends at a tombstone, so that appends to an empty queue do not split it
+     */
+    EntryCursor finish(boolean onLiveEntry) {
+        if (visited != null && tombstones >= MIN_TOMBSTONES) {
+            runs.scanned(onLiveEntry ? rangeBefore(key()) : visited, version);
         }
         return entries;
+    }
+
+    private KeyRange rangeBefore(byte[] key) {
+        return descending ? KeyRange.of(DeletedRuns.successor(key), range.to()) : KeyRange.of(range.from(), key);
+    }
+
+    private byte[] key() {
+        return Arrays.copyOfRange(entries.keyArray(), entries.keyOffset(), entries.keyOffset() + entries.keyLength());
     }
 
     @Override
