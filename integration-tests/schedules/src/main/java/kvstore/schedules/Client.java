@@ -148,7 +148,7 @@ final class Client {
     private Map<String, Value> get(Reader reader, List<String> wanted) throws IOException {
         Map<String, Value> found = new TreeMap<>();
         for (String key : wanted) {
-            Optional<byte[]> value = random.nextBoolean()
+            Optional<byte[]> value = random.nextInt(4) > 0
                     ? Optional.ofNullable(reader.get(bytes(key)))
                     : Optional.ofNullable(reader.find(bytes(key))).map(Entry::value);
             value.ifPresent(bytes -> found.put(key, Value.decode(bytes)));

@@ -130,7 +130,7 @@ final class FrayJvm {
                     if (++passed % 10_000 == 0) {
                         System.out.println("  " + passed + " of " + count);
                     }
-                } else {
+                } else if (!line.isEmpty() && !line.contains("[INFO]: Run finished")) {
                     report.append(line).append('\n');
                 }
             }

@@ -27,7 +27,7 @@ import java.util.Locale;
  */
 enum Scenario {
     READS(
-            4,
+            2,
             List.of(GET, GET, SCAN, SCAN_REVERSE, SNAPSHOT),
             List.of(GET, PUT, DELETE, BATCH),
             List.of(PUT, BATCH, FLUSH, SCAN)),
@@ -71,7 +71,7 @@ enum Scenario {
     }
 
     List<String> keys() {
-        return List.of("k2", "k3", "k4", "k5").subList(0, keys);
+        return List.of("k3", "k4", "k5", "k6").subList(0, keys);
     }
 
     List<List<Operation>> threads() {

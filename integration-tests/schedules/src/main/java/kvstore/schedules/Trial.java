@@ -113,7 +113,7 @@ final class Trial {
         if (scenario == Scenario.QUEUE) {
             WriteBatch tombstones = new WriteBatch();
             for (int i = 0; i < TOMBSTONES; i++) {
-                tombstones.delete(bytes("k" + (1 + i % 3) + "-" + i));
+                tombstones.delete(bytes("k" + (2 + i % 3) + "-" + i));
             }
             store.write(tombstones);
         } else if (scenario == Scenario.TTL || scenario == Scenario.WATCH) {
@@ -163,6 +163,7 @@ final class Trial {
         } catch (InterruptedException e) {
             throw new IOException("interrupted while the threads were running", e);
         }
+        call(client(store), Operation.GET, history);
     }
 
     private Client client(KeyValueStore store) {
