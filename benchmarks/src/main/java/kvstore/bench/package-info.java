@@ -3,6 +3,8 @@
  * is {@link kvstore.bench.BenchCommand}. The benchmarks are in {@code sidebyside}, {@code growth} and {@code memory}.
  * They share the packages {@code workload}, {@code process}, {@code report} and {@code plot} with {@code compare},
  * which implements {@code kv compare}.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.bench;

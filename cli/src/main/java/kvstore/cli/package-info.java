@@ -5,6 +5,8 @@
  * failure to a one-line message and an exit status.
  *
  * <p><b>Threads.</b> A command runs on the calling thread.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cli;

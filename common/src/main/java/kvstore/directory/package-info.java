@@ -3,6 +3,8 @@
  * creation.
  *
  * <p><b>Threads.</b> A {@link kvstore.directory.DataDirectory} may be used from any thread.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.directory;

@@ -6,6 +6,8 @@
  *
  * <p><b>Threads.</b> {@link kvstore.fields.Field}, {@link kvstore.fields.FixedLayout} and {@link
  * kvstore.fields.Verdict} are immutable. The other classes are not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.fields;

@@ -5,6 +5,8 @@
  *
  * <p><b>Threads.</b> Each recorder is confined to one thread. Use the other classes from one thread at a time, after
  * recording has finished.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.linearizable;

@@ -3,6 +3,8 @@
  * laboratories and benchmarks. {@link kvstore.course.CourseCommands} registers them.
  *
  * <p><b>Threads.</b> One per command.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.course;

@@ -4,6 +4,8 @@
  * generates the writes, {@link kvstore.lab.CommitHistory} tracks which commits may and must survive, and {@link
  * kvstore.lab.BrokenPromise} reports the violation of a {@link kvstore.lab.Promise}. Engines are discovered through
  * {@link kvstore.StorageEngine}, so new engines are covered automatically.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.lab;

@@ -6,6 +6,8 @@
  * included: images unchanged, and source files as pages with line numbers.
  *
  * <p><b>Threads.</b> Not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.site;

@@ -5,6 +5,8 @@
  *
  * <p><b>Threads.</b> Reads are lock-free. Writes go through the {@link kvstore.wal.Committer}, so only one thread at a
  * time modifies the map.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.map;

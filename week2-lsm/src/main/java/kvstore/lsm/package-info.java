@@ -7,6 +7,8 @@
  * <p><b>Threads.</b> Reads are lock-free: they use an immutable view that is replaced atomically. One writer at a time,
  * the leader of the {@link kvstore.wal.Committer}, modifies the active memtable and creates new memtables. One
  * background thread flushes.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.lsm;

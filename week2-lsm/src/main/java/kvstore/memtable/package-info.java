@@ -11,6 +11,8 @@
  * <p><b>Threads.</b> Any number of threads may read and write a memtable concurrently. Readers take no lock and never
  * block. Writers synchronize by compare-and-set, and block only while another writer opens a new arena chunk. Cursors
  * are not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.memtable;

@@ -3,6 +3,8 @@
  * such cursors in which the newest entry of a key shadows the older ones.
  *
  * <p><b>Threads.</b> Cursors are not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.sorted;

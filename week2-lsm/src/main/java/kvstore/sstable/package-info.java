@@ -11,6 +11,8 @@
  *
  * <p><b>Errors.</b> Invalid data causes a {@link kvstore.CorruptionException} with the file and offset before any of
  * that data is returned. Any other {@link java.io.IOException} comes from the disk.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.sstable;

@@ -6,6 +6,8 @@
  * CompactionJob}, which executes one. The strategies that select the inputs are in {@link kvstore.compaction}.
  *
  * <p><b>Threads.</b> The callers' threads, week 2's flush thread, and one compaction thread.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.leveled;

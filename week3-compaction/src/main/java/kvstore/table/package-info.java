@@ -16,6 +16,8 @@
  *
  * <p><b>Errors.</b> Invalid data is never returned: it causes a {@link kvstore.CorruptionException} with the file and
  * offset. Any other {@link java.io.IOException} comes from the disk.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.table;

@@ -6,6 +6,8 @@
  * collects a {@link kvstore.bench.compare.ComparisonResult}, from which the tables, verdicts and pages are rendered.
  *
  * <p><b>Threads.</b> A model is shared by the threads of a workload. All other classes are not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.bench.compare;

@@ -1,4 +1,8 @@
-/** The benchmark for data that do not fit in memory: {@code benchmarks/run disk}. */
+/**
+ * The benchmark for data that do not fit in memory: {@code benchmarks/run disk}.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
+ */
 @NullMarked
 package kvstore.bench.disk;
 

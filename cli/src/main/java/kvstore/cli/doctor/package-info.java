@@ -5,6 +5,8 @@
  * separate from evaluation, so that tests can simulate any machine.
  *
  * <p><b>Threads.</b> Not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cli.doctor;

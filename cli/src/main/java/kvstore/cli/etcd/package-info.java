@@ -1,5 +1,7 @@
 /**
  * {@code kv etcd}: enables the etcd API, and imports a running etcd.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cli.etcd;

@@ -5,6 +5,8 @@
  * is in the package of that format's reader.
  *
  * <p><b>Threads.</b> Not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cli.inspect;

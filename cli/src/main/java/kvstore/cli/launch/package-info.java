@@ -1,4 +1,8 @@
-/** Launcher support, mainly for the work that {@code kv.cmd} cannot do in Windows batch syntax. */
+/**
+ * Launcher support, mainly for the work that {@code kv.cmd} cannot do in Windows batch syntax.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
+ */
 @NullMarked
 package kvstore.cli.launch;
 

@@ -1,4 +1,8 @@
-/** Process management: inspecting the state of processes, and terminating process trees. */
+/**
+ * Process management: inspecting the state of processes, and terminating process trees.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
+ */
 @NullMarked
 package kvstore.cli.process;
 

@@ -6,6 +6,8 @@
  * round-trips byte for byte.
  *
  * <p><b>Threads.</b> Not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cli.shell;

@@ -4,6 +4,8 @@
  * lets Ctrl-C cancel a shell command.
  *
  * <p><b>Threads.</b> The stores are thread-safe, as {@link kvstore.KeyValueStore} requires.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cli.store;

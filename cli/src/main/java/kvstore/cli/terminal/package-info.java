@@ -5,6 +5,8 @@
  *
  * <p><b>Threads.</b> Not thread-safe, except for the stateless {@link kvstore.cli.terminal.Escaping}, {@link
  * kvstore.cli.terminal.ByteSize}, {@link kvstore.cli.terminal.Suggestion} and {@link kvstore.cli.terminal.Utf8}.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cli.terminal;

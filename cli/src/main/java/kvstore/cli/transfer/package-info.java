@@ -4,6 +4,8 @@
  * kvstore.cli.transfer.TabLine} write, and {@link kvstore.cli.transfer.Importer} writes the entries to a store.
  *
  * <p><b>Threads.</b> Not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cli.transfer;

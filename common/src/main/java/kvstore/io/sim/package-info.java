@@ -7,6 +7,8 @@
  * kvstore.io.sim.Fault}s make operations fail.
  *
  * <p><b>Threads.</b> Disks are thread-safe; histories and states are immutable.
+ *
+ * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
  */
 @NullMarked
 package kvstore.io.sim;

@@ -6,6 +6,8 @@
  * kvstore.course.gym.Call} pairs a request with its response, {@link kvstore.course.gym.Workload} generates and checks
  * requests, and {@link kvstore.course.gym.Failure} describes an error. Package {@code workload} contains the workloads,
  * {@code service} the services available to nodes, and {@code run} the cluster, the network and fault injection.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.course.gym;

@@ -7,6 +7,8 @@
  * kvstore.course.learn.TestRun} runs tests in a forked JVM.
  *
  * <p><b>Threads.</b> Not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.course.learn;

@@ -5,6 +5,8 @@
  * operations. The session samples their state a few times a second for the page or the terminal to display.
  *
  * <p>{@link kvstore.course.live.ClusterView} shows a running cluster instead, for {@code kv view --connect}.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.course.live;

@@ -5,6 +5,8 @@
  * one of the module's tests.
  *
  * <p><b>Threads.</b> Not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.lab.bugs;

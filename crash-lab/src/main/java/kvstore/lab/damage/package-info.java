@@ -5,6 +5,8 @@
  * assigns a {@link kvstore.lab.damage.Verdict}.
  *
  * <p><b>Threads.</b> Not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.lab.damage;

@@ -4,6 +4,8 @@
  * lists them.
  *
  * <p><b>Threads.</b> Not thread-safe. Experiments that test concurrency start their own threads.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.lab.experiments;

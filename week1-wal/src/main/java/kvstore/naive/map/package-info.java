@@ -1,4 +1,8 @@
-/** The deliberately unsafe log and map store of chapter 1.0. It is not an engine, and has no public types. */
+/**
+ * The deliberately unsafe log and map store of chapter 1.0. It is not an engine, and has no public types.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
+ */
 @NullMarked
 package kvstore.naive.map;
 

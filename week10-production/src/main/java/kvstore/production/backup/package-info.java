@@ -1,4 +1,8 @@
-/** Creates, verifies and restores backups of a running cluster. */
+/**
+ * Creates, verifies and restores backups of a running cluster.
+ *
+ * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
+ */
 @NullMarked
 package kvstore.production.backup;
 

@@ -1,5 +1,7 @@
 /**
  * Keeps a node from filling its disk.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.production.limits;

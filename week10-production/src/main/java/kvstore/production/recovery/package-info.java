@@ -1,4 +1,8 @@
-/** Disaster recovery for a cluster that has permanently lost its quorum. */
+/**
+ * Disaster recovery for a cluster that has permanently lost its quorum.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
+ */
 @NullMarked
 package kvstore.production.recovery;
 

@@ -1,4 +1,8 @@
-/** A client for the cluster's settings, which store users and limits. */
+/**
+ * A client for the cluster's settings, which store users and limits.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
+ */
 @NullMarked
 package kvstore.production.settings;
 

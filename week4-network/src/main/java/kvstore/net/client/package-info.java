@@ -4,6 +4,8 @@
  * requests over one stream.
  *
  * <p><b>Threads.</b> Any thread may make calls; a network thread completes the futures.
+ *
+ * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
  */
 @NullMarked
 package kvstore.net.client;

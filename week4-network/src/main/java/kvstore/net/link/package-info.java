@@ -8,6 +8,8 @@
  * from protocol messages.
  *
  * <p><b>Threads.</b> Any. A {@link kvstore.net.link.NetworkThread} must never block.
+ *
+ * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
  */
 @NullMarked
 package kvstore.net.link;

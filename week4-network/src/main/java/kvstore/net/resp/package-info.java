@@ -4,6 +4,8 @@
  * kvstore.net.resp.ReplyFields} dissect captured traffic for display.
  *
  * <p><b>Threads.</b> One at a time.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.net.resp;

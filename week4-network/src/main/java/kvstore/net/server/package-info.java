@@ -3,6 +3,8 @@
  * class handles each kind of call. These classes bound the server memory that a client can consume.
  *
  * <p><b>Threads.</b> A call is confined to the network thread of its connection.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.net.server;

@@ -5,6 +5,8 @@
  * kvstore.net.store.ServedTransactions} validates the commits of transactions.
  *
  * <p><b>Threads.</b> One writer at a time; concurrent readers.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.net.store;

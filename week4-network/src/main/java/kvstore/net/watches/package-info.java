@@ -3,6 +3,8 @@
  * events from the {@link kvstore.net.watches.RecentChanges} to clients.
  *
  * <p><b>Threads.</b> Writers never wait for a watcher.
+ *
+ * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
  */
 @NullMarked
 package kvstore.net.watches;

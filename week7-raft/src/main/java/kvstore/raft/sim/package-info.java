@@ -9,6 +9,8 @@
  * run.
  *
  * <p><b>Threads.</b> No class in this package is thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.raft.sim;

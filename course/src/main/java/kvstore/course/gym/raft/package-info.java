@@ -4,6 +4,8 @@
  * node events. The node itself is in {@link kvstore.course.raft.node}.
  *
  * <p><b>Threads.</b> All work runs on the calling thread. A second thread only reads the input.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.course.gym.raft;

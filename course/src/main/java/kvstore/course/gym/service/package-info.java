@@ -3,6 +3,8 @@
  * kvstore.course.gym.service.Service#all} creates them.
  *
  * <p><b>Threads.</b> Not thread-safe.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.course.gym.service;

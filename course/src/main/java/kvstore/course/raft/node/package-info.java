@@ -4,6 +4,8 @@
  * requests. {@link kvstore.course.raft.node.RaftCluster} starts and stops these processes.
  *
  * <p>This package is for teaching only. The production cluster is {@code kvstore.cluster}.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.course.raft.node;
