@@ -29,7 +29,7 @@ final class Documentation {
         return root;
     }
 
-    /** The README files of the project and its modules, and everything in {@code docs}. */
+    /** The README files of the project and its modules, the changelog, and everything in {@code docs}. */
     static List<Page> pages() throws IOException {
         List<Path> files = new ArrayList<>();
         try (Stream<Path> directories = Files.list(root())) {
@@ -39,6 +39,7 @@ final class Documentation {
                     .forEach(files::add);
         }
         files.add(root().resolve("README.md"));
+        files.add(root().resolve("CHANGELOG.md"));
         try (Stream<Path> below = Files.walk(root().resolve("docs"))) {
             below.filter(file -> file.toString().endsWith(".md")).forEach(files::add);
         }
