@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>0.3.0</version>
   </parent>
   <!-- Separate from week12-etcd because the code generator resolves test dependencies, and "mvn compile" does not build the test jar
        that week12-etcd uses. -->

@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.2.0-SNAPSHOT</version>
+    <version>0.3.0</version>
   </parent>
   <artifactId>week3-compaction</artifactId>
   <name>Week 3: compaction, filters, compression</name>
