@@ -73,6 +73,7 @@
               <includes>
                 <include>kvstore/cluster/node/FailingDisk.class</include>
                 <include>kvstore/cluster/node/TestCluster.class</include>
+                <include>kvstore/cluster/ratis/FollowerDisks*.class</include>
               </includes>
             </configuration>
           </execution>
