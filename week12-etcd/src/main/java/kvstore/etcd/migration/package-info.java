@@ -1,5 +1,7 @@
 /**
  * Imports the keys and leases of a running etcd into the first node of a new cluster.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.etcd.migration;

@@ -3,6 +3,8 @@
  * placement; a {@link kvstore.cluster.hosting.HostedGroup} is one replica with its log, store and service.
  *
  * <p><b>Threads.</b> Any thread may query. Each group has a thread for its periodic tasks.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cluster.hosting;

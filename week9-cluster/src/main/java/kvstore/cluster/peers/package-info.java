@@ -4,6 +4,8 @@
  * a snapshot of a store.
  *
  * <p><b>Threads.</b> May be called from any thread.
+ *
+ * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
  */
 @NullMarked
 package kvstore.cluster.peers;

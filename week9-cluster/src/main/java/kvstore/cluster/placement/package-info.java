@@ -3,6 +3,8 @@
  * at a time; {@link kvstore.cluster.placement.LeadershipTransfer} moves leadership off a node.
  *
  * <p><b>Threads.</b> May be called from any thread. The leader of the first group makes the decisions.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cluster.placement;

@@ -5,6 +5,8 @@
  * <p>Members exchange Ratis' own messages over plain TCP, through {@link kvstore.cluster.ratis.Transport}. A write
  * waits for replication, so every thread hand-off adds latency. Here the thread that sends an entry also reads the
  * response, which makes a single write about twice as fast as over gRPC.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
 package kvstore.cluster.ratis;

@@ -3,6 +3,8 @@
  * after {@link kvstore.cluster.requests.ClusterLimits} has rejected invalid keys and values.
  *
  * <p><b>Threads.</b> May be called from any thread; no method blocks.
+ *
+ * <p><b>Internal</b>, except for the types that {@code docs/api.md} lists.
  */
 @NullMarked
 package kvstore.cluster.requests;
