@@ -18,7 +18,6 @@ import kvstore.lab.BrokenPromise;
 import kvstore.lab.CrashScenario;
 import kvstore.lab.Entries;
 import kvstore.lab.Promise;
-import kvstore.lab.bugs.PlantedRace;
 import kvstore.realworld.NumberedBatches;
 import org.jspecify.annotations.Nullable;
 

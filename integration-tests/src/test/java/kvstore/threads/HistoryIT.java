@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kvstore.StorageEngine;
-import kvstore.lab.bugs.PlantedRace;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.DisplayName;

@@ -17,7 +17,7 @@ public record Anomaly(Type type, boolean realTime, List<String> evidence, List<T
         UNWRITTEN_VALUE("unwritten-value", "a read returned a value that no transaction wrote"),
         DUPLICATE("duplicate", "one append took effect twice"),
         INTERNAL("internal", "a read contradicts its own transaction"),
-        INCOMPATIBLE_ORDER("incompatible-order", "the appends to a key have no single order"),
+        INCOMPATIBLE_ORDER("incompatible-order", "no single order of the writes explains the reads"),
         G0("G0", "write cycle"),
         G1A("G1a", "aborted read"),
         G1B("G1b", "intermediate read"),
@@ -25,8 +25,7 @@ public record Anomaly(Type type, boolean realTime, List<String> evidence, List<T
         NON_REPEATABLE_READ("non-repeatable-read", "a transaction read two versions of a key"),
         LOST_UPDATE("lost-update", "two transactions updated the same version"),
         G_SINGLE("G-single", "a cycle with one anti-dependency, such as read skew or a stale read"),
-        G2("G2", "a cycle with several anti-dependencies, such as write skew"),
-        NO_ORDER("no-order", "no serial order explains the reads");
+        G2("G2", "a cycle with several anti-dependencies, such as write skew");
 
         private final String label;
         private final String meaning;

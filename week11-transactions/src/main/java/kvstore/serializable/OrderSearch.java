@@ -100,7 +100,7 @@ final class OrderSearch {
                 "One of " + names(blocked) + " must be next, but each read something else.");
         List<Transaction> named = new ArrayList<>(longest.order());
         named.addAll(blocked);
-        return new Anomaly(Anomaly.Type.NO_ORDER, true, evidence, named);
+        return new Anomaly(Anomaly.Type.INCOMPATIBLE_ORDER, true, evidence, named);
     }
 
     private static List<String> names(List<Transaction> transactions) {

@@ -45,7 +45,7 @@ class MixedWorkloadTest {
     void mixedWorkloadFindsAChangeThatValidationIgnores(Change ignored) throws IOException {
         assertThat(anomalies(ListAppendWorkload.mixed(""), Set.of(ignored)))
                 .map(Anomaly::type)
-                .containsExactly(Anomaly.Type.NO_ORDER);
+                .containsExactly(Anomaly.Type.INCOMPATIBLE_ORDER);
     }
 
     @Test

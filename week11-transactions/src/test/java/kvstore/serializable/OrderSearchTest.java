@@ -27,7 +27,7 @@ class OrderSearchTest {
         add(COMMITTED, 3, 5, read("y", 2L), new Delete("x"));
 
         assertThat(anomalies()).singleElement().hasToString("""
-                no-order-realtime: no serial order explains the reads
+                incompatible-order-realtime: no single order of the writes explains the reads
                   T1 (committed): append 1 to x, append 2 to y
                   T2 (committed): read x = [1], delete y
                   T3 (committed): read y = [2], delete x

@@ -14,7 +14,7 @@ public enum ConsistencyModel {
         ConsistencyModel weakest = switch (anomaly.type()) {
             case UNWRITTEN_VALUE, DUPLICATE, G0 -> READ_UNCOMMITTED;
             case INCOMPATIBLE_ORDER, G1A, G1B, G1C -> READ_COMMITTED;
-            case INTERNAL, NON_REPEATABLE_READ, LOST_UPDATE, G_SINGLE, G2, NO_ORDER -> SERIALIZABLE;
+            case INTERNAL, NON_REPEATABLE_READ, LOST_UPDATE, G_SINGLE, G2 -> SERIALIZABLE;
         };
         return compareTo(anomaly.realTime() ? STRICT_SERIALIZABLE : weakest) >= 0;
     }

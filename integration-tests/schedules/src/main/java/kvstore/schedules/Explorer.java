@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import kotlin.Unit;
 import kvstore.KeyValueStore;
-import kvstore.lab.bugs.PlantedRace;
+import kvstore.threads.PlantedRace;
 import org.jspecify.annotations.Nullable;
 import org.pastalab.fray.core.TestRunner;
 import org.pastalab.fray.core.command.Configuration;

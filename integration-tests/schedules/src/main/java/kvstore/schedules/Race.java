@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.Optional;
 import kvstore.lab.bugs.Bug;
 import kvstore.lab.bugs.Mutation;
-import kvstore.lab.bugs.PlantedRace;
+import kvstore.threads.PlantedRace;
 import kvstore.lab.bugs.SourceChange;
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package kvstore.lab.bugs;
+package kvstore.threads;
 
 import static kvstore.lab.Entries.bytes;
 import static kvstore.lab.Entries.text;
