@@ -91,8 +91,25 @@
 
   <build>
     <plugins>
-<!-- Shares one class with the stress tests, without building the program and all of its tests. -->
-<plugin><artifactId>maven-compiler-plugin</artifactId><executions><execution><id>default-compile</id><configuration><compileSourceRoots><root>${project.build.sourceDirectory}</root><root>${project.basedir}/../src/test/java</root></compileSourceRoots><includes><include>kvstore/schedules/*.java</include><include>kvstore/threads/PlantedRace.java</include></includes></configuration></execution></executions></plugin>
+      <!-- Shares one class with the stress tests, without building the program and all of its tests. -->
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.build.sourceDirectory}</root>
+                <root>${project.basedir}/../src/test/java</root>
+              </compileSourceRoots>
+              <includes>
+                <include>kvstore/schedules/*.java</include>
+                <include>kvstore/threads/PlantedRace.java</include>
+              </includes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

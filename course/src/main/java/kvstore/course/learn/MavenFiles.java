@@ -1,12 +1,16 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.codec.Html;
 
@@ -16,6 +20,7 @@ final class MavenFiles {
     static final String CONFIG = "-P!static-analysis\n";
 
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
+    private static final Pattern PARENT_VERSION = Pattern.compile("(?s)<parent>.*?<version>([^<]+)</version>");
     private static final String PARENT_ENDS = "</version>\n  </parent>\n";
     private static final String PLUGINS_BEGIN = "  <build>\n    <plugins>\n";
 
@@ -48,6 +53,23 @@ final class MavenFiles {
         return pom.replace(SIBLING, "${project.basedir}/" + relative(copy, root) + "/")
                 .replace(PARENT_ENDS, parent)
                 .replace(PLUGINS_BEGIN, PLUGINS_BEGIN + plugins);
+    }
+
+    /** Gives a copy from an older release the repository's version, without which Maven cannot find its parent. */
+    static void updateVersion(String module, Path directory, Path root) throws IOException {
+        Path copy = directory.resolve(module).resolve("pom.xml");
+        if (!Files.exists(copy)) {
+            return;
+        }
+        String pom = Files.readString(copy, ISO_8859_1); // preserves the other bytes, whatever their encoding
+        Matcher old = PARENT_VERSION.matcher(pom);
+        Matcher current =
+                PARENT_VERSION.matcher(Files.readString(root.resolve(module).resolve("pom.xml")));
+        if (old.find() && current.find() && !old.group(1).equals(current.group(1))) {
+            String updated = pom.substring(0, old.start(1)) + current.group(1) + pom.substring(old.end(1));
+            Path temporary = Files.writeString(copy.resolveSibling("pom.xml.new"), updated, ISO_8859_1);
+            Files.move(temporary, copy, StandardCopyOption.ATOMIC_MOVE);
+        }
     }
 
     static String aggregator(Week week, Path directory, Path root) throws IOException {

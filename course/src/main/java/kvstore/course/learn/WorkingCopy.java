@@ -53,6 +53,7 @@ final class WorkingCopy {
             throw new IOException("there is no working copy of " + week + " in " + directory + "; 'kv learn start "
                     + week + " --into " + directory + "' makes one");
         }
+        MavenFiles.updateVersion(week.module(), directory, root);
         return new WorkingCopy(week, root, directory.toRealPath(), directory);
     }
 

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.Optional;
 import kvstore.lab.bugs.Bug;
 import kvstore.lab.bugs.Mutation;
-import kvstore.threads.PlantedRace;
 import kvstore.lab.bugs.SourceChange;
+import kvstore.threads.PlantedRace;
 import org.jspecify.annotations.Nullable;
 
 /**

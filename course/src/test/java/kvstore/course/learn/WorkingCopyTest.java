@@ -1,0 +1,25 @@
+package kvstore.course.learn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import kvstore.lab.bugs.SourceTree;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkingCopyTest {
+    @Test
+    void aCopyFromAnOlderReleaseGetsTheCurrentParentVersion(@TempDir Path directory) throws IOException {
+        Path root = SourceTree.find().root();
+        String module = Week.WEEK1.module();
+        String current = MavenFiles.module(module, directory, root) + "<!-- the learner's café -->";
+        Path pom = Files.createDirectory(directory.resolve(module)).resolve("pom.xml");
+        Files.writeString(pom, current.replaceFirst("<version>[^<]+", "<version>0.2.0-SNAPSHOT"));
+
+        WorkingCopy.in(directory, Week.WEEK1, root);
+
+        assertThat(Files.readString(pom)).isEqualTo(current);
+    }
+}
