@@ -76,6 +76,17 @@ class CsvImportTest {
                 .isEqualTo("#a\t2\n");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"City", "City\n", "# by country, region, city\n# 2024"})
+    void titleThatMentionsTheKeyColumnIsNotTheHeader(String title) {
+        assertThat(imported(title + "\ncity,n\na,1\n", "--key", "city")).isEqualTo("a\t{\"city\":\"a\",\"n\":\"1\"}\n");
+    }
+
+    @Test
+    void headerMayBeginWithANumberSign() {
+        assertThat(imported("#,key,value\n1,key,value\n")).isEqualTo("key\tvalue\n");
+    }
+
     @Test
     void skippedTitleIsReportedAndCountsInLineNumbers() {
         assertThat(run.input("Pairs\n\nkey,value\n a,1\n").kv("import", "-")).isZero();

@@ -52,7 +52,8 @@ record Header(int linesAbove, char separator, boolean isSpaced, boolean hasTitle
             String rest = String.join("\n", lines.subList(line, lines.size()));
             for (char separator : given.map(List::of).orElseGet(() -> Delimiter.candidates(rest))) {
                 List<String> names = cells(rest, separator);
-                if (ColumnMapping.areNamedIn(names, options)) {
+                if (ColumnMapping.areNamedIn(names, options)
+                        && !onlyMentionsColumns(lines.subList(line, lines.size()), separator, options)) {
                     Header row = firstRow(rest, given);
                     boolean hasTitle = row.checkTitles(lines.subList(0, line), first, names.size());
                     return Optional.of(new Header(line, separator, row.isSpaced, hasTitle));
@@ -60,6 +61,22 @@ record Header(int linesAbove, char separator, boolean isSpaced, boolean hasTitle
             }
         }
         return Optional.empty();
+    }
+
+    /** Returns whether the first line is a title or comment, and a header with another number of columns follows. */
+    private static boolean onlyMentionsColumns(List<String> lines, char separator, CsvOptions options) {
+        int columns = cells(lines.get(0), separator).size();
+        return (columns == 1 || isComment(lines.get(0)))
+                && lines.stream()
+                        .skip(1)
+                        .filter(line -> !isBlank(line) && !isComment(line))
+                        .limit(1)
+                        .map(line -> cells(line, separator))
+                        .anyMatch(next -> next.size() != columns && ColumnMapping.areNamedIn(next, options));
+    }
+
+    private static boolean isComment(String line) {
+        return COMMENT.matcher(line).lookingAt();
     }
 
     /** Returns whether there is text above this header. A blank row ends a block of titles, whatever their shape. */
@@ -81,10 +98,7 @@ record Header(int linesAbove, char separator, boolean isSpaced, boolean hasTitle
         List<String> cells = cells(line, separator);
         boolean isPadded = columns > 1 && cells.stream().skip(1).allMatch(String::isBlank);
         boolean isProse = !isSpaced && firstRow(line, Optional.of(separator)).isSpaced;
-        return cells.size() == columns
-                && !isPadded
-                && !isProse
-                && !COMMENT.matcher(line).lookingAt();
+        return cells.size() == columns && !isPadded && !isProse && !isComment(line);
     }
 
     /** Returns the cells of the first row that is not blank. */
