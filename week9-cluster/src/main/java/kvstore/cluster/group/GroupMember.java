@@ -203,8 +203,13 @@ public final class GroupMember implements Closeable {
 
     /** Reads a key from the locally applied state. */
     public Found get(ByteString key) throws IOException {
-        long clock = leads() ? clockMillis() : 0;
+        long clock = ttlClockMillis();
         return use(store -> store.get(key, clock));
+    }
+
+    /** Returns the time from which reads measure TTLs, or 0 on a follower, which knows only the time of its log. */
+    public long ttlClockMillis() {
+        return leads() ? clockMillis() : 0;
     }
 
     /** An operation on the store. */

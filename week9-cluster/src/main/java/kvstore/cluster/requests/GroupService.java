@@ -307,7 +307,7 @@ public final class GroupService implements Closeable {
         try {
             Optional<GroupSnapshot> taken = member.use(store -> Optional.ofNullable(store.trySnapshot()));
             return taken.isPresent()
-                    ? CompletableFuture.completedFuture(requireSlots(taken.get(), slots))
+                    ? CompletableFuture.completedFuture(forClient(taken.get(), slots))
                     : CompletableFuture.supplyAsync(() -> snapshot(slots), readers);
         } catch (IOException e) {
             return CompletableFuture.failedFuture(e);
@@ -316,18 +316,18 @@ public final class GroupService implements Closeable {
 
     private Snapshot snapshot(int slots) {
         try {
-            return requireSlots(member.use(GroupStore::snapshot), slots);
+            return forClient(member.use(GroupStore::snapshot), slots);
         } catch (IOException e) {
             throw new CompletionException(e);
         }
     }
 
-    private static Snapshot requireSlots(GroupSnapshot taken, int slots) throws IOException {
+    private Snapshot forClient(GroupSnapshot taken, int slots) throws IOException {
         if (taken.slotCount() != slots) {
             taken.close();
             throw GroupStore.moved();
         }
-        return taken;
+        return taken.withTtlsFrom(member.ttlClockMillis());
     }
 
     private <T> CompletableFuture<T> unavailable(Throwable cause) {

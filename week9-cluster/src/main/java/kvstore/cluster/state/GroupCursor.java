@@ -11,12 +11,14 @@ public final class GroupCursor implements Cursor {
     private final Cursor stored;
     private final SlotRange slots;
     private final long clockMillis;
+    private final long ttlClockMillis;
     private @Nullable StoredEntry current;
 
-    GroupCursor(Cursor stored, SlotRange slots, long clockMillis) {
+    GroupCursor(Cursor stored, SlotRange slots, long clockMillis, long ttlClockMillis) {
         this.stored = stored;
         this.slots = slots;
         this.clockMillis = clockMillis;
+        this.ttlClockMillis = ttlClockMillis;
     }
 
     @Override
@@ -49,7 +51,7 @@ public final class GroupCursor implements Cursor {
     /** Measured from the time of the snapshot. */
     @Override
     public Optional<Duration> timeToLive() {
-        return current == null ? Optional.empty() : current.timeToLive(clockMillis);
+        return current == null ? Optional.empty() : current.timeToLive(ttlClockMillis);
     }
 
     /** Returns the version of the current key. */

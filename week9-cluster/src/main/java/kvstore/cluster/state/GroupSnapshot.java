@@ -23,12 +23,28 @@ public final class GroupSnapshot implements VersionedSnapshot {
     /** The snapshot's logical time. Keys expired by then are hidden, even if they are still stored. */
     private final long clockMillis;
 
+    /** The time from which the remaining TTLs are measured. */
+    private final long ttlClockMillis;
+
     /** @param progress the group's progress at the time of the snapshot */
     GroupSnapshot(Snapshot stored, SlotRange slots, Progress progress) {
+        this(stored, slots, progress.getRevision(), progress.getClockMillis(), progress.getClockMillis());
+    }
+
+    private GroupSnapshot(Snapshot stored, SlotRange slots, long revision, long clockMillis, long ttlClockMillis) {
         this.stored = stored;
         this.slots = slots;
-        this.revision = progress.getRevision();
-        this.clockMillis = progress.getClockMillis();
+        this.revision = revision;
+        this.clockMillis = clockMillis;
+        this.ttlClockMillis = ttlClockMillis;
+    }
+
+    /**
+     * Returns a replacement for this snapshot that measures TTLs from the leader's current time, as a get does. The time
+     * of the last log entry can be a second behind. It still decides which keys have expired.
+     */
+    public GroupSnapshot withTtlsFrom(long nowMillis) {
+        return new GroupSnapshot(stored, slots, revision, clockMillis, Math.max(clockMillis, nowMillis));
     }
 
     /** Returns the number of slots that the group owned at the time of the snapshot. */
@@ -47,7 +63,7 @@ public final class GroupSnapshot implements VersionedSnapshot {
                 .setFirstSlot(slots.first())
                 .setSlots(slots.count())
                 .setRevision(revision)
-                .setClockMillis(clockMillis)
+                .setClockMillis(ttlClockMillis)
                 .build());
     }
 
@@ -72,7 +88,7 @@ public final class GroupSnapshot implements VersionedSnapshot {
         if (entry == null) {
             return null;
         }
-        Optional<Duration> timeToLive = entry.timeToLive(clockMillis);
+        Optional<Duration> timeToLive = entry.timeToLive(ttlClockMillis);
         return new Entry(
                 entry.copyOfValue(), timeToLive.map(left -> Instant.now().plus(left)), timeToLive);
     }
@@ -89,12 +105,12 @@ public final class GroupSnapshot implements VersionedSnapshot {
 
     @Override
     public GroupCursor scan(KeyRange range) throws IOException {
-        return new GroupCursor(stored.scan(stored(range)), slots, clockMillis);
+        return new GroupCursor(stored.scan(stored(range)), slots, clockMillis, ttlClockMillis);
     }
 
     @Override
     public GroupCursor scanReverse(KeyRange range) throws IOException {
-        return new GroupCursor(stored.scanReverse(stored(range)), slots, clockMillis);
+        return new GroupCursor(stored.scanReverse(stored(range)), slots, clockMillis, ttlClockMillis);
     }
 
     @Override

@@ -13,6 +13,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import kvstore.Entry;
 import kvstore.Snapshot;
 import kvstore.net.v1.Change;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +39,19 @@ class ExpiryTest {
     @AfterEach
     void close() throws IOException {
         store.close();
+    }
+
+    @Test
+    void aSnapshotMeasuresTtlsFromTheLeadersTime() throws IOException {
+        store.at(1_000, put("a", "1", 900));
+
+        try (GroupSnapshot snapshot = store.store().snapshot().withTtlsFrom(1_800)) {
+            assertThat(Optional.ofNullable(snapshot.find(new byte[] {'a'})).flatMap(Entry::timeToLive))
+                    .contains(Duration.ofMillis(100));
+            assertThat(snapshot.readPoints().get(0).getClockMillis())
+                    .as("the time at which commits compare TTLs")
+                    .isEqualTo(1_800);
+        }
     }
 
     @Test
