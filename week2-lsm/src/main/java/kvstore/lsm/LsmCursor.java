@@ -50,20 +50,17 @@ final class LsmCursor implements Cursor {
     public boolean next() throws IOException {
         onEntry = false;
         checkOpen();
-        while (entries instanceof RunSkippingCursor start ? firstLive(start) : nextLive()) {
+        while (!onEntry && nextLive()) {
             headerBytes = time.headerBytes(entries.valueArray(), entries.valueOffset(), entries.valueLength());
-            if (headerBytes != ReadTime.EXPIRED) {
-                onEntry = true;
-                return true;
+            onEntry = headerBytes != ReadTime.EXPIRED;
+            if (!onEntry && entries instanceof RunSkippingCursor start) {
+                start.passExpired();
             }
         }
-        return false;
-    }
-
-    private boolean firstLive(RunSkippingCursor start) throws IOException {
-        boolean found = nextLive();
-        entries = start.finish(found);
-        return found;
+        if (entries instanceof RunSkippingCursor start) {
+            entries = start.finish(onEntry);
+        }
+        return onEntry;
     }
 
     /** Advances to the next entry that is not a tombstone. */

@@ -18,10 +18,10 @@ final class RunSkippingCursor extends EntryCursor {
     private static final int LOOKUP_INTERVAL = 8;
 
     private final LsmReadPoint point;
-    private final KeyRange range;
     private final boolean descending;
     private final DeletedRuns runs;
     private final DeletedRuns.Version version;
+    private KeyRange range;
     private EntryCursor entries;
     private long tombstones;
 
@@ -65,20 +65,37 @@ final class RunSkippingCursor extends EntryCursor {
         return true;
     }
 
-    /**
-     * Reports the tombstones, and returns the underlying cursor, which the caller uses and closes from now on.
-     *
-     * @param onLiveEntry if false, the run ends at a tombstone, so that appends to an empty queue do not split it
-     */
-    EntryCursor finish(boolean onLiveEntry) {
-        if (visited != null && tombstones >= MIN_TOMBSTONES) {
-            runs.scanned(onLiveEntry ? rangeBefore(key()) : visited, version);
-        }
+    /** Reports the tombstones before the current entry, which has expired, and starts another run after it. */
+    void passExpired() {
+        report(true);
+        range = descending ? below(key()) : above(key());
+        visited = null;
+        tombstones = 0;
+    }
+
+    /** Reports the tombstones, and returns the underlying cursor, which the caller uses and closes from now on. */
+    EntryCursor finish(boolean onEntry) {
+        report(onEntry);
         return entries;
     }
 
-    private KeyRange rangeBefore(byte[] key) {
-        return descending ? KeyRange.of(DeletedRuns.successor(key), range.to()) : KeyRange.of(range.from(), key);
+    /** @param onEntry if false, the run ends at a tombstone, so that appends to an empty queue do not split it */
+    private void report(boolean onEntry) {
+        if (visited == null || tombstones < MIN_TOMBSTONES) {
+            return;
+        }
+        if (onEntry) {
+            visited = descending ? above(key()) : below(key());
+        }
+        runs.scanned(visited, version);
+    }
+
+    private KeyRange below(byte[] key) {
+        return KeyRange.of(range.from(), key);
+    }
+
+    private KeyRange above(byte[] key) {
+        return KeyRange.of(DeletedRuns.successor(key), range.to());
     }
 
     private byte[] key() {

@@ -15,6 +15,7 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TimeSource;
+import kvstore.WriteBatch;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -125,6 +126,24 @@ class ReclaimTest {
 
             assertThat(firstKey(store)).isEqualTo(key(KEYS));
             assertThat(stat(store, "cache_hits") + stat(store, "cache_misses")).isEqualTo(blocks);
+        }
+    }
+
+    @Test
+    void repeatedScansSkipTheTombstonesAfterAnExpiredKey() throws IOException {
+        try (KeyValueStore store = open(options.withoutCompaction())) {
+            for (int i = 1; i < 5000; i++) {
+                store.delete(key(i));
+            }
+            store.flush();
+            store.write(new WriteBatch().put(key(0), value(0), store.time().minusMillis(1)));
+            store.put(key(5000), value(0));
+            assertThat(firstKey(store)).isEqualTo(firstKey(store));
+            long blocks = stat(store, "cache_hits") + stat(store, "cache_misses");
+
+            assertThat(firstKey(store)).isEqualTo(key(5000));
+
+            assertThat(stat(store, "cache_hits") + stat(store, "cache_misses")).isEqualTo(blocks + 1);
         }
     }
 

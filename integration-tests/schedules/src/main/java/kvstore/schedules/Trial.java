@@ -115,6 +115,9 @@ final class Trial {
             for (int i = 0; i < TOMBSTONES; i++) {
                 tombstones.delete(bytes("k" + (2 + i % 3) + "-" + i));
             }
+            if (random.nextInt(4) == 0) {
+                tombstones.put(bytes("k1"), bytes("expired"), TickClock.instant(-1));
+            }
             store.write(tombstones);
         } else if (scenario == Scenario.TTL || scenario == Scenario.WATCH) {
             call(client, client.pick(List.of(Operation.PUT_WITH_TTL, Operation.PUT_WITH_TTL, Operation.PUT)), history);
