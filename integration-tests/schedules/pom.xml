@@ -64,6 +64,11 @@
     </dependency>
     <dependency>
       <groupId>org.pastalab.fray</groupId>
+      <artifactId>fray-runtime</artifactId>
+      <version>${fray.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.pastalab.fray</groupId>
       <artifactId>fray-jvmti-linux-x8664</artifactId>
       <version>${fray.version}</version>
     </dependency>
