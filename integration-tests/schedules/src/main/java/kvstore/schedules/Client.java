@@ -42,7 +42,7 @@ final class Client {
     }
 
     <T> T pick(List<T> choices) {
-        return choices.get(random.nextInt(choices.size()));
+        return Subject.pick(choices, random);
     }
 
     /** @param id identifies the values that the call writes */

@@ -31,7 +31,12 @@ public final class Explorer {
 
     private Explorer() {}
 
-    /** @param arguments the first seed, the number of schedules, the scenario and a {@link PlantedRace}; the last two may be empty */
+    /**
+     * Runs the schedules of consecutive seeds.
+     *
+     * @param arguments the first seed, the number of schedules, the scenario and a {@link PlantedRace}; the last two may
+     *     be empty
+     */
     public static void main(String[] arguments) throws Exception {
         long first = Long.parseLong(arguments[0]);
         int count = Integer.parseInt(arguments[1]);

@@ -24,9 +24,13 @@ record Subject(StorageEngine engine, StoreOptions options, SimulatedDisk disk, T
                 .withDisk(disk)
                 .withTimeSource(clock)
                 .withMemtableBytes(Trial.MEMTABLE_BYTES)
-                .withDurability(Durability.values()[random.nextInt(Durability.values().length)])
-                .withCompaction(CompactionStrategy.values()[random.nextInt(CompactionStrategy.values().length)]);
-        return new Subject(ENGINES.get(random.nextInt(ENGINES.size())), options, disk, clock);
+                .withDurability(pick(List.of(Durability.values()), random))
+                .withCompaction(pick(List.of(CompactionStrategy.values()), random));
+        return new Subject(pick(ENGINES, random), options, disk, clock);
+    }
+
+    static <T> T pick(List<T> choices, SplittableRandom random) {
+        return choices.get(random.nextInt(choices.size()));
     }
 
     boolean compacts() {

@@ -15,7 +15,7 @@ import kvstore.StoreResources;
 import kvstore.WriteBatch;
 import kvstore.net.ServedStore;
 
-/** One random program of a {@link Scenario}: fills a store, runs the threads, and reads the store before and after reopening. */
+/** One random program of a {@link Scenario}: fills a store, runs the threads, and reads the final state. */
 final class Trial {
     static final int MEMTABLE_BYTES = 4096;
     static final String NOT_LINEARIZABLE = "the history is not linearizable";
