@@ -20,7 +20,7 @@ public final class Schedules implements Callable<Integer> {
     static final String COMMAND = "integration-tests/schedules/run";
 
     /** The search for a planted race stops at its first failure, so this limit costs time only if it is missed. */
-    private static final int MAX_SCHEDULES_PER_RACE = 30_000;
+    private static final int MAX_SCHEDULES_PER_RACE = 100_000;
 
     @Option(
             names = "--schedules",
