@@ -157,10 +157,18 @@ class SystemCallOrderIT {
                     .orElseThrow();
         }
 
-        /** Returns the table that replaces the deleted log. Both files have the same number. */
+        /**
+         * Returns the table that replaces the deleted log: a thread's nth table replaces the nth log that it deletes.
+         * Their numbers may differ, because compactions and abandoned flushes use table numbers too.
+         */
         Path tableOf(SystemCall unlink) {
-            String log = unlink.paths().get(0).getFileName().toString();
-            return directory.resolve(log.replace("wal_", "sstable_").replace(".log", ".db"));
+            List<SystemCall> logs =
+                    all(call -> call.thread() == unlink.thread() && isRemoved(call, "wal_[0-9]+\\.log"));
+            List<SystemCall> tables = all(call -> call.thread() == unlink.thread()
+                    && call.name().startsWith("rename")
+                    && call.paths().get(1).toString().endsWith(".db"));
+            assertThat(tables).as("tables of the thread of %s", unlink).hasSizeGreaterThan(logs.indexOf(unlink));
+            return tables.get(logs.indexOf(unlink)).paths().get(1);
         }
 
         /** Returns the directory fsync by the thread that gave the file its name. */
