@@ -10,7 +10,7 @@
 
   <!-- In reading order: each module may use those above it, never those below. -->
   <modules>
-    <module>test-support</module>
+    <module>integration-tests/test-support</module>
     <module>common</module>
     <module>week1-wal</module>
     <module>week2-lsm</module>
@@ -22,15 +22,15 @@
     <module>week9-cluster</module>
     <module>week10-production</module>
     <module>week11-transactions</module>
-    <module>etcd-protocol</module>
+    <module>week12-etcd/etcd-protocol</module>
     <module>week12-etcd</module>
     <module>embedded</module>
     <module>client</module>
     <module>kafka-streams</module>
     <module>cli</module>
     <module>benchmarks</module>
-    <module>crash-lab</module>
-    <module>site</module>
+    <module>course/crash-lab</module>
+    <module>course/site</module>
     <module>course</module>
     <module>integration-tests</module>
   </modules>
@@ -831,6 +831,39 @@
   </build>
 
   <profiles>
+    <!-- In a module's directory, Maven cannot see the other modules. It would fail to download them, or use stale installed copies. -->
+    <profile>
+      <id>module</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>started-in-the-root</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireProperty>
+                      <property>project.executionRoot</property>
+                      <regex>false</regex>
+                      <regexMessage>This module needs the other modules. In ${maven.multiModuleProjectDirectory}, run: mvn test -pl :${project.artifactId} (to use installed modules instead, add -Denforcer.skip)</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Modules that only benchmarks/run needs, so that normal builds do not download third-party stores. -->
     <profile>
       <id>benchmarks</id>

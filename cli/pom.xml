@@ -50,6 +50,15 @@
       <groupId>kvstore</groupId>
       <artifactId>week12-etcd</artifactId>
     </dependency>
+    <!-- Only one package of each is bundled; see the filters below. -->
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week7-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week11-transactions</artifactId>
+    </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
@@ -225,6 +234,18 @@
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
                   </excludes>
+                </filter>
+                <filter>
+                  <artifact>kvstore:week7-raft</artifact>
+                  <includes>
+                    <include>kvstore/linearizable/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>kvstore:week11-transactions</artifact>
+                  <includes>
+                    <include>kvstore/view/**</include>
+                  </includes>
                 </filter>
               </filters>
               <transformers>

@@ -36,6 +36,16 @@
       </exclusions>
     </dependency>
     <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week11-transactions</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
@@ -158,9 +168,7 @@
                 <filter>
                   <artifact>kvstore:common</artifact>
                   <excludes>
-                    <exclude>kvstore/consensus/**</exclude>
                     <exclude>kvstore/io/sim/**</exclude>
-                    <exclude>kvstore/linearizable/**</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -182,6 +190,12 @@
                   <artifact>kvstore:week9-cluster</artifact>
                   <includes>
                     <include>kvstore/cluster/recipes/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>kvstore:week11-transactions</artifact>
+                  <includes>
+                    <include>kvstore/view/**</include>
                   </includes>
                 </filter>
               </filters>

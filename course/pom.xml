@@ -117,6 +117,21 @@
                   <include>org.commonmark:*</include>
                 </includes>
               </artifactSet>
+              <!-- These packages are in kv.jar. -->
+              <filters combine.children="append">
+                <filter>
+                  <artifact>kvstore:week7-raft</artifact>
+                  <excludes>
+                    <exclude>kvstore/linearizable/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>kvstore:week11-transactions</artifact>
+                  <excludes>
+                    <exclude>kvstore/view/**</exclude>
+                  </excludes>
+                </filter>
+              </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
               </transformers>

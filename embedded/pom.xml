@@ -31,6 +31,25 @@
       <groupId>kvstore</groupId>
       <artifactId>week3-compaction</artifactId>
     </dependency>
+    <!-- Only one package of each is bundled; see the filters below. -->
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week7-raft</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week9-cluster</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week11-transactions</artifactId>
+    </dependency>
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>test-support</artifactId>
@@ -39,12 +58,6 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava-testlib</artifactId>
-      <version>${guava-testlib.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -109,6 +122,24 @@
                     <exclude>META-INF/maven/**</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <artifact>kvstore:week7-raft</artifact>
+                  <includes>
+                    <include>kvstore/linearizable/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>kvstore:week9-cluster</artifact>
+                  <includes>
+                    <include>kvstore/consensus/**</include>
+                  </includes>
+                </filter>
+                <filter>
+                  <artifact>kvstore:week11-transactions</artifact>
+                  <includes>
+                    <include>kvstore/view/**</include>
+                  </includes>
+                </filter>
               </filters>
               <transformers>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
@@ -133,8 +164,8 @@
             </goals>
             <configuration>
               <!-- The packages of the types that appear in the API. -->
-              <sourcepath>${project.basedir}/../common/src/main/java</sourcepath>
-              <excludePackageNames>kvstore.codec:kvstore.directory:kvstore.fields:kvstore.consensus:kvstore.linearizable:kvstore.io.sim</excludePackageNames>
+              <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../week11-transactions/src/main/java</sourcepath>
+              <excludePackageNames>kvstore.codec:kvstore.directory:kvstore.fields:kvstore.optimistic:kvstore.serializable:kvstore.io.sim</excludePackageNames>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>

@@ -19,6 +19,7 @@ import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
+import kvstore.repeat.Project;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,10 +79,7 @@ class BackupPageIT {
     }
 
     private static List<String> lines() throws IOException {
-        Path root = Path.of("").toAbsolutePath();
-        while (!Files.exists(root.resolve("docs/backup.md"))) {
-            root = root.resolve("..").normalize();
-        }
+        Path root = Project.root();
         return COMMANDS.matcher(Files.readString(root.resolve("docs/backup.md")))
                 .results()
                 .flatMap(block -> block.group(1).lines())

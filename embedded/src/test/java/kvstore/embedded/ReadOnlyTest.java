@@ -1,7 +1,6 @@
 package kvstore.embedded;
 
-import static kvstore.embedded.Stores.bytes;
-import static kvstore.embedded.Stores.contents;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -21,9 +21,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.CheckpointMode;
 import kvstore.CorruptionException;
+import kvstore.Cursor;
 import kvstore.Durability;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.Reader;
 import kvstore.StorageEngine;
 import kvstore.StoreLockedException;
 import kvstore.StoreOptions;
@@ -45,7 +47,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ReadOnlyTest {
-    private static final String ENGINES = "kvstore.embedded.Stores#engines";
+    private static final String ENGINES = "engines";
     private static final Path STORE = Path.of("/store");
     private static final byte[] KEY = bytes("key");
     private static final StorageEngine LEVELED = StorageEngine.named("leveled");
@@ -203,7 +205,7 @@ class ReadOnlyTest {
                         .hasMessageStartingWith("the store was opened read-only");
             }
 
-            List<String> read = reader.transact(Stores::contents);
+            List<String> read = reader.transact(ReadOnlyTest::contents);
             assertThat(read).containsExactly("key=key");
         }
     }
@@ -340,5 +342,23 @@ class ReadOnlyTest {
         public void sleep(long millis) {
             SYSTEM.sleep(millis);
         }
+    }
+
+    static Stream<String> engines() {
+        return StorageEngine.all().stream().map(StorageEngine::name);
+    }
+
+    private static byte[] bytes(String text) {
+        return text.getBytes(UTF_8);
+    }
+
+    private static List<String> contents(Reader reader) throws IOException {
+        List<String> entries = new ArrayList<>();
+        try (Cursor cursor = reader.scan(KeyRange.all())) {
+            while (cursor.next()) {
+                entries.add(new String(cursor.key(), UTF_8) + "=" + new String(cursor.value(), UTF_8));
+            }
+        }
+        return entries;
     }
 }

@@ -1,4 +1,4 @@
-/** Tests of the embedded jar, and of the parts of its API that need an engine. */
+/** Tests of the embedded jar, and of read-only access on every engine. */
 @NullMarked
 package kvstore.embedded;
 

@@ -63,6 +63,28 @@ class LauncherIT {
     }
 
     @Test
+    void rebuildsAfterAChangeInANestedModule() throws Exception {
+        Path repository = repository("repository");
+        run(repository);
+
+        program("repository/course/site/pom.xml", "");
+        date(program("repository/course/site/src/main/Site.java", ""), Duration.ofSeconds(2));
+        run(repository);
+
+        assertThat(builds).hasContent("built\nbuilt");
+    }
+
+    @Test
+    void prefersAnInstalledMavenToTheWrapper() throws Exception {
+        Path repository = repository("repository");
+        program("repository/mvnw", FAKE_MAVEN.replace("built", "wrapper"));
+
+        run(repository);
+
+        assertThat(builds).hasContent("built");
+    }
+
+    @Test
     @LongTest
     void sourceDatedTomorrowIsBuiltOnceToo() throws Exception {
         Path repository = repository("repository");

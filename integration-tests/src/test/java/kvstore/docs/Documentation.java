@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.repeat.Project;
 import kvstore.suite.TestId;
 
 /** The project's directory and the pages in it. */
@@ -22,11 +23,7 @@ final class Documentation {
     private Documentation() {}
 
     static Path root() {
-        Path root = Path.of("").toAbsolutePath();
-        while (!Files.exists(root.resolve("common/pom.xml"))) {
-            root = root.resolve("..").normalize();
-        }
-        return root;
+        return Project.root();
     }
 
     /** The README files of the project and its modules, the changelog, and everything in {@code docs}. */
@@ -54,27 +51,8 @@ final class Documentation {
     /** Finds the source file of a class in any module. */
     static Optional<Path> sourceOf(String className) {
         String file = className.replace('.', '/') + ".java";
-        return Stream.of(
-                        "common",
-                        "week1-wal",
-                        "week2-lsm",
-                        "week3-compaction",
-                        "week4-network",
-                        "week5-hashing",
-                        "week6-replication",
-                        "week7-raft",
-                        "week9-cluster",
-                        "week10-production",
-                        "week11-transactions",
-                        "week12-etcd",
-                        "benchmarks",
-                        "crash-lab",
-                        "site",
-                        "cli",
-                        "course",
-                        "integration-tests",
-                        "test-support")
-                .map(module -> root().resolve(module).resolve("src"))
+        return Project.modules().stream()
+                .map(module -> module.resolve("src"))
                 .flatMap(sources -> Stream.of("main/java", "test/java").map(sources::resolve))
                 .map(directory -> directory.resolve(file))
                 .filter(Files::exists)

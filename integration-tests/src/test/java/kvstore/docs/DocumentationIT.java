@@ -41,7 +41,7 @@ class DocumentationIT {
      * tests.
      */
     private static final Pattern TESTS_OF_A_MODULE =
-            Pattern.compile("mvn test -pl ([a-z0-9-]+) -Dtest='?([A-Za-z0-9*#,]+)'?");
+            Pattern.compile("mvn test -pl ([a-z0-9/-]+) -Dtest='?([A-Za-z0-9*#,]+)'?");
 
     /** Matches commands that run component benchmarks, which take minutes. */
     private static final Pattern BENCHMARKS_OF_A_PART = Pattern.compile("benchmarks/run parts ([A-Z][A-Za-z]+)");

@@ -30,11 +30,12 @@ class TroubleshootingIT {
             "week7-raft",
             "week9-cluster",
             "week10-production",
+            "week11-transactions",
             "week12-etcd",
             "kafka-streams",
             "cli",
             "course",
-            "crash-lab",
+            "course/crash-lab",
             "benchmarks");
 
     private static final Pattern CONCATENATION = Pattern.compile("\"\\s*\\+\\s*\"");

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kvstore.repeat.Project;
 import kvstore.repeat.SaysHowToRepeat;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.Test;
@@ -30,16 +31,15 @@ class SettingsTest {
     /** All tests but the soak, which has settings and a command of its own. */
     static Stream<Path> tests() throws IOException {
         List<Path> files = new ArrayList<>();
-        try (Stream<Path> modules = Files.list(Path.of(".."))) {
-            for (Path module : modules.map(directory -> directory.resolve("src/test/java"))
-                    .filter(Files::isDirectory)
-                    .filter(directory -> !directory.startsWith("../test-support"))
-                    .toList()) {
-                try (Stream<Path> all = Files.walk(module)) {
-                    all.filter(file -> file.toString().endsWith(".java"))
-                            .filter(file -> !file.toString().contains("/soak/"))
-                            .forEach(files::add);
-                }
+        for (Path module : Project.modules().stream()
+                .filter(directory -> !directory.endsWith("test-support"))
+                .map(directory -> directory.resolve("src/test/java"))
+                .filter(Files::isDirectory)
+                .toList()) {
+            try (Stream<Path> all = Files.walk(module)) {
+                all.filter(file -> file.toString().endsWith(".java"))
+                        .filter(file -> !file.toString().contains("/soak/"))
+                        .forEach(files::add);
             }
         }
         assertThat(files).hasSizeGreaterThan(200);

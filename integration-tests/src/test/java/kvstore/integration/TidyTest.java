@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kvstore.repeat.Project;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -30,20 +31,12 @@ class TidyTest {
     private static final int MAX_WIDTH = 140;
 
     private static final List<Path> SOURCES = new ArrayList<>();
-    private static Path root = Path.of("").toAbsolutePath();
 
     @BeforeAll
     static void findSources() throws IOException {
-        while (!Files.exists(root.resolve("common/pom.xml"))) {
-            root = root.resolve("..").normalize();
-        }
-        try (Stream<Path> modules = Files.list(root)) {
-            for (Path module : modules.map(directory -> directory.resolve("src"))
-                    .filter(Files::isDirectory)
-                    .toList()) {
-                try (Stream<Path> files = Files.walk(module)) {
-                    files.filter(file -> file.toString().endsWith(".java")).forEach(SOURCES::add);
-                }
+        for (Path module : Project.modules()) {
+            try (Stream<Path> files = Files.walk(module.resolve("src"))) {
+                files.filter(file -> file.toString().endsWith(".java")).forEach(SOURCES::add);
             }
         }
     }
@@ -60,7 +53,7 @@ class TidyTest {
 
     @Test
     void linesOfPagesHaveOneWidth() throws IOException {
-        try (Stream<Path> pages = Files.walk(root.resolve("docs"))) {
+        try (Stream<Path> pages = Files.walk(Project.root().resolve("docs"))) {
             for (Path page : pages.filter(file -> file.toString().endsWith(".md")
                             && !file.toString().contains("/benchmarks/")) // written by programs
                     .toList()) {

@@ -3,9 +3,9 @@ package kvstore.view;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import kvstore.repeat.LongTest;
+import kvstore.repeat.Project;
 import kvstore.site.Site;
 import kvstore.site.SiteDirectory;
 import org.junit.jupiter.api.AfterAll;
@@ -39,11 +39,7 @@ class SiteIT {
     }
 
     private static Path root() {
-        Path root = Path.of("").toAbsolutePath();
-        while (!Files.exists(root.resolve("common/pom.xml"))) {
-            root = root.resolve("..").normalize();
-        }
-        return root;
+        return Project.root();
     }
 
     @AfterAll

@@ -1,17 +1,19 @@
 package kvstore.cli.launch;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Detects changes to the program's source files, to decide whether a rebuild is needed. */
 public final class Sources {
-    private static final Set<String> ONLY_FOR_TESTS = Set.of("integration-tests", "test-support");
+    private static final Pattern NOT_IN_THE_PROGRAM = Pattern.compile("integration-tests(/.*)?|benchmarks/.*");
 
     private Sources() {}
 
@@ -35,11 +37,23 @@ public final class Sources {
     }
 
     private static List<Path> of(Path repository) throws IOException {
-        try (Stream<Path> modules = Files.list(repository)) {
-            return Stream.concat(Stream.of(repository), modules)
-                    .filter(module -> !ONLY_FOR_TESTS.contains(String.valueOf(module.getFileName())))
-                    .flatMap(module -> Stream.of(module.resolve("pom.xml"), module.resolve("src/main")))
-                    .filter(Files::exists)
+        List<Path> modules = new ArrayList<>(List.of(repository));
+        for (Path module : modulesIn(repository)) {
+            modules.add(module);
+            modules.addAll(modulesIn(module));
+        }
+        return modules.stream()
+                .filter(module -> !NOT_IN_THE_PROGRAM
+                        .matcher(repository.relativize(module).toString().replace(File.separatorChar, '/'))
+                        .matches())
+                .flatMap(module -> Stream.of(module.resolve("pom.xml"), module.resolve("src/main")))
+                .filter(Files::exists)
+                .toList();
+    }
+
+    private static List<Path> modulesIn(Path directory) throws IOException {
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.filter(child -> Files.isDirectory(child.resolve("src")))
                     .toList();
         }
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,14 +19,19 @@ class SourcesTest {
     @CsvSource({
         "cli/src/main/Main.java, 1, true",
         "pom.xml, 1, true",
+        "course/site/src/main/Site.java, 1, true",
+        "benchmarks/peers/src/main/Peer.java, 1, false",
         "cli/src/main/Main.java, -1, false",
         "cli/src/main/Tomorrow.java, 24, false",
         "cli/src/test/MainTest.java, 1, false",
-        "test-support/src/main/Ports.java, 1, false"
+        "integration-tests/test-support/src/main/Ports.java, 1, false"
     })
     void onlyALaterChangeOfTheProgramNeedsABuild(
             String name, int hoursAfterBuild, boolean needed, @TempDir Path repository) throws IOException {
         Instant built = Instant.now().minus(Duration.ofHours(2));
+        for (String parent : List.of("course", "benchmarks", "integration-tests")) {
+            Files.createDirectories(repository.resolve(parent).resolve("src"));
+        }
         Path file = repository.resolve(name);
         Files.createDirectories(file.resolveSibling(""));
         Files.createFile(file);

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.repeat.LongTest;
+import kvstore.repeat.Project;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -91,10 +92,6 @@ class QuizTest {
     }
 
     private static Path root() {
-        Path root = Path.of("").toAbsolutePath();
-        while (!Files.exists(root.resolve("common/pom.xml"))) {
-            root = root.resolve("..").normalize();
-        }
-        return root;
+        return Project.root();
     }
 }
