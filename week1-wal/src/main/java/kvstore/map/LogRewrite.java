@@ -82,6 +82,10 @@ final class LogRewrite {
         }
     }
 
+    /**
+     * Completes the new log at {@code fresh}, and durably replaces the old log with it. Runs while no thread commits.
+     * A failure from the rename on stops all writes, because it is unknown which log a restart will find.
+     */
     private void switchTo(LogWriter writer, Path fresh) throws IOException {
         // exercise week1/rewrite
         latch.check();

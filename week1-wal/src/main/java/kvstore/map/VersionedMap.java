@@ -156,6 +156,10 @@ final class VersionedMap {
         }
     }
 
+    /**
+     * Updates the statistics with {@link #count}, and adds a version at the front of the key's chain, linked in both
+     * directions. The replaced version joins {@link #hidden}. A null value is a delete; an absent key needs none.
+     */
     private void set(byte[] key, byte @Nullable [] value, long sequence) {
         // exercise week1/versions
         Version newest = entries.get(key);

@@ -333,6 +333,7 @@ public final class LogReader implements Closeable {
         }
     }
 
+    /** Throws {@link #damaged} if a header proves that the bad record was durable; otherwise returns a torn tail. */
     private ReadResult tornOrDamaged(String what) throws IOException {
         // exercise week1/torn-or-damaged
         if (highestSyncedToBehind(position) >= nextSequence) {

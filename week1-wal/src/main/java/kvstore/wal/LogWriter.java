@@ -306,6 +306,7 @@ public final class LogWriter implements Closeable {
         }
     }
 
+    /** Appends the header of a record with this payload and {@code count} operations to the buffer. */
     private void putHeader(byte[] payload, int offset, int length, int count) {
         // exercise week1/record-header
         int at = buffered;

@@ -152,6 +152,10 @@ public final class MergingCursor extends EntryCursor {
         // exercise ends
     }
 
+    /**
+     * Returns whether {@code one} precedes {@code other} in the scan direction. An exhausted source loses. On equal
+     * keys, the newer source (the lower age) wins, and the older one is marked hidden.
+     */
     private boolean wins(Source one, Source other) {
         // exercise week2/merge
         if (one.ended || other.ended) {

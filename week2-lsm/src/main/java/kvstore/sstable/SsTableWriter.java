@@ -126,6 +126,7 @@ public final class SsTableWriter {
         }
     }
 
+    /** Adds the key to the index, writes its length and bytes, copies it to {@link #lastKey}, and counts the entry. */
     private void writeKey(byte[] key, int offset, int length) throws IOException {
         // exercise week2/table-writer
         index.add(key, offset, length, out.position());

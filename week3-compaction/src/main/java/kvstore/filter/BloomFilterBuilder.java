@@ -140,6 +140,7 @@ public final class BloomFilterBuilder {
         return smaller;
     }
 
+    /** Sets the bits of a key at the positions that {@link Probes} defines. The lowest bit of a byte comes first. */
     private static void set(byte[] filter, long bitCount, long hash, int probes) {
         // exercise week3/bloom-add
         long number = hash;

@@ -38,6 +38,11 @@ final class WriteDelay {
     /**
      * Recomputes the pressure from the current tables. At a pressure of 1, writers run at the speed of compaction.
      * Without compaction debt, the pressure is 0.
+     *
+     * <p>The pressure is the greater of two ratios, and never negative: the level-0 tables beyond {@link
+     * #TABLES_WITHOUT_DELAY} to {@link #TABLES_UNTIL_EQUAL}, and the debt beyond a tolerance to that tolerance. The
+     * tolerance is a tuning choice that grows with the memtable size and the data, such as 32 memtables plus half of
+     * all table bytes.
      */
     synchronized void look(Levels levels) {
         long debtBytes = picker.debtBytes(levels);

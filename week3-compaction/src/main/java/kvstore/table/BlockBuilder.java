@@ -27,7 +27,10 @@ final class BlockBuilder {
     private int keysBytes;
     private int valuesBytes;
     private int[] starts = new int[64];
+
+    /** The bounds of each restart's key in {@link #keys}: restart i begins at element 2i and ends at element 2i + 1. */
     private int[] keyPlaces = new int[64];
+
     private int restarts;
     private int entries;
 
@@ -130,6 +133,10 @@ final class BlockBuilder {
         entries = 0;
     }
 
+    /**
+     * Appends three varints (shared bytes, suffix length, tag) and the key's suffix to {@link #keys}, and counts the
+     * entry. {@link #reserveKey} makes space for them.
+     */
     private void addKey(byte[] key, int offset, int length, int sharedWithPrevious, int tag) {
         // exercise week3/block-entry
         int shared = sharedWithPrevious;
