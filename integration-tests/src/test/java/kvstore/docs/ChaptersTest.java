@@ -225,6 +225,13 @@ class ChaptersTest {
         }
     }
 
+    @Test
+    void onlyOneChapterHasNoNextLink() throws IOException {
+        assertThat(Chapter.all())
+                .filteredOn(chapter -> !chapter.spokenLines().get(1).contains("[next]"))
+                .hasSize(1);
+    }
+
     private static void checkNeighbour(List<Chapter> week, int index, Links.Link link, Chapter from) {
         if (index >= 0 && index < week.size()) {
             assertThat(link.to())
