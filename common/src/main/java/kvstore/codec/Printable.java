@@ -14,7 +14,15 @@ import java.util.Locale;
  * text.
  */
 public final class Printable {
+    private static final int ABBREVIATED_BYTES = 256;
+
     private Printable() {}
+
+    /** Formats at most 256 bytes, followed by the length if there are more. Backslashes are doubled instead. */
+    public static String abbreviated(byte[] bytes) {
+        String text = of(bytes, 0, Math.min(bytes.length, ABBREVIATED_BYTES)).replace("\\x5C", "\\\\");
+        return bytes.length <= ABBREVIATED_BYTES ? text : text + "... (" + bytes.length + " bytes)";
+    }
 
     public static String of(byte[] bytes) {
         return of(bytes, 0, bytes.length);

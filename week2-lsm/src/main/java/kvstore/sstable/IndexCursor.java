@@ -5,6 +5,7 @@ import java.util.Arrays;
 import kvstore.CorruptionException;
 import kvstore.Limits;
 import kvstore.codec.LittleEndian;
+import kvstore.codec.Printable;
 
 /** A forward cursor over the index block that validates the key order, the offsets and the entry count. */
 final class IndexCursor {
@@ -132,8 +133,8 @@ final class IndexCursor {
             throw new CorruptionException(
                     file.path(),
                     position + SsTableFormat.LENGTH_BYTES,
-                    "a key above " + Printable.text(Arrays.copyOf(previousKey, previousKeyLength)),
-                    Printable.text(key()));
+                    "a key above " + Printable.abbreviated(Arrays.copyOf(previousKey, previousKeyLength)),
+                    Printable.abbreviated(key()));
         }
     }
 

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import kvstore.CorruptionException;
 import kvstore.codec.Crc32c;
+import kvstore.codec.Printable;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
 import org.jspecify.annotations.Nullable;
@@ -135,7 +136,7 @@ public final class SsTableInspector {
         }
         lines.accept("entries: " + count + ", of them tombstones: " + tombstones);
         if (first != null && last != null) {
-            lines.accept("keys: " + Printable.text(first) + " to " + Printable.text(last));
+            lines.accept("keys: " + Printable.abbreviated(first) + " to " + Printable.abbreviated(last));
         }
     }
 
@@ -160,7 +161,7 @@ public final class SsTableInspector {
         int firstChunk = (int) (entries.position() / SsTableFormat.CHUNK_BYTES);
         int behindLastChunk = (int) SsTableFormat.chunks(entries.nextPosition());
         int damaged = damagedChunks.nextSetBit(firstChunk);
-        return "offset " + entries.position() + ": " + Printable.text(entries.key()) + ", " + value
+        return "offset " + entries.position() + ": " + Printable.abbreviated(entries.key()) + ", " + value
                 + (damaged >= 0 && damaged < behindLastChunk ? " (in a damaged chunk)" : "");
     }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
+import kvstore.codec.Printable;
 import kvstore.io.Disk;
 
 /**
@@ -63,8 +64,8 @@ public final class SsTableVerifier {
             throw new CorruptionException(
                     path,
                     data.position() + SsTableFormat.LENGTH_BYTES,
-                    "the key " + Printable.text(index.key()) + ", as in the index",
-                    Printable.text(found));
+                    "the key " + Printable.abbreviated(index.key()) + ", as in the index",
+                    Printable.abbreviated(found));
         }
     }
 

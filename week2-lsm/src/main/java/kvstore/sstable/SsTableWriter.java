@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import kvstore.Limits;
 import kvstore.codec.LittleEndian;
+import kvstore.codec.Printable;
 import kvstore.io.AppendFile;
 
 /**
@@ -118,8 +119,8 @@ public final class SsTableWriter {
         }
         if (Arrays.compareUnsigned(lastKey, 0, lastKeyLength, key, offset, offset + length) >= 0) {
             throw new IllegalArgumentException("keys must be strictly ascending: last="
-                    + Printable.text(Arrays.copyOf(lastKey, lastKeyLength))
-                    + ", key=" + Printable.text(Arrays.copyOfRange(key, offset, offset + length)));
+                    + Printable.abbreviated(Arrays.copyOf(lastKey, lastKeyLength))
+                    + ", key=" + Printable.abbreviated(Arrays.copyOfRange(key, offset, offset + length)));
         }
         if (entries == maxEntries) {
             throw new IllegalArgumentException("a table has at most " + maxEntries + " entries");

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import kvstore.codec.Printable;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,18 +105,19 @@ class SsTableInspectorTest {
 
     @Test
     void bytesThatAreNoTextOrRuleATerminalAreEscaped() {
-        assertThat(Printable.text(Tables.bytes("grün 日本 🚀"))).isEqualTo("grün 日本 🚀");
-        assertThat(Printable.text(new byte[] {'a', 0, 0x1B, '[', 'm', (byte) 0xFF}))
+        assertThat(Printable.abbreviated(Tables.bytes("grün 日本 🚀"))).isEqualTo("grün 日本 🚀");
+        assertThat(Printable.abbreviated(new byte[] {'a', 0, 0x1B, '[', 'm', (byte) 0xFF}))
                 .isEqualTo("a\\x00\\x1B[m\\xFF");
-        assertThat(Printable.text(Tables.bytes("\u202E\u009B\n"))).isEqualTo("\\xE2\\x80\\xAE\\xC2\\x9B\\x0A");
-        assertThat(Printable.text(new byte[] {(byte) 0xC3})).isEqualTo("\\xC3");
-        assertThat(Printable.text(new byte[] {(byte) 0xE2, 'x', (byte) 0x82})).isEqualTo("\\xE2x\\x82");
-        assertThat(Printable.text(Tables.bytes("\\x00"))).isEqualTo("\\\\x00");
+        assertThat(Printable.abbreviated(Tables.bytes("\u202E\u009B\n"))).isEqualTo("\\xE2\\x80\\xAE\\xC2\\x9B\\x0A");
+        assertThat(Printable.abbreviated(new byte[] {(byte) 0xC3})).isEqualTo("\\xC3");
+        assertThat(Printable.abbreviated(new byte[] {(byte) 0xE2, 'x', (byte) 0x82}))
+                .isEqualTo("\\xE2x\\x82");
+        assertThat(Printable.abbreviated(Tables.bytes("\\x00"))).isEqualTo("\\\\x00");
     }
 
     @Test
     void longKeysAreCut() {
-        assertThat(Printable.text(Tables.bytes("k".repeat(300)))).isEqualTo("k".repeat(256) + "... (300 bytes)");
+        assertThat(Printable.abbreviated(Tables.bytes("k".repeat(300)))).isEqualTo("k".repeat(256) + "... (300 bytes)");
     }
 
     private static List<String> describe(Path file) throws IOException {

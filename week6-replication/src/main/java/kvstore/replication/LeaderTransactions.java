@@ -8,7 +8,7 @@ import kvstore.RangeDeletes;
 import kvstore.ReadSet;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
-import kvstore.net.store.CommitTracker;
+import kvstore.txn.CommitTracker;
 
 /**
  * Commits the transactions of a {@link LeadingStore} locally, without waiting for standbys. The engine cannot validate
@@ -51,9 +51,9 @@ final class LeaderTransactions extends ForwardingStore {
     }
 
     private void checkUnchanged(CommitTracker.Commit commit, ReadSet reads) throws ConflictException {
-        int changed = commit.firstChanged(store.time());
-        if (changed != CommitTracker.UNCHANGED) {
-            throw new ConflictException(reads.reads().get(changed).range());
+        CommitTracker.Conflict conflict = commit.conflict(store::time);
+        if (conflict != null) {
+            throw new ConflictException(reads.reads().get(conflict.read()).range());
         }
     }
 }

@@ -22,11 +22,11 @@ import kvstore.StoreStats;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.codec.Operations;
-import kvstore.net.store.CommitTracker;
 import kvstore.replication.v1.FetchReply;
 import kvstore.replication.v1.FetchRequest;
 import kvstore.replication.v1.Refusal;
 import kvstore.replication.v1.Refusal.Reason;
+import kvstore.txn.CommitTracker;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
 
@@ -178,7 +178,7 @@ public final class LeadingStore implements LocalStore {
         try {
             replicated.write(List.of(batch), batch);
         } finally {
-            commits.written(batch);
+            commits.written(operations);
             if (counted) {
                 operations.countAnew();
             }

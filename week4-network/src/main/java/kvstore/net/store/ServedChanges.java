@@ -24,6 +24,7 @@ import kvstore.net.watches.RecentChanges.Made;
 import kvstore.net.watches.VersionedEntries;
 import kvstore.net.watches.WatchedEntries;
 import kvstore.net.watches.WatchedKeys;
+import kvstore.txn.CommitTracker;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -21,6 +21,7 @@ import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
+import kvstore.txn.CommitTracker;
 import org.jspecify.annotations.Nullable;
 
 /**

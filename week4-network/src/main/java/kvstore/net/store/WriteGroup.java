@@ -9,7 +9,6 @@ import kvstore.Limits;
 import kvstore.Snapshot;
 import kvstore.WriteBatchInternal;
 import kvstore.net.link.WriteLimits;
-import kvstore.net.store.CommitTracker.Commit;
 import kvstore.net.store.PendingBatch.Value;
 import kvstore.net.store.WriteEvaluator.Refusal;
 import kvstore.net.v1.Change;
@@ -18,6 +17,8 @@ import kvstore.net.v1.Found;
 import kvstore.net.v1.Write;
 import kvstore.net.v1.Written;
 import kvstore.net.watches.RecentChanges.Made;
+import kvstore.txn.CommitTracker.Commit;
+import kvstore.txn.CommitTracker.Conflict;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,9 +76,9 @@ final class WriteGroup {
         pending.begin(write, snapshot);
         if (commit != null) {
             commit.checkAgainst(pending.sortedKeys());
-            int changed = commit.firstChanged(store.time());
-            if (changed != CommitTracker.UNCHANGED) {
-                return refused(changed + 1, null);
+            Conflict conflict = commit.conflict(store::time);
+            if (conflict != null) {
+                return refused(conflict.read() + 1, null);
             }
         }
         if (snapshot != null) {

@@ -1,0 +1,200 @@
+package kvstore.txn;
+
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import kvstore.ConflictException;
+import kvstore.KeyRange;
+import kvstore.KeyRangeSet;
+import kvstore.ReadSet;
+import kvstore.Reader;
+import kvstore.WriteBatchInternal;
+import kvstore.codec.OperationCursor;
+import kvstore.codec.Operations;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Validation of optimistic transactions for a layer that serializes the writes to a store. A transaction commits in
+ * three steps:
+ *
+ * <ol>
+ *   <li>Its thread {@linkplain #register registers} the read set. From then on, the writer checks each write against it.
+ *   <li>Its thread {@linkplain Commit#compare reads the ranges again}, to detect writes before the registration.
+ *   <li>The writer rejects the transaction if either check has found a {@linkplain Commit#conflict conflict}.
+ * </ol>
+ *
+ * <p>The writer never reads the store, so a slow range or a failing read delays and fails only its own transaction.
+ *
+ * <p><b>Threads.</b> Any number of transactions, and one writer at a time. A transaction registers and then reads; the
+ * writer publishes and then checks the registered transactions. Every write is therefore seen by at least one of them.
+ */
+public final class CommitTracker {
+    private final Map<Object, Commit> registered = new ConcurrentHashMap<>();
+
+    /** The size of {@link #registered}. The map's own count is only an estimate during updates. */
+    private final AtomicInteger count = new AtomicInteger();
+
+    /** Writer only. */
+    private final OperationCursor operation = new OperationCursor();
+
+    /**
+     * The reason why a transaction cannot commit.
+     *
+     * @param read the index of a read that has changed or expired
+     * @param range the written keys if they are known, or else the range of that read
+     */
+    public record Conflict(int read, KeyRange range) {}
+
+    /** Registers a read set under a unique identifier. The caller must close the result. */
+    public Commit register(Object id, ReadSet reads) {
+        Commit commit = new Commit(id, reads);
+        registered.put(id, commit);
+        count.incrementAndGet();
+        return commit;
+    }
+
+    /** Registers a read set and compares it with the current state of the store. The caller must close the result. */
+    public Commit validate(ReadSet reads, Reader current) throws IOException {
+        Commit commit = register(new Object(), reads);
+        try {
+            commit.compare(current);
+            return commit;
+        } catch (IOException | RuntimeException | Error e) {
+            commit.close();
+            throw e;
+        }
+    }
+
+    /** Returns the transaction that is registered under an identifier, if any. */
+    public @Nullable Commit find(Object id) {
+        return registered.get(id);
+    }
+
+    public boolean isEmpty() {
+        return count.get() == 0;
+    }
+
+    /** Reports a batch. This is required once it is visible to readers, or has failed and may be visible. */
+    public void written(Operations batch) {
+        if (!isEmpty()) {
+            registered.values().forEach(commit -> commit.checkAgainst(batch));
+        }
+    }
+
+    /** Reports a batch by its keys, which are requested only if a transaction is registered. */
+    public void written(Supplier<NavigableSet<byte[]>> sortedKeys) {
+        if (!isEmpty()) {
+            NavigableSet<byte[]> keys = sortedKeys.get();
+            registered.values().forEach(commit -> commit.checkAgainst(keys));
+        }
+    }
+
+    /** A transaction between its registration and its write. */
+    public final class Commit implements AutoCloseable {
+        private final Object id;
+        private final ReadSet reads;
+        private final KeyRangeSet ranges = new KeyRangeSet();
+
+        /** Set by the transaction's thread or the writer, and never reset. */
+        private volatile @Nullable Conflict conflict;
+
+        // Set by compare(), and published by the handoff to the writer.
+        private Instant validUntil = Instant.MAX;
+        private int firstToExpire;
+
+        private Commit(Object id, ReadSet reads) {
+            this.id = id;
+            this.reads = reads;
+            reads.reads().forEach(read -> ranges.add(read.range()));
+        }
+
+        /** Reads the ranges again, and records a conflict if one differs from the snapshot. */
+        public void compare(Reader current) throws IOException {
+            for (int i = 0; i < size() && conflict == null; i++) {
+                try {
+                    Instant expiry =
+                            new ReadSet(reads.snapshot(), List.of(reads.reads().get(i))).validate(current);
+                    if (expiry.isBefore(validUntil)) {
+                        validUntil = expiry;
+                        firstToExpire = i;
+                    }
+                } catch (ConflictException e) {
+                    conflict = new Conflict(i, range(i));
+                }
+            }
+        }
+
+        /** Records a conflict if one of the keys is in a range that the transaction has read. */
+        public void checkAgainst(NavigableSet<byte[]> writtenKeys) {
+            for (int i = 0; i < size() && conflict == null && !writtenKeys.isEmpty(); i++) {
+                byte[] first = writtenKeys.ceiling(Objects.requireNonNullElse(range(i).from(), new byte[0]));
+                if (first != null && range(i).contains(first)) {
+                    conflict = new Conflict(i, KeyRange.only(first));
+                }
+            }
+        }
+
+        private void checkAgainst(Operations batch) {
+            operation.reset(batch);
+            while (conflict == null && operation.next()) {
+                boolean conflicts = switch (operation.kind()) {
+                    case PUT, DELETE -> ranges.contains(operation.key());
+                    case DELETE_RANGE -> ranges.overlaps(WriteBatchInternal.range(operation));
+                };
+                if (conflicts) {
+                    KeyRange written = WriteBatchInternal.range(operation);
+                    int read = 0;
+                    while (range(read).intersection(written).isEmpty()) {
+                        read++;
+                    }
+                    conflict = new Conflict(read, written);
+                }
+            }
+        }
+
+        /**
+         * Records a conflict if an entry that was read has expired, and returns the conflict, if any.
+         *
+         * @param clock the store's clock, which is read only if such an entry has a TTL
+         */
+        public @Nullable Conflict conflict(Supplier<Instant> clock) {
+            if (conflict == null
+                    && validUntil.isBefore(Instant.MAX)
+                    && clock.get().isAfter(validUntil)) {
+                conflict = new Conflict(firstToExpire, range(firstToExpire));
+            }
+            return conflict;
+        }
+
+        /** Throws the conflict that has been recorded, if any. */
+        public void throwIfConflicting() throws ConflictException {
+            Conflict found = conflict;
+            if (found != null) {
+                throw new ConflictException(found.range());
+            }
+        }
+
+        /** Returns the number of reads. */
+        public int size() {
+            return reads.reads().size();
+        }
+
+        private KeyRange range(int read) {
+            return reads.reads().get(read).range();
+        }
+
+        /** Stops checking writes against this transaction. Further calls have no effect. */
+        @Override
+        public void close() {
+            if (registered.remove(id, this)) {
+                count.decrementAndGet();
+            }
+        }
+    }
+}
