@@ -831,7 +831,8 @@
   </build>
 
   <profiles>
-    <!-- In a module's directory, Maven cannot see the other modules. It would fail to download them, or use stale installed copies. -->
+    <!-- In a module's directory, Maven cannot see the other modules. It would fail to download them, or use stale installed copies.
+         This stops it with the right command. The enforcer cannot, because it resolves the dependencies first. -->
     <profile>
       <id>module</id>
       <activation>
@@ -842,21 +843,20 @@
       <build>
         <plugins>
           <plugin>
-            <artifactId>maven-enforcer-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
                 <id>started-in-the-root</id>
                 <goals>
-                  <goal>enforce</goal>
+                  <goal>regex-property</goal>
                 </goals>
+                <phase>validate</phase>
                 <configuration>
-                  <rules>
-                    <requireProperty>
-                      <property>project.executionRoot</property>
-                      <regex>false</regex>
-                      <regexMessage>This module needs the other modules. In ${maven.multiModuleProjectDirectory}, run: mvn test -pl :${project.artifactId} (to use installed modules instead, add -Denforcer.skip)</regexMessage>
-                    </requireProperty>
-                  </rules>
+                  <name>started.in.root</name>
+                  <value>Started in a module: ${project.executionRoot}. Maven cannot see the other modules from there.${line.separator}In ${maven.multiModuleProjectDirectory}, run:${line.separator}    mvn test -pl :${project.artifactId}${line.separator}To use installed modules instead, add -P-module.</value>
+                  <regex>module: false</regex>
+                  <replacement />
                 </configuration>
               </execution>
             </executions>
