@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kvstore.bench.process.ScratchDirectory;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.lab.bugs.TestedBug;
 
@@ -24,8 +25,8 @@ public final class BugTest {
         List<Path> classPath = new ArrayList<>(List.of(module.resolve("target/classes")));
         classPath.add(module.resolve("target/test-classes")); // reuse Maven's output; compile only this test
         classPath.addAll(ClassPath.of(bug.testModule(), tree.root()));
-        try (ScratchDirectory scratch = ScratchDirectory.create()) {
-            Path compiled = scratch.directory().resolve("tests");
+        try (ScratchDirectory scratch = Compilation.scratch()) {
+            Path compiled = scratch.path().resolve("tests");
             List<String> errors = Compilation.compileWithNeeded(
                     List.of(tests.resolve(testClass.replace('.', '/') + ".java")),
                     List.of(tests),
@@ -36,7 +37,7 @@ public final class BugTest {
                 throw new IOException("the test of the bug does not compile: " + errors.get(0));
             }
             classPath.add(0, compiled);
-            List<Path> withBug = BuggyClasses.before(classPath, bug, tree, scratch.directory());
+            List<Path> withBug = BuggyClasses.before(classPath, bug, tree, scratch.path());
             return new TestRun(withBug, module, LIMIT)
                     .of(List.of(bug.test()), verdict -> {}).stream()
                             .filter(Verdict::isRed)

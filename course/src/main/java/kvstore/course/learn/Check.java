@@ -1,17 +1,24 @@
 package kvstore.course.learn;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import kvstore.bench.process.ScratchDirectory;
 
 /** Compiles a working copy into a temporary directory and runs its tests. */
 final class Check {
     private final Exercises exercises;
     private final WorkingCopy copy;
+    private final Track track;
+    private final EngineBuild earlier;
     private final ProgressListener doing;
 
-    Check(Exercises exercises, WorkingCopy copy, ProgressListener doing) {
+    Check(Exercises exercises, WorkingCopy copy, Track track, EngineBuild earlier, ProgressListener doing) {
+        this.track = track;
+        this.earlier = earlier;
         this.doing = doing;
         this.exercises = exercises;
         this.copy = copy;
@@ -23,8 +30,14 @@ final class Check {
      * @param errors compiler errors; if there are any, no test was run
      * @param finalResult the outcome of the week's final test, if it was run
      * @param culprit the exercise that causes the first failure, if it is known and does not list the failed test
+     * @param faultyWeeks the student's earlier weeks, if the first failure disappears without their code
      */
-    record Result(List<String> errors, Progress progress, Optional<FinalResult> finalResult, Optional<Task> culprit) {}
+    record Result(
+            List<String> errors,
+            Progress progress,
+            Optional<FinalResult> finalResult,
+            Optional<Task> culprit,
+            List<Week> faultyWeeks) {}
 
     /**
      * The outcome of a week's final test.
@@ -50,17 +63,31 @@ final class Check {
     }
 
     /**
-     * Checks all required tasks and any optional ones that were started, along with the module's other tests. If all of
-     * them pass, runs the week's final test.
+     * Checks the track's required tasks and any optional ones that were started. If all of them pass, runs its final test.
      */
     Result all() throws IOException, InterruptedException {
         List<Task> tasks = new ArrayList<>();
-        for (Task task : exercises.tasks()) {
+        for (Task task : exercises.tasks(track)) {
             if (!task.deeper() || !copy.has(task.name(), exercises.solution(task))) {
                 tasks.add(task);
             }
         }
-        return run(tasks, copy.testClasses(), exercises.finalTest());
+        return run(tasks, testsOf(tasks), exercises.finalTest(track));
+    }
+
+    /** Selects whole classes where the track owns them, to detect regressions outside the exercises. */
+    private List<String> testsOf(List<Task> tasks) throws IOException {
+        if (!exercises.hasTunedTrack()) {
+            return copy.testClasses();
+        }
+        Stream<String> listed = tasks.stream().flatMap(task -> task.tests().stream());
+        if (track == Track.MAIN) {
+            return listed.toList();
+        }
+        return Stream.concat(
+                        copy.testClasses().stream().filter(track::isInEngine),
+                        listed.filter(test -> !track.isInEngine(test)))
+                .toList();
     }
 
     /** Runs only the tests of one task. */
@@ -70,34 +97,64 @@ final class Check {
 
     private Result run(List<Task> tasks, List<String> tests, Optional<FinalTest> finalTest)
             throws IOException, InterruptedException {
-        try (ScratchDirectory classes = ScratchDirectory.create()) {
+        try (ScratchDirectory classes = Compilation.scratch()) {
             doing.now("compiling…");
             TestProgress listener = new TestProgress(doing);
-            List<String> errors = copy.compile(classes.directory());
+            EngineBuild.Result base = earlier.compile();
+            List<String> errors = base.errors().isEmpty() ? compile(base.classes(), classes.path()) : base.errors();
             if (!errors.isEmpty()) {
-                return new Result(errors, new Progress(tasks, List.of()), Optional.empty(), Optional.empty());
+                return new Result(
+                        errors, new Progress(tasks, List.of()), Optional.empty(), Optional.empty(), List.of());
             }
-            TestRun run = copy.testRun(classes.directory());
-            Progress progress = new Progress(tasks, run.of(tests, listener));
+            TestRun run = copy.testRun(classes.path());
+            Progress progress =
+                    new Progress(tasks, run.shadowedBy(base.classes()).of(tests, listener));
             if (finalTest.isEmpty() || !progress.isComplete(exercises)) {
-                Optional<Task> next = progress.next();
-                Optional<Verdict> failure = next.flatMap(progress::firstBroken).flatMap(progress::verdict);
-                return new Result(errors, progress, Optional.empty(), culprit(run, failure, next));
+                return diagnose(run, base.classes(), progress, Optional.empty());
             }
             TestRun finalRun = run.with(finalTest.get().properties());
-            FinalResult result =
-                    FinalResult.of(finalTest.get(), finalRun.of(finalTest.get().tests(), listener));
-            return new Result(
-                    errors, progress, Optional.of(result), culprit(finalRun, result.failure(), Optional.empty()));
+            List<Verdict> verdicts =
+                    finalRun.shadowedBy(base.classes()).of(finalTest.get().tests(), listener);
+            return diagnose(finalRun, base.classes(), progress, Optional.of(FinalResult.of(finalTest.get(), verdicts)));
         }
     }
 
-    private Optional<Task> culprit(TestRun run, Optional<Verdict> failure, Optional<Task> owner)
-            throws IOException, InterruptedException {
-        if (failure.isEmpty() || !failure.get().isRed() || failure.get().text().contains(Task.NOT_DONE)) {
-            return Optional.empty();
+    /** Compiles the main path on its own, so that it does not depend on the state of the tuned engine. */
+    private List<String> compile(List<Path> base, Path into) throws IOException {
+        if (!exercises.hasTunedTrack()) {
+            return copy.compile(into);
         }
-        doing.now("locating the mistake…");
-        return new FaultLocator(exercises, copy, run, failure.get().test()).locate(owner);
+        if (track == Track.TUNED) {
+            return copy.compileAll(base, into);
+        }
+        List<String> tests = new ArrayList<>(testsOf(exercises.tasks(track)));
+        exercises.finalTest(track).ifPresent(test -> tests.addAll(test.tests()));
+        return copy.compile(tests, base, into);
+    }
+
+    /**
+     * Looks for the cause of the first failure. A timeout has no reliable cause, because it depends on the machine's load.
+     *
+     * @param run runs tests on the reference code of the earlier weeks
+     * @param base the student's classes of the earlier weeks
+     */
+    private Result diagnose(TestRun run, List<Path> base, Progress progress, Optional<FinalResult> finalResult)
+            throws IOException, InterruptedException {
+        Optional<String> failed = finalResult
+                .flatMap(FinalResult::failure)
+                .or(() -> progress.next().flatMap(progress::firstBroken).flatMap(progress::verdict))
+                .filter(verdict -> !verdict.isInconclusive() && !verdict.text().contains(Task.NOT_DONE))
+                .map(Verdict::test);
+        Optional<Task> culprit = Optional.empty();
+        if (failed.isPresent()) {
+            doing.now("locating the mistake…");
+            if (!base.isEmpty()
+                    && run.of(List.of(failed.get()), verdict -> {}).stream().anyMatch(Verdict::isGreen)) {
+                return new Result(List.of(), progress, finalResult, culprit, earlier.ownWeeks());
+            }
+            culprit = new FaultLocator(exercises, copy, track, run.shadowedBy(base), failed.get())
+                    .locate(progress.next());
+        }
+        return new Result(List.of(), progress, finalResult, culprit, List.of());
     }
 }

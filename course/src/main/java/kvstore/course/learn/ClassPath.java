@@ -29,21 +29,21 @@ final class ClassPath {
     static List<Path> of(String module, Path root) throws IOException {
         Path file = root.resolve(module).resolve(FILE);
         if (!Files.exists(file)) {
-            throw notBuilt(file + " is missing");
+            throw notBuilt(file + " is missing", root);
         }
         List<Path> paths = new ArrayList<>();
         for (String entry : Files.readString(file).strip().split(File.pathSeparator, -1)) {
             Path path = Path.of(entry);
             if (!Files.exists(path)) {
-                throw notBuilt(path + " is missing");
+                throw notBuilt(path + " is missing", root);
             }
             paths.add(path);
         }
         return paths;
     }
 
-    private static IOException notBuilt(String why) {
-        return new IOException(
-                "what the tests need is not built: " + why + "; build it with: mvn -Dmaven.test.skip=true package");
+    private static IOException notBuilt(String why, Path root) {
+        return new IOException("what the tests need is not built: " + why + "; build it with: "
+                + MavenFiles.command(System.getenv("PATH"), root, root) + " -Dmaven.test.skip=true package");
     }
 }

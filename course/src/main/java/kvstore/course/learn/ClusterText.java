@@ -35,7 +35,8 @@ final class ClusterText {
 
     List<String> lines(Check.Result result) throws IOException {
         if (result.finalResult().isPresent()) {
-            Optional<Verdict> failure = result.finalResult().get().failure();
+            Optional<Verdict> failure =
+                    result.finalResult().get().failure().filter(verdict -> !verdict.isInconclusive());
             boolean isMistake = failure.isPresent() && !failure.get().text().contains(Task.NOT_DONE);
             return isMistake ? failure(StudentNodes.of(exercises, copy).randomFailure()) : List.of();
         }
@@ -45,7 +46,7 @@ final class ClusterText {
             String test = progress.firstBroken(next.get()).orElseThrow();
             Optional<Rule> rule = copy.ruleOfTest(test);
             boolean begun = !progress.failure(test).contains(Task.NOT_DONE);
-            return begun && rule.isPresent()
+            return begun && !progress.isUndecided(next.get()) && rule.isPresent()
                     ? failure(StudentNodes.of(exercises, copy).shortestFailure(rule.get()))
                     : List.of();
         }

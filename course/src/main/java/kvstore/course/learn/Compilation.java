@@ -2,8 +2,10 @@ package kvstore.course.learn;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.sun.source.util.JavacTask;
 import java.io.File;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,12 +17,16 @@ import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
+import javax.tools.SimpleJavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import kvstore.bench.process.ScratchDirectory;
 import org.jspecify.annotations.Nullable;
 
 /** Compiles Java sources in-process, to keep interactive commands fast. */
 public final class Compilation {
+    private static final int MAX_ERRORS = 10;
+
     private Compilation() {}
 
     /**
@@ -76,6 +82,34 @@ public final class Compilation {
                     .call();
             return compiled ? List.of() : errors(messages, relativeTo);
         }
+    }
+
+    /** Returns a task that parses source text. Syntax errors are left for the next compilation to report. */
+    static JavacTask parser(JavaCompiler compiler, String source) {
+        JavaFileObject file =
+                new SimpleJavaFileObject(URI.create("string:///Source.java"), JavaFileObject.Kind.SOURCE) {
+                    @Override
+                    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
+                        return source;
+                    }
+                };
+        return (JavacTask)
+                compiler.getTask(null, null, new DiagnosticCollector<>(), List.of("-proc:none"), null, List.of(file));
+    }
+
+    /** Creates a temporary directory for class files. */
+    static ScratchDirectory scratch() throws IOException {
+        return ScratchDirectory.in(Path.of(System.getProperty("java.io.tmpdir")), "learn");
+    }
+
+    /** Formats the first compiler errors below a heading. */
+    static List<String> report(String heading, List<String> errors) {
+        List<String> lines = new ArrayList<>(List.of(heading));
+        errors.stream().limit(MAX_ERRORS).forEach(error -> error.lines().forEach(line -> lines.add("  " + line)));
+        if (errors.size() > MAX_ERRORS) {
+            lines.add("  and " + (errors.size() - MAX_ERRORS) + " more");
+        }
+        return lines;
     }
 
     /** Returns the JDK's compiler, or throws an {@link IOException} on a JRE. */

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,7 +23,7 @@ final class Exercises {
     private final Week week;
     private final Path root;
     private final List<Task> tasks;
-    private final Optional<FinalTest> finalTest;
+    private final Map<Track, FinalTest> finalTests;
 
     /** Keyed by file path, relative to the repository root. */
     private final Map<String, List<Region>> regions;
@@ -31,7 +32,7 @@ final class Exercises {
         this.week = week;
         this.root = root;
         this.tasks = tasks;
-        this.finalTest = TaskFile.finalTest(week);
+        this.finalTests = TaskFile.finalTests(week);
         this.regions = regions;
     }
 
@@ -75,6 +76,13 @@ final class Exercises {
         }
     }
 
+    /** Lists the sources that a working copy receives, relative to the module. */
+    List<String> copiedFiles() throws IOException {
+        Path module = root.resolve(week.module());
+        return Stream.concat(sources(module, "src/main").stream(), sources(module, "src/test").stream())
+                .toList();
+    }
+
     static List<String> lines(String text) {
         return List.of(text.split("\n", -1));
     }
@@ -93,13 +101,37 @@ final class Exercises {
         return tasks;
     }
 
-    Optional<FinalTest> finalTest() {
-        return finalTest;
+    List<Task> tasks(Track track) {
+        return tasks.stream().filter(task -> task.track() == track).toList();
     }
 
-    /** The test methods of the final test; empty if the week has none. */
+    /** Returns the tasks of a track that are not optional. */
+    List<Task> required(Track track) {
+        return tasks(track).stream().filter(task -> !task.deeper()).toList();
+    }
+
+    boolean hasTunedTrack() {
+        return !tasks(Track.TUNED).isEmpty();
+    }
+
+    Optional<FinalTest> finalTest(Track track) {
+        return Optional.ofNullable(finalTests.get(track));
+    }
+
+    /** The test methods of the final tests of all tracks. */
     List<String> finalTests() {
-        return finalTest.map(FinalTest::tests).orElse(List.of());
+        return finalTests.values().stream()
+                .flatMap(test -> test.tests().stream())
+                .toList();
+    }
+
+    /** Returns the system properties of the final tests that contain any of the given methods. */
+    List<String> finalProperties(Collection<String> methods) {
+        return finalTests.values().stream()
+                .filter(test -> test.tests().stream().anyMatch(methods::contains))
+                .flatMap(test -> test.properties().stream())
+                .distinct()
+                .toList();
     }
 
     /** Returns the named task, or throws an {@link IllegalArgumentException} that lists the valid names. */
@@ -138,8 +170,13 @@ final class Exercises {
 
     /** Returns the files of the week's core classes: those that contain a required task. */
     List<String> coreFiles() {
-        return tasks.stream()
-                .filter(task -> !task.deeper())
+        return Stream.of(Track.values())
+                .flatMap(track -> coreFiles(track).stream())
+                .toList();
+    }
+
+    List<String> coreFiles(Track track) {
+        return required(track).stream()
                 .flatMap(task -> files(task).stream())
                 .distinct()
                 .toList();

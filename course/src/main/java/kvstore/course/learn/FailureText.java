@@ -18,6 +18,10 @@ final class FailureText {
     private static final Pattern FOR_MAINTAINERS =
             Pattern.compile("  again: .*|  seed [0-9]+|  promise: (\\w+\\(.*\\)|repetition [0-9]+ of [0-9]+)");
 
+    /** Stack frames of the JDK and the test libraries, which some assertion messages contain. */
+    private static final Pattern FRAMEWORK_FRAME = Pattern.compile(
+            "\\s*at (java|jdk|sun|org\\.(junit|assertj|opentest4j)|kvstore\\.(fork|repeat))\\.\\S+\\(.*\\)");
+
     /** The exception class name that precedes an assertion message. */
     private static final Pattern ASSERTION =
             Pattern.compile("^(org\\.opentest4j|java\\.lang)\\.Assertion(Failed)?Error: ");
@@ -36,6 +40,8 @@ final class FailureText {
     static List<String> lines(String message, String indent, int maxLines) {
         return message.lines()
                 .filter(line -> !FOR_MAINTAINERS.matcher(line).matches())
+                .filter(line -> !FRAMEWORK_FRAME.matcher(line).matches())
+                .map(line -> line.replace("\t", "  "))
                 .map(line -> ASSERTION.matcher(line).replaceFirst(""))
                 .limit(maxLines)
                 .flatMap(line -> wrapped(indent + line).stream())

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import kvstore.bench.process.ScratchDirectory;
 
 /**
  * Finds the exercise that causes a test failure, by bisection. A test of one exercise also executes the student's code
@@ -28,12 +29,12 @@ final class FaultLocator {
     private final List<Task> written = new ArrayList<>();
 
     /** @param run the run in which {@code test} failed */
-    FaultLocator(Exercises exercises, WorkingCopy copy, TestRun run, String test) throws IOException {
+    FaultLocator(Exercises exercises, WorkingCopy copy, Track track, TestRun run, String test) throws IOException {
         this.exercises = exercises;
         this.copy = copy;
         this.run = run;
         this.test = test;
-        for (Task task : exercises.tasks()) {
+        for (Task task : exercises.tasks(track)) {
             List<Solution> reference = exercises.solution(task);
             if (!copy.isOpen(task, reference) && !copy.has(task.name(), reference)) {
                 written.add(task);
@@ -66,16 +67,16 @@ final class FaultLocator {
      * Runs the test with the student's code for {@code kept} only. Returns {@code SKIPPED} if that does not compile.
      */
     private Verdict.Outcome probe(List<Task> kept) throws IOException, InterruptedException {
-        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+        try (ScratchDirectory scratch = Compilation.scratch()) {
             List<Path> sources = new ArrayList<>();
             for (Map.Entry<String, String> file : sourcesKeeping(kept).entrySet()) {
-                Path source = scratch.directory().resolve(file.getKey());
+                Path source = scratch.path().resolve(file.getKey());
                 Files.createDirectories(source.getParent());
                 sources.add(Files.writeString(source, file.getValue()));
             }
-            Path classes = scratch.directory().resolve("classes");
+            Path classes = scratch.path().resolve("classes");
             if (!sources.isEmpty()
-                    && !Compilation.compile(sources, run.classPath(), classes, scratch.directory())
+                    && !Compilation.compile(sources, run.classPath(), classes, scratch.path())
                             .isEmpty()) {
                 return Verdict.Outcome.SKIPPED;
             }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kvstore.bench.process.ScratchDirectory;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.cli.terminal.WordWrap;
 import kvstore.lab.bugs.SourceTree;
@@ -12,8 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The operations behind {@code kv learn} for one week's exercises. */
 public final class Learning {
-    private static final int MAX_ERRORS = 10;
-    private static final int MAX_ADDED = 3;
     private static final int COLUMNS = 80;
 
     private final Week week;
@@ -53,7 +52,7 @@ public final class Learning {
         new Starter(exercises, root).writeTo(directory);
         WorkingCopy copy = WorkingCopy.in(directory, week, root);
         List<String> lines = new ArrayList<>(List.of(
-                exercises.openAtFirst().size() + " exercises of " + week + " are in " + directory
+                exercises.required(Track.MAIN).size() + " exercises of " + week + " are in " + directory
                         + ", where README.md lists them.",
                 ""));
         lines.addAll(next(exercises.named(first()), copy));
@@ -65,7 +64,7 @@ public final class Learning {
         new Starter(exercises, root, true).writeTo(directory);
         WorkingCopy copy = WorkingCopy.in(directory, week, root);
         List<String> lines = new ArrayList<>();
-        lines.add(copy.unwrittenMethods(exercises).size() + " methods of " + week
+        lines.add(copy.unwrittenMethods(exercises.coreFiles()).size() + " methods of " + week
                 + " are left to write, in these files:");
         exercises.coreFiles().forEach(file -> lines.add("  " + copy.shown(file)));
         lines.add("");
@@ -75,8 +74,9 @@ public final class Learning {
     /** Replaces a task's code in an existing working copy with a stub. Returns the lines to print. */
     public List<String> start(String name, Path directory) throws IOException {
         Task task = exercises.named(name);
-        WorkingCopy copy = WorkingCopy.in(directory, week, root);
-        List<String> lines = new ArrayList<>(new SolutionInserter(exercises, copy).taken(task));
+        List<String> lines = new ArrayList<>();
+        WorkingCopy copy = CopyUpdate.open(exercises, directory, lines::add);
+        lines.addAll(new SolutionInserter(exercises, copy).taken(task));
         lines.add("");
         lines.addAll(next(task, copy));
         return lines;
@@ -91,11 +91,10 @@ public final class Learning {
 
     /** Returns the success message, naming the following task even if that is already done. */
     private List<String> done(Task task, WorkingCopy copy) throws IOException {
-        List<Task> later = exercises
-                .tasks()
-                .subList(exercises.tasks().indexOf(task) + 1, exercises.tasks().size());
+        List<Task> track = exercises.tasks(task.track());
+        List<Task> later = track.subList(track.indexOf(task) + 1, track.size());
         List<String> lines = new ArrayList<>(List.of("Done."));
-        if (exercises.finalTest().isPresent()) {
+        if (exercises.finalTest(task.track()).isPresent()) {
             lines.add("A final test can still find mistakes: 'kv learn check " + week
                     + "' runs it once all exercises pass.");
         }
@@ -107,9 +106,21 @@ public final class Learning {
         return lines;
     }
 
-    private List<String> allDone() {
-        List<String> lines = new ArrayList<>(List.of("All exercises of " + week + " are done."));
-        exercises.tasks().stream()
+    private List<String> allDone(Track track, WorkingCopy copy) throws IOException {
+        List<String> lines = new ArrayList<>();
+        if (!exercises.hasTunedTrack()) {
+            lines.add("All exercises of " + week + " are done.");
+        } else if (track == Track.TUNED) {
+            lines.add("All exercises of the tuned engine of " + week + " are done.");
+        } else {
+            lines.add("All exercises of the main path of " + week + " are done.");
+            lines.add("Run your engine: ./kv --mine, ./kv crash-lab --mine, ./kv compare --mine");
+            if (!copy.hasStarted(exercises, Track.TUNED)) {
+                lines.add("Deeper track, the tuned engine: ./kv learn check " + week + " "
+                        + exercises.required(Track.TUNED).get(0).name());
+            }
+        }
+        exercises.tasks(track).stream()
                 .filter(Task::deeper)
                 .forEach(task -> lines.add("Optional: " + task.title() + " (" + task.place() + "): kv learn start "
                         + week + " " + task.name()));
@@ -125,15 +136,30 @@ public final class Learning {
     public Report check(Path directory, @Nullable String name, ProgressListener doing)
             throws IOException, InterruptedException {
         Task asked = name == null ? null : exercises.named(name);
-        WorkingCopy copy = WorkingCopy.in(directory, week, root);
-        List<String> lines = new ArrayList<>(completed(copy));
-        Check check = new Check(exercises, copy, doing);
+        List<String> lines = new ArrayList<>();
+        WorkingCopy copy = CopyUpdate.open(exercises, directory, lines::add);
+        lines.addAll(notes(copy));
+        Report first = checkTrack(copy, asked == null ? Track.MAIN : asked.track(), asked, doing);
+        lines.addAll(first.lines());
+        if (asked != null || !first.compiled() || !copy.hasStarted(exercises, Track.TUNED)) {
+            return new Report(lines, first.compiled(), first.done());
+        }
+        Report tuned = checkTrack(copy, Track.TUNED, null, doing);
+        lines.addAll(List.of("", "Deeper track, the tuned engine:"));
+        lines.addAll(tuned.lines());
+        return new Report(lines, tuned.compiled(), first.done() && tuned.done());
+    }
+
+    private Report checkTrack(WorkingCopy copy, Track track, @Nullable Task asked, ProgressListener doing)
+            throws IOException, InterruptedException {
+        EngineBuild earlier = new EngineBuild(exercises, copy, track);
+        List<String> lines = new ArrayList<>(earlier.notes());
+        Check check = new Check(exercises, copy, track, earlier, doing);
         Check.Result result = asked == null ? check.all() : check.one(asked);
         if (!result.errors().isEmpty()) {
-            lines.addAll(notCompiled("The working copy does not compile, so no test was run:", result.errors()));
+            lines.addAll(Compilation.report("The working copy does not compile, so no test was run:", result.errors()));
             return new Report(lines, false, false);
         }
-        lines.addAll(notes(copy));
         lines.addAll(new ProgressText(exercises, copy, result).lines());
         if (week.hasNodes()) {
             lines.addAll(new ClusterText(exercises, copy).lines(result));
@@ -144,13 +170,13 @@ public final class Learning {
             return new Report(lines, true, false);
         }
         lines.add("");
-        List<WorkingCopy.Stub> stubs = copy.unwrittenMethods(exercises);
+        List<WorkingCopy.Stub> stubs = copy.unwrittenMethods(exercises.coreFiles(track));
         if (asked == null && !stubs.isEmpty()) {
             lines.add("The tests pass, but these methods are not written yet:");
             stubs.forEach(stub -> lines.add("  " + stub.name() + "  " + stub.place()));
             return new Report(lines, true, false);
         }
-        lines.addAll(asked == null ? allDone() : done(asked, copy));
+        lines.addAll(asked == null ? allDone(track, copy) : done(asked, copy));
         return new Report(lines, true, true);
     }
 
@@ -158,31 +184,13 @@ public final class Learning {
         List<String> notes = new ArrayList<>();
         for (String file : copy.changedTests()) {
             notes.add("Note: " + week.module() + "/" + file
-                    + " differs from the repository's version: you changed it, or the repository was updated.");
+                    + " differs from the repository's version: delete it, and the next check restores it.");
         }
         if (!copy.isSignaturesOnly()) {
             for (String file : copy.withoutMarkers(exercises)) {
                 notes.add("Note: a marker '// exercise' or '// exercise ends' is missing in " + copy.shown(file)
                         + "; without it, 'kv learn solution --put' does not work there.");
             }
-        }
-        return notes;
-    }
-
-    /** Restores files missing from the copy, whether deleted by the student or added to the module since. */
-    private List<String> completed(WorkingCopy copy) throws IOException {
-        List<String> missing = copy.missing();
-        for (String file : missing) {
-            new Starter(exercises, root, copy.isSignaturesOnly())
-                    .writeSource(copy.module(), file, exercises.openAtFirst());
-        }
-        List<String> notes = new ArrayList<>();
-        missing.stream()
-                .limit(MAX_ADDED)
-                .forEach(file ->
-                        notes.add("Note: " + copy.shown(week.module() + "/" + file) + " was missing, and was added."));
-        if (missing.size() > MAX_ADDED) {
-            notes.add("and " + (missing.size() - MAX_ADDED) + " more");
         }
         return notes;
     }
@@ -195,19 +203,28 @@ public final class Learning {
      */
     public Report bugs(Path directory, @Nullable String name, ProgressListener doing)
             throws IOException, InterruptedException {
-        List<HiddenBug> bugs = bugs(name);
-        WorkingCopy copy = WorkingCopy.in(directory, week, root);
+        List<HiddenBug> bugs = bugsNamed(name);
+        List<String> lines = new ArrayList<>();
+        Report report = hunt(CopyUpdate.open(exercises, directory, lines::add), bugs, doing);
+        lines.addAll(report.lines());
+        return new Report(lines, report.compiled(), report.done());
+    }
+
+    private Report hunt(WorkingCopy copy, List<HiddenBug> bugs, ProgressListener doing)
+            throws IOException, InterruptedException {
         StudentTests own = new StudentTests(root.resolve(week.module()), copy.module());
         if (own.classes().isEmpty()) {
             throw new IOException(
                     "there are no tests of yours in " + copy.module().resolve("src/test/java")
                             + "; write a class named …Test there, in a package of your own such as mine");
         }
-        try (ScratchDirectory scratch = ScratchDirectory.create()) {
-            BugHunt.Result result = new BugHunt(week, SourceTree.find(), own, scratch.directory()).hunt(bugs, doing);
+        try (ScratchDirectory scratch = Compilation.scratch()) {
+            BugHunt.Result result = new BugHunt(week, SourceTree.find(), own, scratch.path()).hunt(bugs, doing);
             if (!result.errors().isEmpty()) {
                 return new Report(
-                        notCompiled("Your tests do not compile with our sources:", result.errors()), false, false);
+                        Compilation.report("Your tests do not compile with our sources:", result.errors()),
+                        false,
+                        false);
             }
             boolean scored = !result.fates().isEmpty();
             BugHuntText text = new BugHuntText(result);
@@ -215,7 +232,7 @@ public final class Learning {
         }
     }
 
-    private List<HiddenBug> bugs(@Nullable String name) {
+    private List<HiddenBug> bugsNamed(@Nullable String name) {
         List<HiddenBug> bugs = HiddenBug.of(week);
         if (name == null) {
             return bugs;
@@ -226,16 +243,6 @@ public final class Learning {
                     + String.join(", ", names) + Suggestion.phrase(name, names));
         }
         return List.of(bugs.get(names.indexOf(name)));
-    }
-
-    private static List<String> notCompiled(String what, List<String> errors) {
-        List<String> lines = new ArrayList<>();
-        lines.add(what);
-        errors.stream().limit(MAX_ERRORS).forEach(error -> error.lines().forEach(line -> lines.add("  " + line)));
-        if (errors.size() > MAX_ERRORS) {
-            lines.add("  and " + (errors.size() - MAX_ERRORS) + " more");
-        }
-        return lines;
     }
 
     /** Returns a task's full hint and the chapter to read. */
@@ -263,6 +270,9 @@ public final class Learning {
     /** Inserts a task's reference solution into a working copy. Returns the lines to print. */
     public List<String> put(String name, Path directory) throws IOException {
         Task task = exercises.named(name);
-        return new SolutionInserter(exercises, WorkingCopy.in(directory, week, root)).of(task);
+        List<String> lines = new ArrayList<>();
+        WorkingCopy copy = CopyUpdate.open(exercises, directory, lines::add);
+        lines.addAll(new SolutionInserter(exercises, copy).of(task));
+        return lines;
     }
 }

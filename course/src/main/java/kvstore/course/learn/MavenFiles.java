@@ -2,23 +2,26 @@ package kvstore.course.learn;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kvstore.codec.Html;
+import org.jspecify.annotations.Nullable;
 
 /** Generates the Maven files of a working copy. They refer to the repository's earlier modules by relative path. */
 final class MavenFiles {
-    /** Disables the format check and static analysis for the student's code. */
-    static final String CONFIG = "-P!static-analysis\n";
-
+    private static final Pattern MODULES = Pattern.compile("(?s)<modules>.*?</modules>");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
     private static final Pattern PARENT_VERSION = Pattern.compile("(?s)<parent>.*?<version>([^<]+)</version>");
     private static final String PARENT_ENDS = "</version>\n  </parent>\n";
@@ -72,6 +75,49 @@ final class MavenFiles {
         }
     }
 
+    /** Returns a POM without its parent's version, which {@link #updateVersion} maintains. */
+    static String withoutVersion(String pom) {
+        return PARENT_VERSION.matcher(pom).replaceFirst("");
+    }
+
+    /** Creates or repairs the aggregator and Maven's options, and keeps what the student has added to them. */
+    static void writeProject(Week week, Path directory, Path root) throws IOException {
+        Path pom = directory.resolve("pom.xml");
+        String current = aggregator(week, directory, root);
+        if (!Files.exists(pom)) {
+            Files.writeString(pom, current);
+        } else if (!modulesOf(directory).containsAll(modulesIn(current))) {
+            String modules =
+                    MODULES.matcher(current).results().findFirst().orElseThrow().group();
+            Files.writeString(
+                    pom, MODULES.matcher(Files.readString(pom)).replaceFirst(Matcher.quoteReplacement(modules)));
+        }
+        Path config = Files.createDirectories(directory.resolve(".mvn")).resolve("maven.config");
+        Set<String> options = new LinkedHashSet<>(Files.exists(config) ? Files.readAllLines(config) : List.of());
+        // The parent POM skips the tests of modules that are built only as dependencies.
+        if (options.addAll(List.of("-P!static-analysis", "--projects=:" + week.module(), "--also-make"))) {
+            Files.write(config, options);
+        }
+    }
+
+    /**
+     * Returns the command that starts Maven in a directory: {@code mvn} if it is installed, otherwise the repository's
+     * wrapper.
+     *
+     * @param searchPath the value of {@code PATH}
+     */
+    static String command(@Nullable String searchPath, Path directory, Path root) {
+        boolean isInstalled = searchPath != null
+                && Stream.of(searchPath.split(File.pathSeparator, -1))
+                        .anyMatch(entry -> new File(entry, "mvn").isFile());
+        if (isInstalled) {
+            return "mvn";
+        }
+        return (directory.equals(root) ? Path.of(".") : directory.relativize(root))
+                .resolve("mvnw")
+                .toString();
+    }
+
     static String aggregator(Week week, Path directory, Path root) throws IOException {
         List<String> modules = new ArrayList<>();
         for (String module : modulesOf(root)) {
@@ -100,7 +146,11 @@ final class MavenFiles {
 
     /** The modules of the repository in reading order. */
     static List<String> modulesOf(Path root) throws IOException {
-        return MODULE.matcher(Files.readString(root.resolve("pom.xml")))
+        return modulesIn(Files.readString(root.resolve("pom.xml")));
+    }
+
+    private static List<String> modulesIn(String pom) {
+        return MODULE.matcher(pom)
                 .results()
                 .map((MatchResult found) -> found.group(1))
                 .toList();

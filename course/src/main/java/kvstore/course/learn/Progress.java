@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The student's progress: the test results for each task. */
 final class Progress {
@@ -39,15 +40,31 @@ final class Progress {
         return next().isEmpty() && brokenBeside(exercises).isEmpty();
     }
 
-    /** Returns the first unfinished task. */
-    Optional<Task> next() {
-        return tasks.stream().filter(task -> !isDone(task)).findFirst();
+    long count(Task task, Verdict.Outcome outcome) {
+        return task.tests().stream().filter(test -> has(test, outcome)).count();
     }
 
-    /** Returns the task's first failed test, or else the first that did not pass, such as a skipped one. */
+    /** Whether a task lacks only the results of tests that timed out or were skipped. */
+    boolean isUndecided(Task task) {
+        return firstBroken(task)
+                .flatMap(this::verdict)
+                .filter(Verdict::isInconclusive)
+                .isPresent();
+    }
+
+    /** Returns the first unfinished task. A task that lacks only skipped tests comes last. */
+    Optional<Task> next() {
+        return tasks.stream()
+                .filter(task -> green(task) + count(task, Verdict.Outcome.SKIPPED)
+                        < task.tests().size())
+                .findFirst()
+                .or(() -> tasks.stream().filter(task -> !isDone(task)).findFirst());
+    }
+
+    /** Returns the task's first failed test, or else the first that timed out, or else the first that did not run. */
     Optional<String> firstBroken(Task task) {
-        return task.tests().stream()
-                .filter(this::isRed)
+        return Stream.of(Verdict.Outcome.RED, Verdict.Outcome.TIMED_OUT)
+                .flatMap(outcome -> task.tests().stream().filter(test -> has(test, outcome)))
                 .findFirst()
                 .or(() -> task.tests().stream().filter(test -> !isGreen(test)).findFirst());
     }
@@ -76,9 +93,9 @@ final class Progress {
         return beside;
     }
 
-    private boolean isRed(String test) {
+    private boolean has(String test, Verdict.Outcome outcome) {
         Verdict verdict = verdicts.get(test);
-        return verdict != null && verdict.isRed();
+        return verdict != null && verdict.outcome() == outcome;
     }
 
     private boolean isGreen(String test) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
+import java.util.stream.Collectors;
 import kvstore.cli.terminal.WordWrap;
 
 /** Formats the progress report of {@code kv learn check}. */
@@ -21,6 +22,7 @@ final class ProgressText {
     private final Progress progress;
     private final Optional<Check.FinalResult> finalResult;
     private final Optional<Task> culprit;
+    private final List<Week> faultyWeeks;
 
     ProgressText(Exercises exercises, WorkingCopy copy, Check.Result result) {
         this.exercises = exercises;
@@ -28,6 +30,7 @@ final class ProgressText {
         this.progress = result.progress();
         this.finalResult = result.finalResult();
         this.culprit = result.culprit();
+        this.faultyWeeks = result.faultyWeeks();
     }
 
     List<String> lines() throws IOException {
@@ -45,7 +48,9 @@ final class ProgressText {
                     task.name(),
                     progress.green(task),
                     task.tests().size(),
-                    task.title()));
+                    task.title()
+                            + remark(task, Verdict.Outcome.TIMED_OUT, "timed out")
+                            + remark(task, Verdict.Outcome.SKIPPED, "not run")));
         }
         if (next != null) {
             lines.add("");
@@ -58,7 +63,15 @@ final class ProgressText {
         return lines;
     }
 
+    private String remark(Task task, Verdict.Outcome outcome, String words) {
+        long count = progress.count(task, outcome);
+        return count == 0 ? "" : " (" + count + " " + words + ")";
+    }
+
     private String state(Task task) {
+        if (progress.isUndecided(task)) {
+            return "?   ";
+        }
         if (culprit.or(progress::next).equals(Optional.of(task))) {
             return "next";
         }
@@ -79,14 +92,41 @@ final class ProgressText {
         if (stub.find()) {
             return unwritten(stub.group(1), task, test);
         }
-        return open.isPresent() ? toBegin(task, test) : failed(task, test);
+        if (open.isPresent()) {
+            return toBegin(task, test);
+        }
+        return progress.isUndecided(task) ? inconclusive(progress.verdict(test).orElseThrow()) : failed(task, test);
+    }
+
+    /** Reports a test that timed out or was skipped. It gets no cause and no hint, because the code may be correct. */
+    private List<String> inconclusive(Verdict verdict) throws IOException {
+        if (verdict.outcome() == Verdict.Outcome.SKIPPED) {
+            List<String> lines = testResult("Not run: ", verdict.test(), verdict.text());
+            lines.addAll(item("note", "A test that was not run says nothing about your code."));
+            return lines;
+        }
+        List<String> lines = testResult("Timed out: ", verdict.test(), verdict.text());
+        lines.addAll(item(
+                "note",
+                "A busy machine can cause this, so check again. If the test stops at the same place,"
+                        + " look there for an infinite loop or a deadlock."));
+        return lines;
+    }
+
+    private List<String> earlierWeeks() {
+        return item(
+                "cause",
+                "The test passes with our code of the earlier weeks. Check yours: "
+                        + faultyWeeks.stream()
+                                .map(week -> "./kv learn check " + week)
+                                .collect(Collectors.joining(", ")));
     }
 
     /** Points to the stub that a test has reached in a copy with only signatures. */
     private List<String> unwritten(String method, Task task, String test) throws IOException {
         List<String> lines = new ArrayList<>(List.of("Next: " + method + ", which " + task.name() + " needs"));
         lines.add("  read   " + task.place());
-        copy.unwrittenMethods(exercises).stream()
+        copy.unwrittenMethods(exercises.coreFiles()).stream()
                 .filter(stub -> stub.name().equals(method))
                 .forEach(stub -> lines.add("  write  " + stub.place()));
         copy.placeOfTest(test).ifPresent(place -> lines.add("  test   " + place));
@@ -104,6 +144,10 @@ final class ProgressText {
     /** Shows the failure first, then only a small hint, so as not to spoil the exercise. */
     private List<String> failed(Task task, String test) throws IOException {
         List<String> lines = firstFailure(test, progress.failure(test));
+        if (!faultyWeeks.isEmpty()) {
+            lines.addAll(earlierWeeks());
+            return lines;
+        }
         Task faulty = culprit.orElse(task);
         lines.addAll(attribution());
         lines.addAll(item("hint", faulty.hintFor(test)));
@@ -125,8 +169,12 @@ final class ProgressText {
     }
 
     private List<String> firstFailure(String test, String message) throws IOException {
+        return testResult("First failing test: ", test, message);
+    }
+
+    private List<String> testResult(String heading, String test, String message) throws IOException {
         List<String> lines = new ArrayList<>();
-        lines.add("First failing test: " + shortName(test));
+        lines.add(heading + shortName(test));
         copy.placeOfTest(test).ifPresent(place -> lines.add("  " + place));
         lines.addAll(FailureText.lines(
                 message.replace(ClusterText.OWN_NODES, ClusterText.command(copy)), "  ", MAX_FAILURE_LINES));
@@ -137,13 +185,18 @@ final class ProgressText {
     /** Formats the outcome of the week's final test. */
     private List<String> finalTest(Check.FinalResult result) throws IOException {
         List<String> lines = new ArrayList<>(List.of(""));
+        if (result.failure().filter(Verdict::isInconclusive).isPresent()) {
+            lines.addAll(List.of("Final test not finished: " + result.test().title(), ""));
+            lines.addAll(inconclusive(result.failure().get()));
+            return lines;
+        }
         lines.add("Final test " + (result.passed() ? "passed: " : "failed: ")
                 + result.test().title());
         if (result.failure().isPresent()) {
             Verdict failure = result.failure().get();
             lines.add("");
             lines.addAll(firstFailure(failure.test(), failure.text()));
-            lines.addAll(attribution());
+            lines.addAll(faultyWeeks.isEmpty() ? attribution() : earlierWeeks());
             lines.addAll(item("hint", result.test().hint()));
             if (culprit.isPresent()) {
                 lines.add("");
@@ -182,7 +235,8 @@ final class ProgressText {
             lines.add("");
             lines.add("Other failing tests, which belong to no exercise:");
             beside.stream().limit(MAX_BESIDE).forEach(test -> {
-                lines.add("  " + shortName(test));
+                boolean timedOut = progress.verdict(test).orElseThrow().isInconclusive();
+                lines.add("  " + shortName(test) + (timedOut ? " (timed out)" : ""));
                 lines.addAll(FailureText.lines(progress.failure(test), "    ", 3));
             });
             if (beside.size() > MAX_BESIDE) {

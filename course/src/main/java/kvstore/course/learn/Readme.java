@@ -1,5 +1,6 @@
 package kvstore.course.learn;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -8,7 +9,7 @@ import java.util.stream.Collectors;
 final class Readme {
     private Readme() {}
 
-    static String of(Exercises exercises, boolean signaturesOnly) {
+    static String of(Exercises exercises, Path directory, boolean signaturesOnly) {
         Week week = exercises.week();
         List<String> lines = new ArrayList<>(List.of(
                 "# Exercises of " + week,
@@ -24,14 +25,14 @@ final class Readme {
                 "./kv learn solution " + week + " TASK   # the reference solution",
                 "```",
                 "",
-                "Add `--into DIR` if this is not `learn/" + week
-                        + "`. In this directory `mvn test` runs all tests of the module.",
-                "",
-                "| | task | what | where to read |",
-                "|---|---|---|---|"));
-        int number = 1;
-        for (Task task : exercises.tasks()) {
-            lines.add("| " + number++ + " | `" + task.name() + "` | " + task.title() + " | " + task.place() + " |");
+                "Add `--into DIR` if this is not `learn/" + week + "`. In this directory `"
+                        + MavenFiles.command(System.getenv("PATH"), directory, exercises.root())
+                        + " test -Dtest=CLASS` runs one test class.",
+                ""));
+        lines.addAll(table(exercises.tasks(Track.MAIN)));
+        if (exercises.hasTunedTrack()) {
+            lines.addAll(List.of("", "`./kv --mine` runs your engine.", "", "## Deeper track: the tuned engine", ""));
+            lines.addAll(table(exercises.tasks(Track.TUNED)));
         }
         lines.addAll(List.of("", "## Hints", "", "Try first. Then open the hint that you need."));
         for (Task task : exercises.tasks()) {
@@ -44,6 +45,15 @@ final class Readme {
                     "</details>"));
         }
         return String.join("\n", lines) + "\n";
+    }
+
+    private static List<String> table(List<Task> tasks) {
+        List<String> lines = new ArrayList<>(List.of("| | task | what | where to read |", "|---|---|---|---|"));
+        int number = 1;
+        for (Task task : tasks) {
+            lines.add("| " + number++ + " | `" + task.name() + "` | " + task.title() + " | " + task.place() + " |");
+        }
+        return lines;
     }
 
     /** Returns a paragraph about the other week's solutions, or an empty string if no other week uses the module. */

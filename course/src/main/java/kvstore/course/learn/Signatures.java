@@ -9,12 +9,9 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.Trees;
 import java.io.IOException;
-import java.net.URI;
 import java.util.List;
 import java.util.regex.Pattern;
 import javax.tools.JavaCompiler;
-import javax.tools.JavaFileObject;
-import javax.tools.SimpleJavaFileObject;
 
 /**
  * Reduces a source file to its declarations by replacing method bodies with stubs. Fields, constructors and Javadoc are
@@ -44,14 +41,7 @@ final class Signatures {
 
     /** Returns the source with stubs in place of its method bodies. */
     static String of(JavaCompiler compiler, Week week, String source) throws IOException {
-        JavaFileObject file =
-                new SimpleJavaFileObject(URI.create("string:///Source.java"), JavaFileObject.Kind.SOURCE) {
-                    @Override
-                    public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-                        return source;
-                    }
-                };
-        JavacTask parser = (JavacTask) compiler.getTask(null, null, null, List.of("-proc:none"), null, List.of(file));
+        JavacTask parser = Compilation.parser(compiler, source);
         CompilationUnitTree unit = parser.parse().iterator().next();
         Signatures signatures =
                 new Signatures(week, source, unit, Trees.instance(parser).getSourcePositions());

@@ -1,16 +1,15 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Creates a working copy: a week's module with its exercises stubbed out, plus the Maven files to build it. */
 final class Starter {
-    private static final List<String> COPIED = List.of("src/main", "src/test");
-
     private final Exercises exercises;
     private final Path root;
     private final boolean signaturesOnly;
@@ -47,10 +46,9 @@ final class Starter {
         FirstTest.writeTo(directory.resolve(module()), exercises.week());
         Path real = directory.toRealPath();
         Files.writeString(real.resolve(module()).resolve("pom.xml"), MavenFiles.module(module(), real, root));
-        Files.writeString(real.resolve("pom.xml"), MavenFiles.aggregator(exercises.week(), real, root));
-        Files.createDirectories(real.resolve(".mvn"));
-        Files.writeString(real.resolve(".mvn/maven.config"), MavenFiles.CONFIG);
-        Files.writeString(real.resolve("README.md"), Readme.of(exercises, signaturesOnly));
+        MavenFiles.writeProject(exercises.week(), real, root);
+        Checksums.ofReference(exercises).writeTo(real);
+        Files.writeString(real.resolve("README.md"), Readme.of(exercises, real, signaturesOnly));
         if (signaturesOnly) {
             Files.createFile(real.resolve(WorkingCopy.SIGNATURES_ONLY));
         }
@@ -58,26 +56,20 @@ final class Starter {
 
     /** Writes only the module's sources, with stubs for the {@code open} tasks. */
     void writeSources(Path module, Set<String> open) throws IOException {
-        for (String below : COPIED) {
-            for (String file : Exercises.sources(root.resolve(module()), below)) {
-                writeSource(module, file, open);
-            }
+        for (String file : exercises.copiedFiles()) {
+            Path copy = module.resolve(file);
+            Files.createDirectories(copy.getParent());
+            Files.write(copy, source(module() + "/" + file, open));
         }
     }
 
-    /** @param file the path relative to the module */
-    void writeSource(Path module, String file, Set<String> open) throws IOException {
-        Path copy = module.resolve(file);
-        Files.createDirectories(copy.getParent());
-        String name = module() + "/" + file;
+    /** Returns the initial contents of a file, whose path is relative to the repository root. */
+    byte[] source(String name, Set<String> open) throws IOException {
         if (signaturesOnly && exercises.coreFiles().contains(name)) {
-            Files.writeString(
-                    copy,
-                    Signatures.of(
-                            Compilation.systemCompiler(), exercises.week(), Files.readString(root.resolve(name))));
-        } else {
-            Files.write(copy, exercises.text(name, open));
+            return Signatures.of(Compilation.systemCompiler(), exercises.week(), Files.readString(root.resolve(name)))
+                    .getBytes(UTF_8);
         }
+        return exercises.text(name, open);
     }
 
     private String module() {

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import kvstore.bench.process.ScratchDirectory;
 import kvstore.course.raft.SequenceDiagram;
 import kvstore.lab.bugs.MutatedSimulator;
 import kvstore.lab.bugs.RaftBug;
@@ -47,20 +48,20 @@ public final class StudentNodes {
 
     /** Compiles the nodes of a working copy, using the reference solution for exercises that are still stubs. */
     static StudentNodes of(Exercises exercises, WorkingCopy copy) throws IOException {
-        try (ScratchDirectory scratch = ScratchDirectory.create()) {
+        try (ScratchDirectory scratch = Compilation.scratch()) {
             Week week = exercises.week();
             for (String file : Exercises.sources(copy.module(), "src")) {
-                Path to = scratch.directory().resolve(week.module()).resolve(file);
+                Path to = scratch.path().resolve(week.module()).resolve(file);
                 Files.createDirectories(to.getParent());
                 Files.copy(copy.module().resolve(file), to);
             }
-            WorkingCopy complete = WorkingCopy.in(scratch.directory(), week, exercises.root());
+            WorkingCopy complete = WorkingCopy.in(scratch.path(), week, exercises.root());
             for (Task task : exercises.tasks()) {
                 if (complete.isOpen(task, exercises.solution(task))) {
                     new SolutionInserter(exercises, complete).of(task);
                 }
             }
-            Path classes = scratch.directory().resolve("classes");
+            Path classes = scratch.path().resolve("classes");
             if (!complete.compile(classes).isEmpty()) {
                 throw new IOException("the nodes in " + copy.shown(week.module()) + " do not compile; 'kv learn check "
                         + week + "' says why");

@@ -27,7 +27,8 @@ record Task(
         Promise promise,
         List<String> tests,
         Map<String, String> testHints,
-        boolean deeper) {
+        boolean deeper,
+        Track track) {
     /** The suffix of the exception message thrown by a stub. */
     static final String NOT_DONE = " is not done yet";
 
@@ -37,7 +38,7 @@ record Task(
     }
 
     Task(String name, String title, String chapter, int step, String hint, Promise promise, List<String> tests) {
-        this(name, title, chapter, step, hint, promise, tests, Map.of(), false);
+        this(name, title, chapter, step, hint, promise, tests, Map.of(), false, Track.MAIN);
     }
 
     /** Returns the hint for a failed test: its own, or else the first sentence of the task's hint. */

@@ -2,10 +2,10 @@ package kvstore.course.learn;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import kvstore.lab.Promise;
 
 /**
@@ -29,11 +29,13 @@ import kvstore.lab.Promise;
  *   kvstore.raft.sim.SeedsTest#someTest
  * </pre>
  *
- * <p>The line {@code deeper} marks an optional task. {@code properties} is optional and separated by spaces.
+ * <p>The line {@code deeper} marks an optional task. {@code properties} is optional and separated by spaces. The
+ * line {@code track tuned} ends the main path: the tasks and the final test after it belong to {@link Track#TUNED}.
  */
 final class TaskFile {
     private static final String TASK = "task";
     private static final String FINAL = "final";
+    private static final String TUNED_TRACK = "track tuned";
     private static final String TESTS = "tests";
     private static final String DEEPER = "deeper";
     private static final String PROPERTIES = "properties";
@@ -46,8 +48,8 @@ final class TaskFile {
         return parse(nameOf(week), linesOf(week));
     }
 
-    static Optional<FinalTest> finalTest(Week week) throws IOException {
-        return parseFinalTest(nameOf(week), linesOf(week));
+    static Map<Track, FinalTest> finalTests(Week week) throws IOException {
+        return parseFinalTests(nameOf(week), linesOf(week));
     }
 
     /** @param name the file name, for error messages */
@@ -59,8 +61,12 @@ final class TaskFile {
     }
 
     /** @param name the file name, for error messages */
-    static Optional<FinalTest> parseFinalTest(String name, List<String> lines) {
-        return blocks(name, lines).stream().filter(Block::isFinal).findFirst().map(Block::toFinalTest);
+    static Map<Track, FinalTest> parseFinalTests(String name, List<String> lines) {
+        Map<Track, FinalTest> tests = new EnumMap<>(Track.class);
+        blocks(name, lines).stream()
+                .filter(Block::isFinal)
+                .forEach(block -> tests.put(block.track, block.toFinalTest()));
+        return tests;
     }
 
     private static String nameOf(Week week) {
@@ -73,12 +79,15 @@ final class TaskFile {
 
     private static List<Block> blocks(String name, List<String> lines) {
         List<Block> blocks = new ArrayList<>();
+        Track track = Track.MAIN;
         for (int i = 0; i < lines.size(); i++) {
             String line = lines.get(i);
             if (line.startsWith(TASK + " ") || line.startsWith(FINAL + " ")) {
-                blocks.add(new Block(name));
+                blocks.add(new Block(name, track));
             }
-            if (!line.isBlank()
+            if (line.equals(TUNED_TRACK)) {
+                track = Track.TUNED;
+            } else if (!line.isBlank()
                     && (blocks.isEmpty() || !blocks.get(blocks.size() - 1).add(line))) {
                 throw new IllegalStateException("not a line of a task: place=" + name + ":" + (i + 1));
             }
@@ -89,11 +98,13 @@ final class TaskFile {
     /** The lines of one task, or of the final test. */
     private static final class Block {
         private final String file;
+        private final Track track;
         private final Map<String, String> fields = new HashMap<>();
         private final List<String> tests = new ArrayList<>();
         private final Map<String, String> testHints = new HashMap<>();
 
-        Block(String file) {
+        Block(String file, Track track) {
+            this.track = track;
             this.file = file;
         }
 
@@ -126,7 +137,8 @@ final class TaskFile {
                     Promise.valueOf(field("promise")),
                     tests(),
                     testHints,
-                    fields.containsKey(DEEPER));
+                    fields.containsKey(DEEPER),
+                    track);
         }
 
         FinalTest toFinalTest() {

@@ -20,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,15 +29,15 @@ import org.jspecify.annotations.Nullable;
  *
  * @param classPath the class path of the tests, in search order
  * @param workingDirectory the JVM's working directory; the module directory for tests that read repository files
- * @param limit the timeout for one test invocation. After the first timeout, the remaining tests get {@link
- *     #SHORT_LIMIT}, because one infinite loop usually affects many tests. The slow Lincheck tests keep the full
- *     timeout.
+ * @param limit the timeout for one test invocation
  * @param properties system properties for the JVM, as {@code name=value}
  */
 public record TestRun(List<Path> classPath, Path workingDirectory, Duration limit, List<String> properties) {
     private static final String MAIN = "kvstore.fork.ForkedTests";
     private static final int LINES_OF_TROUBLE = 20;
-    private static final Duration SHORT_LIMIT = Duration.ofSeconds(10);
+
+    /** After this many timeouts, the remaining tests are skipped: one infinite loop usually affects many tests. */
+    private static final int MAX_TIMEOUTS = 2;
 
     /** After this many tests have terminated their JVM, the remaining tests are skipped. */
     private static final int MAX_LOST = 4;
@@ -55,6 +56,12 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
         return new TestRun(classPath, workingDirectory, limit, properties);
     }
 
+    /** Returns a run with the given directories first on its class path. */
+    TestRun shadowedBy(List<Path> classes) {
+        return new TestRun(
+                Stream.concat(classes.stream(), classPath.stream()).toList(), workingDirectory, limit, properties);
+    }
+
     /** The state reported by the forked JVMs so far. {@code lost} holds the tests that terminated their JVM. */
     private static final class Hearing {
         private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
@@ -62,7 +69,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
         private final List<Verdict> lost = new ArrayList<>();
         private @Nullable String running;
         private @Nullable Verdict last;
-        private boolean late;
+        private int timeouts;
         private boolean done;
     }
 
@@ -99,7 +106,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
             if (!hearing.done && hearing.last != null) {
                 hearing.lost.add(hearing.last);
             }
-            if (hearing.lost.size() == MAX_LOST) {
+            if (hearing.lost.size() == MAX_LOST || hearing.timeouts == MAX_TIMEOUTS) {
                 giveUp(hearing, listener);
             }
         }
@@ -108,7 +115,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
 
     private static void giveUp(Hearing hearing, Listener listener) {
         Verdict first = hearing.lost.get(0);
-        String reason = "skipped: " + MAX_LOST + " earlier tests timed out or terminated the JVM"
+        String reason = "skipped: " + hearing.lost.size() + " earlier tests timed out or terminated the JVM"
                 + "\nthe first of them: " + first.test() + "\n" + first.text();
         for (String test : hearing.planned) {
             if (!hearing.verdicts.containsKey(test)) {
@@ -173,9 +180,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
 
     private List<String> request(Collection<String> tests, Hearing hearing) {
         List<String> lines = new ArrayList<>();
-        boolean isShort = hearing.late && limit.compareTo(SHORT_LIMIT) > 0;
-        lines.add("limit " + (isShort ? SHORT_LIMIT : limit).toMillis());
-        lines.add("patient " + limit.toMillis());
+        lines.add("limit " + limit.toMillis());
         tests.forEach(test -> lines.add((test.contains("#") ? "method " : "class ") + test));
         hearing.verdicts.keySet().forEach(test -> lines.add("skip " + test));
         return lines;
@@ -186,7 +191,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
         switch (words.get(0)) {
             case "plan" -> hearing.planned.add(words.get(1));
             case "long" -> listener.takesLong(words.get(1));
-            case "late" -> hearing.late = true;
+            case "late" -> hearing.timeouts++;
             case "begin" -> hearing.running = words.get(1);
             case "end" -> {
                 String text = new String(Base64.getDecoder().decode(words.get(3)), UTF_8);

@@ -12,11 +12,18 @@ public record Verdict(String test, Outcome outcome, String text) {
     public enum Outcome {
         GREEN,
         RED,
+        TIMED_OUT,
         SKIPPED
     }
 
+    /** Whether the test failed or timed out. */
     public boolean isRed() {
-        return outcome == Outcome.RED;
+        return outcome == Outcome.RED || outcome == Outcome.TIMED_OUT;
+    }
+
+    /** Whether the test did not run to its end, so that the code may be correct. */
+    boolean isInconclusive() {
+        return outcome == Outcome.TIMED_OUT || outcome == Outcome.SKIPPED;
     }
 
     public boolean isGreen() {

@@ -39,10 +39,10 @@ public enum Week {
         this.engine = Optional.empty();
     }
 
-    /** Returns the named week, or throws an {@link IllegalArgumentException} that lists the valid names. */
+    /** Returns the week {@code week1} or {@code 1}, or throws an {@link IllegalArgumentException} that lists the valid names. */
     public static Week named(String name) {
         return Arrays.stream(values())
-                .filter(week -> week.toString().equals(name))
+                .filter(week -> week.toString().equals(name) || week.toString().equals("week" + name))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there are no exercises of '" + name + "', only of "
                         + String.join(", ", names()) + Suggestion.phrase(name, names())));
@@ -73,6 +73,11 @@ public enum Week {
     /** The class name of the engine built in this week, if any. */
     Optional<String> engine() {
         return engine;
+    }
+
+    /** The weeks that build an engine, in order. Each engine builds on those before it. */
+    static List<Week> withEngines() {
+        return List.of(WEEK1, WEEK2, WEEK3);
     }
 
     /** Returns the name, such as {@code week1}. */

@@ -49,12 +49,21 @@ final class WorkingCopy {
 
     /** Opens the copy in a directory, or throws an {@link IOException} that explains how to create it. */
     static WorkingCopy in(Path directory, Week week, Path root) throws IOException {
-        if (!Files.isDirectory(directory.resolve(week.module()))) {
+        if (!exists(directory, week)) {
             throw new IOException("there is no working copy of " + week + " in " + directory + "; 'kv learn start "
                     + week + " --into " + directory + "' makes one");
         }
         MavenFiles.updateVersion(week.module(), directory, root);
         return new WorkingCopy(week, root, directory.toRealPath(), directory);
+    }
+
+    static boolean exists(Path directory, Week week) {
+        return Files.isDirectory(directory.resolve(week.module()));
+    }
+
+    /** Returns where the copy of another week is expected: next to this one. */
+    Path sibling(Week other) {
+        return (named.endsWith(directory.getFileName()) ? named : directory).resolveSibling(other.toString());
     }
 
     /** Returns a file's path for display, based on the directory that the user specified. */
@@ -81,9 +90,9 @@ final class WorkingCopy {
     record Stub(String name, String place) {}
 
     /** Returns the remaining stubs of a copy with only signatures. */
-    List<Stub> unwrittenMethods(Exercises exercises) throws IOException {
+    List<Stub> unwrittenMethods(List<String> files) throws IOException {
         List<Stub> methods = new ArrayList<>();
-        for (String file : exercises.coreFiles()) {
+        for (String file : files) {
             List<String> lines = Exercises.lines(Files.readString(directory.resolve(file)));
             for (int i = 0; i < lines.size(); i++) {
                 Matcher stub = Signatures.STUB.matcher(lines.get(i));
@@ -164,7 +173,7 @@ final class WorkingCopy {
     }
 
     private static String classOf(String test) {
-        return test.substring(0, test.indexOf('#'));
+        return test.split("#", 2)[0];
     }
 
     /** Returns a task's regions in a file; empty if the file's markers are unbalanced. */
@@ -207,6 +216,41 @@ final class WorkingCopy {
         return false;
     }
 
+    /** Returns the exercises of a track's engine that are still stubs; with only signatures, the methods. */
+    List<String> unwritten(Exercises exercises, Track track) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (Task task : exercises.tasks(track)) {
+            if (exercises.files(task).stream().anyMatch(track::isInEngine) && isOpen(task, exercises.solution(task))) {
+                names.add(task.name());
+            }
+        }
+        unwrittenMethods(exercises.coreFiles(track).stream()
+                        .filter(track::isInEngine)
+                        .toList())
+                .forEach(stub -> names.add(stub.name()));
+        return names;
+    }
+
+    /** Returns whether the student has begun any exercise of a track. */
+    boolean hasStarted(Exercises exercises, Track track) throws IOException {
+        if (isSignaturesOnly()) {
+            Starter starter = new Starter(exercises, root, true);
+            for (String name : exercises.coreFiles(track)) {
+                if (!Arrays.equals(Files.readAllBytes(file(name)), starter.source(name, Set.of()))) {
+                    return true;
+                }
+            }
+            return false;
+        }
+        for (Task task : exercises.tasks(track)) {
+            List<Solution> ours = exercises.solution(task);
+            if (task.deeper() ? !has(task.name(), ours) : !isOpen(task, ours)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns the source files that lack a marker, so that a solution cannot be inserted. */
     List<String> withoutMarkers(Exercises exercises) throws IOException {
         Set<String> files = new LinkedHashSet<>();
@@ -220,17 +264,6 @@ final class WorkingCopy {
             }
         }
         return List.copyOf(files);
-    }
-
-    /** Returns the reference files that are missing from the copy. */
-    List<String> missing() throws IOException {
-        List<String> missing = new ArrayList<>();
-        for (String file : ours()) {
-            if (!Files.exists(module().resolve(file))) {
-                missing.add(file);
-            }
-        }
-        return missing;
     }
 
     /** Returns the reference test files that differ in the copy. */
@@ -251,18 +284,31 @@ final class WorkingCopy {
      */
     List<String> compile(Path into) throws IOException {
         if (week.engine().isEmpty()) {
-            Path tests = module().resolve("src/test/java");
-            List<String> finalTests =
-                    TaskFile.finalTest(week).map(FinalTest::tests).orElse(List.of());
-            List<Path> wanted = Stream.concat(
-                            testClasses().stream(), finalTests.stream().map(WorkingCopy::classOf))
-                    .distinct()
-                    .map(test -> tests.resolve(test.replace('.', '/') + ".java"))
-                    .toList();
-            List<Path> sourcePath =
-                    List.of(module().resolve("src/main/java"), tests, original().resolve(GENERATED));
-            return Compilation.compileWithNeeded(wanted, sourcePath, ClassPath.of(week, root), into, directory);
+            List<String> tests = new ArrayList<>(testClasses());
+            TaskFile.finalTests(week).values().forEach(test -> tests.addAll(test.tests()));
+            return compile(tests, List.of(), into);
         }
+        return compileAll(List.of(), into);
+    }
+
+    /**
+     * Compiles some tests and the sources that they use. Returns the errors.
+     *
+     * @param tests class names, or methods as {@code class#method}
+     * @param earlier class directories that replace the reference classes of earlier weeks
+     */
+    List<String> compile(List<String> tests, List<Path> earlier, Path into) throws IOException {
+        List<Path> wanted =
+                tests.stream().map(test -> file(fileOfTest(test))).distinct().toList();
+        List<Path> sourcePath = List.of(
+                module().resolve("src/main/java"),
+                module().resolve("src/test/java"),
+                original().resolve(GENERATED));
+        return Compilation.compileWithNeeded(wanted, sourcePath, classPath(earlier), into, directory);
+    }
+
+    /** Compiles the whole module against the given classes of earlier weeks. Returns the errors. */
+    List<String> compileAll(List<Path> earlier, Path into) throws IOException {
         List<Path> sources = new ArrayList<>();
         for (String below : List.of("src/main/java", "src/test/java")) {
             for (String file : Exercises.sources(module(), below)) {
@@ -272,7 +318,12 @@ final class WorkingCopy {
                 }
             }
         }
-        return Compilation.compile(sources, ClassPath.of(week, root), into, directory);
+        return Compilation.compile(sources, classPath(earlier), into, directory);
+    }
+
+    private List<Path> classPath(List<Path> earlier) throws IOException {
+        return Stream.concat(earlier.stream(), ClassPath.of(week, root).stream())
+                .toList();
     }
 
     /** Returns a runner for the compiled tests. */
@@ -296,13 +347,6 @@ final class WorkingCopy {
                 .filter(file -> file.endsWith("Test.java"))
                 .map(file -> file.substring("src/test/java/".length(), file.length() - ".java".length())
                         .replace('/', '.'))
-                .toList();
-    }
-
-    private List<String> ours() throws IOException {
-        return Stream.concat(
-                        Exercises.sources(original(), "src/main").stream(),
-                        Exercises.sources(original(), "src/test").stream())
                 .toList();
     }
 

@@ -53,8 +53,10 @@ class TaskFileTest {
         lines.addAll(List.of("", "final Random runs", "hint Read it.", "properties a=1 b=2", "tests", "  a.CTest#e"));
 
         assertThat(TaskFile.parse("t", lines)).isEqualTo(TaskFile.parse("t", ONE));
-        assertThat(TaskFile.parseFinalTest("t", lines))
-                .contains(new FinalTest("Random runs", "Read it.", List.of("a=1", "b=2"), List.of("a.CTest#e")));
+        assertThat(TaskFile.parseFinalTests("t", lines))
+                .containsEntry(
+                        Track.MAIN,
+                        new FinalTest("Random runs", "Read it.", List.of("a=1", "b=2"), List.of("a.CTest#e")));
     }
 
     @Test
@@ -114,5 +116,18 @@ class TaskFileTest {
 
         assertThatThrownBy(() -> Exercises.of(Week.WEEK1, StarterHarness.root(), tasks))
                 .hasMessage("a task without a marker: task=week1/one");
+    }
+
+    @Test
+    void eachTrackHasItsOwnTasksAndFinalTest() {
+        List<String> lines = new ArrayList<>(ONE);
+        lines.addAll(List.of("final Simple", "hint Read it.", "tests", "  a.CTest#e", "track tuned"));
+        lines.addAll(ONE);
+        lines.addAll(List.of("final Tuned", "hint Read it.", "tests", "  a.CTest#f"));
+
+        assertThat(TaskFile.parse("t", lines)).extracting(Task::track).containsExactly(Track.MAIN, Track.TUNED);
+        assertThat(TaskFile.parseFinalTests("t", lines).values())
+                .extracting(FinalTest::title)
+                .containsExactly("Simple", "Tuned");
     }
 }

@@ -174,15 +174,13 @@ class TestRunTest {
     }
 
     @Test
-    void aTestThatDoesNotEndIsRedAndTheOthersAreRun() throws Exception {
+    void aTestThatDoesNotEndTimesOutAndTheOthersAreRun() throws Exception {
         List<Verdict> verdicts = run(Duration.ofMillis(1500), Stuck.class.getName());
 
         assertThat(verdicts)
                 .extracting(verdict -> method(verdict) + " " + verdict.outcome())
-                .containsExactlyInAnyOrder("first GREEN", "forever RED", "last GREEN");
-        assertThat(text(verdicts, "forever"))
-                .startsWith("it was not done after ")
-                .contains("waits for something that does not come", "Stuck.forever");
+                .containsExactlyInAnyOrder("first GREEN", "forever TIMED_OUT", "last GREEN");
+        assertThat(text(verdicts, "forever")).startsWith("blocked after ").contains("Stuck.forever");
     }
 
     @Test
@@ -197,7 +195,7 @@ class TestRunTest {
     @Test
     void callerOfExitIsShown() throws Exception {
         assertThat(text(run(Exiting.class.getName()), "exits"))
-                .startsWith("it ended the Java machine: System.exit was called")
+                .startsWith("the test terminated the JVM: System.exit was called")
                 .contains("Exiting.exits(TestRunTest.java:");
     }
 

@@ -149,10 +149,7 @@ final class WrongBodyHarness implements Closeable {
 
     /** Runs some methods of the week's final test, and returns those that fail. */
     Set<String> redInFinalTest(List<Path> classes, Collection<String> wanted) throws IOException {
-        return red(
-                classes,
-                wanted,
-                exercises.finalTest().map(FinalTest::properties).orElse(List.of()));
+        return red(classes, wanted, exercises.finalProperties(wanted));
     }
 
     private Set<String> red(List<Path> classes, Collection<String> wanted, List<String> properties) throws IOException {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.support.descriptor.MethodSource;
@@ -28,12 +29,13 @@ final class EventReporter implements TestExecutionListener {
     private static final long LONG_MILLIS = 10_000;
 
     private final PrintStream said;
-    private final TimeLimit limit;
+    private final long limitMillis;
     private final Thread tests;
 
     private final Map<String, String> failures = new HashMap<>();
     private final Set<String> planned = new LinkedHashSet<>();
     private final Set<String> ended = new HashSet<>();
+    private final Set<String> timedOut = new HashSet<>();
     private final Set<String> red = new HashSet<>();
     private @Nullable TestPlan plan;
 
@@ -43,9 +45,9 @@ final class EventReporter implements TestExecutionListener {
     private long sinceNanos;
     private boolean saidThatItIsLong;
 
-    EventReporter(PrintStream said, TimeLimit limit, Thread tests) {
+    EventReporter(PrintStream said, long limitMillis, Thread tests) {
         this.said = said;
-        this.limit = limit;
+        this.limitMillis = limitMillis;
         this.tests = tests;
     }
 
@@ -57,7 +59,7 @@ final class EventReporter implements TestExecutionListener {
         }
         planned.forEach(test -> say("plan\t" + test));
         Runtime.getRuntime().addShutdownHook(new Thread(this::endedByATest, "who-ended-it"));
-        if (limit.millis() > 0) {
+        if (limitMillis > 0) {
             Thread watch = new Thread(this::watch, "time-limit");
             watch.setDaemon(true);
             watch.start();
@@ -93,14 +95,18 @@ final class EventReporter implements TestExecutionListener {
             }
             return;
         }
-        if (failure != null) {
-            failures.putIfAbsent(test.get(), failure);
+        if (failure != null && !failures.containsKey(test.get())) {
+            failures.put(test.get(), failure);
+            if (result.getThrowable().orElse(null) instanceof TimeoutException) { // the test's own, shorter limit
+                timedOut.add(test.get());
+            }
         }
         boolean isWhole = test.equals(testOf(one)) && !isRunOfSeveral(one, test.get());
         if (isWhole) {
             String first = failures.get(test.get());
             boolean aborted = result.getStatus() == TestExecutionResult.Status.ABORTED;
-            end(test.get(), first != null ? "red" : aborted ? "skipped" : "green", first == null ? "" : first);
+            String failed = timedOut.contains(test.get()) ? "timed_out" : "red";
+            end(test.get(), first != null ? failed : aborted ? "skipped" : "green", first == null ? "" : first);
             running = null;
         }
     }
@@ -159,10 +165,9 @@ final class EventReporter implements TestExecutionListener {
             return;
         }
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
-        long limitMillis = limit.millisOf(running);
         if (millis > limitMillis) {
             say("late\t" + running);
-            end(running, "red", FailureText.ofEndless(limitMillis, tests));
+            end(running, "timed_out", FailureText.ofEndless(limitMillis, tests));
             Runtime.getRuntime().halt(0);
         }
         if (millis > LONG_MILLIS && !saidThatItIsLong) {

@@ -36,8 +36,7 @@ final class FailureText {
     static String ofEndless(long limitMillis, Thread test) {
         boolean runs = test.getState() == Thread.State.RUNNABLE;
         List<String> lines = new ArrayList<>();
-        lines.add("it was not done after " + limitMillis / 1000 + " s: it "
-                + (runs ? "runs in circles" : "waits for something that does not come"));
+        lines.add((runs ? "still running" : "blocked") + " after " + limitMillis / 1000 + " s");
         lines.addAll(frames(test.getStackTrace()));
         return String.join("\n", lines);
     }
@@ -51,7 +50,7 @@ final class FailureText {
     /** Describes a test that called {@code System.exit}. */
     static String ofExit(StackTraceElement[] stack) {
         List<String> lines = new ArrayList<>();
-        lines.add("it ended the Java machine: System.exit was called");
+        lines.add("the test terminated the JVM: System.exit was called");
         lines.addAll(frames(stack));
         return String.join("\n", lines);
     }

@@ -27,14 +27,14 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * Main class of a forked test JVM. Runs tests and reports their results line by line on standard output. The tests' own
  * output is redirected to standard error.
  *
- * <p><b>Input</b> lines: {@code limit MILLIS}, {@code patient MILLIS} (the timeout for Lincheck tests), {@code class
+ * <p><b>Input</b> lines: {@code limit MILLIS}, {@code class
  * NAME}, {@code method NAME#METHOD} (restricts that class to the listed methods), and {@code skip NAME#METHOD}.
  *
  * <p><b>Output</b> lines, tab-separated: {@code plan TEST} for each discovered test, {@code begin TEST}, {@code long
- * TEST} after 10 s, {@code late TEST} on timeout, {@code end TEST green|red|skipped TEXT}, and finally {@code done}.
+ * TEST} after 10 s, {@code late TEST} on timeout, {@code end TEST green|red|timed_out|skipped TEXT}, and finally {@code done}.
  * TEXT is the failure message in Base64. All invocations of a method count as one test.
  *
- * <p><b>Errors.</b> A test that times out fails and terminates this process, because its threads are in an unknown
+ * <p><b>Errors.</b> A test that times out terminates this process, because its threads are in an unknown
  * state. The parent starts a new process for the remaining tests. The same applies to a test that terminates the
  * process itself.
  */
@@ -45,7 +45,6 @@ public final class ForkedTests {
         PrintStream said = System.out;
         System.setOut(System.err);
         long limitMillis = 0;
-        long patientMillis = 0;
         Set<String> classes = new TreeSet<>();
         Map<String, Set<String>> methods = new HashMap<>();
         Set<String> skipped = new HashSet<>();
@@ -55,7 +54,6 @@ public final class ForkedTests {
             String what = words.get(1);
             switch (words.get(0)) {
                 case "limit" -> limitMillis = Long.parseLong(what);
-                case "patient" -> patientMillis = Long.parseLong(what);
                 case "class" -> classes.add(what);
                 case "skip" -> skipped.add(what);
                 case "method" -> {
@@ -68,8 +66,7 @@ public final class ForkedTests {
         }
         Launcher launcher = LauncherFactory.create();
         launcher.execute(
-                request(classes, methods, skipped),
-                new EventReporter(said, new TimeLimit(limitMillis, patientMillis), Thread.currentThread()));
+                request(classes, methods, skipped), new EventReporter(said, limitMillis, Thread.currentThread()));
         said.println("done");
         said.flush();
         Runtime.getRuntime().halt(0); // do not wait for threads that tests have leaked

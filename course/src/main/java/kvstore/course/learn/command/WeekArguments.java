@@ -42,7 +42,7 @@ public final class WeekArguments {
 
     /** Returns the command-line arguments that select this working copy and a task ({@code null} for all tasks). */
     String words(@Nullable String task) {
-        return name + (task == null ? "" : " " + task) + (into == null ? "" : " --into '" + into + "'");
+        return week() + (task == null ? "" : " " + task) + (into == null ? "" : " --into '" + into + "'");
     }
 
     /** The repository that the program was built from. */

@@ -168,7 +168,7 @@ class LearnCommandTest {
         Path latch = Path.of(copy, LATCH);
         Files.writeString(latch, Files.readString(latch).replace("return firstFailure.get() != null;", "return 1;"));
 
-        assertThat(learn("check", "week1")).isEqualTo(1);
+        assertThat(learn("check", "week1", "failure-latch")).isEqualTo(1);
 
         assertThat(run.output())
                 .contains("does not compile, so no test was run", "FailureLatch.java:", ": incompatible types");
