@@ -831,39 +831,6 @@
   </build>
 
   <profiles>
-    <!-- In a module's directory, Maven cannot see the other modules. It would fail to download them, or use stale installed copies.
-         This stops it with the right command. The enforcer cannot, because it resolves the dependencies first. -->
-    <profile>
-      <id>module</id>
-      <activation>
-        <file>
-          <exists>${basedir}/src</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>started-in-the-root</id>
-                <goals>
-                  <goal>regex-property</goal>
-                </goals>
-                <phase>validate</phase>
-                <configuration>
-                  <name>started.in.root</name>
-                  <value>Started in a module: ${project.executionRoot}. Maven cannot see the other modules from there.${line.separator}In ${maven.multiModuleProjectDirectory}, run:${line.separator}    mvn test -pl :${project.artifactId}${line.separator}To use installed modules instead, add -P-module.</value>
-                  <regex>module: false</regex>
-                  <replacement />
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- Modules that only benchmarks/run needs, so that normal builds do not download third-party stores. -->
     <profile>
       <id>benchmarks</id>

@@ -42,6 +42,18 @@ class TidyTest {
     }
 
     @Test
+    void mavenInTheDirectoryOfAWeekBuildsThatWeekFromTheRoot() throws IOException {
+        String shared = Files.readString(Project.root().resolve(".mvn/maven.config"));
+        for (Path module : Project.modules()) {
+            String name = Project.relative(module);
+            if (name.matches("common|week[^/]*")) {
+                assertThat(module.resolve(".mvn/maven.config"))
+                        .hasContent(shared + "--file=../pom.xml\n--projects=:" + name);
+            }
+        }
+    }
+
+    @Test
     void noFileIsTooLong() throws IOException {
         for (Path source : SOURCES) {
             assertThat(Files.readAllLines(source).size())
