@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import kvstore.bench.growth.GrowthSettings;
 import kvstore.bench.growth.Sweep;
-import kvstore.bench.sidebyside.Targets;
+import kvstore.bench.store.Subjects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
                     + "reason. With --report DIR, the text in DIR/growth-notes.md stands below the plots."
         })
 final class GrowthCommand implements Callable<Integer> {
-    private static final List<String> USUAL = List.of("map", "lsm", "leveled", Targets.ROCKSDB_FILTERED);
+    private static final List<String> USUAL = List.of("map", "lsm", "leveled", Subjects.ROCKSDB_FILTERED);
 
     @Parameters(paramLabel = "WHAT", description = "What grows: entries, values, threads; default all.")
     List<String> sweeps = new ArrayList<>();

@@ -74,7 +74,7 @@ final class MemoryCommand implements Callable<Integer> {
             description = "A fill that takes more seconds than this is given up. Default ${DEFAULT-VALUE}.")
     long limit = 300;
 
-    /** Runs the fills and returns exit status 1 if one failed. A missed target does not count as a failure. */
+    /** Runs the fills and returns exit status 1 if one failed. */
     @Override
     public Integer call() throws IOException {
         common.check(ReportDirectory.MEMORY, null);

@@ -19,7 +19,6 @@ import kvstore.bench.sidebyside.ReadmeTable;
 import kvstore.bench.sidebyside.Results;
 import kvstore.bench.sidebyside.Runner;
 import kvstore.bench.sidebyside.StoreColumns;
-import kvstore.bench.sidebyside.Targets;
 import kvstore.bench.store.SubjectProvider;
 import kvstore.bench.store.Subjects;
 import kvstore.bench.workload.Plan;
@@ -41,7 +40,7 @@ import picocli.CommandLine.Option;
                     + " without publishing it."
         })
 final class PublishCommand implements Callable<Integer> {
-    private static final List<String> LARGE = List.of("leveled", Targets.ROCKSDB_FILTERED);
+    private static final List<String> LARGE = List.of("leveled", Subjects.ROCKSDB_FILTERED);
 
     private static final String JAVA_FOR_LARGE = "-Xmx512m";
     private static final long STEP_LIMIT_SECONDS = 300;

@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 import kvstore.bench.growth.GrowthReport;
 import kvstore.bench.growth.GrowthSettings;
 import kvstore.bench.growth.Sweep;
-import kvstore.bench.sidebyside.Targets;
+import kvstore.bench.store.Subjects;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
                     + "and rocksdb-bloom. With --report DIR, the text in DIR/sizes-notes.md stands below the plots."
         })
 final class SizesCommand implements Callable<Integer> {
-    private static final List<String> USUAL = List.of("leveled", Targets.ROCKSDB_FILTERED);
+    private static final List<String> USUAL = List.of("leveled", Subjects.ROCKSDB_FILTERED);
 
     @Mixin
     CommonOptions common = new CommonOptions(16, 64);

@@ -12,8 +12,8 @@ import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Page;
 import kvstore.bench.report.Table;
-import kvstore.bench.sidebyside.Targets;
 import kvstore.bench.store.StoreInfo;
+import kvstore.bench.store.Subjects;
 
 /** Renders the results of {@code GrowthCommand} as Markdown with linked plots, or as HTML with inline plots. */
 public record GrowthPages(GrowthReport report, GrowthNotes notes) {
@@ -50,7 +50,7 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
         for (StoreInfo store : report.stores()) {
             series.add(new Series(
                     store.name(),
-                    Targets.of(store.name()).isPresent(),
+                    Subjects.isOwn(store.name()),
                     steps.stream()
                             .map(step -> shown(figure, step, store.name()))
                             .toList()));
@@ -106,8 +106,8 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
         List<String> columns =
                 new ArrayList<>(report.stores().stream().map(StoreInfo::name).toList());
         GrowthColumn more = GrowthColumn.beside(figure);
-        List<String> ours = Targets.among(columns).stream()
-                .map(Targets::engine)
+        List<String> ours = columns.stream()
+                .filter(Subjects::isOwn)
                 .filter(store -> report.most(store, more.figure()).isPresent())
                 .toList();
         ours.forEach(store -> columns.add(more.title(store)));

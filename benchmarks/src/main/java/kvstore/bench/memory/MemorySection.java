@@ -10,10 +10,9 @@ import java.util.function.Function;
 import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Table;
-import kvstore.bench.sidebyside.Targets;
 import org.jspecify.annotations.Nullable;
 
-/** Renders the report section on memory use and pauses, including whether this project's engines meet their targets. */
+/** Renders the report section on memory use and pauses. */
 public final class MemorySection {
     private final MemoryReport report;
     private final List<String> stores;
@@ -50,9 +49,6 @@ public final class MemorySection {
         report.stores()
                 .forEach((store, found) ->
                         found.failures().forEach(failure -> page.paragraph("- " + store + ", " + failure)));
-        for (Targets own : Targets.among(stores)) {
-            verdicts(own, Objects.requireNonNull(report.stores().get(own.engine())));
-        }
         return page.end();
     }
 
@@ -99,31 +95,6 @@ public final class MemorySection {
 
     private void row(String title, Function<MemoryReport.Found, String> cell) {
         table.rowIfAny(title, report.stores().values().stream().map(cell).toList());
-    }
-
-    private void verdicts(Targets own, MemoryReport.Found found) {
-        long most = report.mostResidentBytes(own);
-        String parts = (own.cached() ? "cache + " : "") + "memtables + 200 MB";
-        Map<String, Boolean> aims = new LinkedHashMap<>();
-        String fill = String.format(
-                Locale.ROOT, "fillrandom of %,d entries", report.plan().count());
-        aims.put(fill + " in the small heap is complete", found.complete());
-        aims.put(
-                String.format(Locale.ROOT, "resident within %s (%.0f MB), all included", parts, most / 1e6),
-                found.within("peakResidentBytes", most));
-        aims.put("the same without mapped files", found.within("peakAnonymousBytes", most));
-        if (found.readAgain()) {
-            aims.put(
-                    "the same without mapped files, when everything has been read as well",
-                    found.within(LongFill.AFTER_READING + "peakAnonymousBytes", most));
-        }
-        if (!report.largeHeap().isEmpty()) {
-            aims.put("no pause of 50 ms", found.neverPausesLong());
-            aims.put("flush keeps up with one writer", found.flushKeepsUp());
-        }
-        page.list(aims.entrySet().stream()
-                .map(aim -> own.engine() + ": " + aim.getKey() + ": " + Numbers.verdict(aim.getValue()) + ".")
-                .toList());
     }
 
     private static @Nullable Double afterReading(MemoryReport.Found found, String metric) {

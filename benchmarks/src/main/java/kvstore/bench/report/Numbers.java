@@ -39,8 +39,4 @@ public final class Numbers {
     public static String ratio(OptionalDouble ratio) {
         return ratio.isEmpty() ? "" : String.format(Locale.ROOT, "%.2f", ratio.getAsDouble());
     }
-
-    public static String verdict(boolean met) {
-        return met ? "met" : "**missed**";
-    }
 }

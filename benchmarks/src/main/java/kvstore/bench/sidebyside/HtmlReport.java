@@ -8,6 +8,7 @@ import kvstore.bench.plot.BarPlot;
 import kvstore.bench.report.HtmlPage;
 import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Sample;
+import kvstore.bench.store.Subjects;
 
 /** Renders the results as an HTML page with plots. */
 public final class HtmlReport {
@@ -23,7 +24,6 @@ public final class HtmlReport {
                         + " round to the best. The number behind it is the ratio to RocksDB without filters.");
         page.plots(() -> Stream.concat(Metric.rates().stream(), Stream.of(Metric.RECOVERY))
                 .forEach(metric -> plot(results, metric, page)));
-        TargetsTable.of(results).forEach(aims -> aims.addTo(page));
         return page.end();
     }
 
@@ -39,10 +39,10 @@ public final class HtmlReport {
     private static BarPlot.Bar bar(Results results, Metric metric, String store) {
         Sample rounds = results.sample(store, metric.name());
         double median = rounds.median().orElse(0);
-        OptionalDouble ratio = results.ratio(store, Targets.ROCKSDB, metric.name());
+        OptionalDouble ratio = results.ratio(store, Subjects.ROCKSDB, metric.name());
         String number = String.format(Locale.ROOT, "%,.0f", median)
                 + (ratio.isEmpty() ? "" : " (" + Numbers.ratio(ratio) + "×)");
         return new BarPlot.Bar(
-                store, Targets.of(store).isPresent(), median, rounds.spread().orElse(0), number);
+                store, Subjects.isOwn(store), median, rounds.spread().orElse(0), number);
     }
 }

@@ -13,6 +13,7 @@ import kvstore.StorageEngine;
 import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Table;
+import kvstore.bench.store.Subjects;
 
 /** Renders the results as a Markdown page. */
 public final class MarkdownReport {
@@ -44,7 +45,8 @@ public final class MarkdownReport {
             page.list(results.failures());
         }
         section("Operations a second", columns.rates());
-        ratios();
+        ratios(Subjects.ROCKSDB, "RocksDB without filters");
+        ratios(Subjects.ROCKSDB_FILTERED, "RocksDB with Bloom filters");
         besideTheBest();
         section("Time of one operation, µs: median, 99 %, 99.9 %", columns.latencies());
         page.paragraph("Every eighth operation is timed by itself.");
@@ -72,31 +74,20 @@ public final class MarkdownReport {
         return columns.table(metrics, (store, metric) -> Numbers.plain(results.median(store, metric + part)));
     }
 
-    /** Appends each store's ratios to RocksDB, and the targets of this project's engines. */
-    private void ratios() {
+    /** Appends each store's ratios to a baseline, if the baseline was measured. */
+    private void ratios(String baseline, String title) {
         List<String> others = new ArrayList<>(results.names());
-        boolean rocksDbTookPart = others.remove(Targets.ROCKSDB);
-        if (rocksDbTookPart && !others.isEmpty()) {
-            page.heading("As a ratio to RocksDB");
-            page.paragraph("To `" + Targets.ROCKSDB
-                    + "`, which has no filters. Formed in each round, then the median. Of times and"
-                    + " of bytes, less is better.");
+        if (others.remove(baseline) && !others.isEmpty()) {
+            page.heading("As a ratio to " + title);
+            page.paragraph("The median of each round's ratio to `" + baseline + "`. For times and sizes, lower is better.");
             page.table(StoreColumns.of(results, others)
-                    .table(
-                            results.compared(),
-                            (store, metric) -> Numbers.ratio(results.ratio(store, Targets.ROCKSDB, metric))));
-        }
-        if (rocksDbTookPart || others.contains(Targets.ROCKSDB_FILTERED)) {
-            TargetsTable.of(results).forEach(aims -> aims.addTo(page));
-            page.paragraph(TargetsTable.missing(results));
+                    .table(results.compared(), (store, metric) -> Numbers.ratio(results.ratio(store, baseline, metric))));
         }
     }
 
     /** Compares this project's engines with the best other store in each row, if at least two others were measured. */
     private void besideTheBest() {
-        List<String> engines =
-                StorageEngine.all().stream().map(StorageEngine::name).toList();
-        List<String> own = results.names().stream().filter(engines::contains).toList();
+        List<String> own = results.names().stream().filter(Subjects::isOwn).toList();
         if (own.isEmpty() || results.names().size() - own.size() < 2) {
             return;
         }

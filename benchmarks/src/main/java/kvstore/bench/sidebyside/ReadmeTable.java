@@ -6,6 +6,7 @@ import java.util.OptionalDouble;
 import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Table;
 import kvstore.bench.store.Compressions;
+import kvstore.bench.store.Subjects;
 import kvstore.bench.workload.Keys;
 import kvstore.bench.workload.Plan;
 import kvstore.bench.workload.Workload;
@@ -20,7 +21,7 @@ public record ReadmeTable(Results results, String origin) {
     public static final String END = "<!-- made by benchmarks/run: end -->";
 
     /** The stores that are shown, if they were measured. */
-    public static final List<String> STORES = List.of("leveled", Targets.ROCKSDB_FILTERED, "lmdb");
+    public static final List<String> STORES = List.of("leveled", Subjects.ROCKSDB_FILTERED, "lmdb");
 
     /** The workloads that the table's rows require. */
     public static final List<Workload> WORKLOADS = List.of(

@@ -93,7 +93,7 @@ public record Results(
     }
 
     /** Returns the ratio in each round, in order, omitting rounds in which either store failed. */
-    double[] ratios(String store, String base, String metric) {
+    private double[] ratios(String store, String base, String metric) {
         return IntStream.range(0, Math.min(of(store).size(), of(base).size()))
                 .mapToObj(round -> new Double[] {
                     of(store).get(round).get(metric), of(base).get(round).get(metric)

@@ -8,7 +8,18 @@ import kvstore.StorageEngine;
 
 /** Registry of the stores that can be benchmarked: this project's engines and any providers on the class path. */
 public final class Subjects {
+    /** RocksDB in its default configuration, without Bloom filters. */
+    public static final String ROCKSDB = "rocksdb";
+
+    /** RocksDB with Bloom filters equivalent to this project's. */
+    public static final String ROCKSDB_FILTERED = "rocksdb-bloom";
+
     private Subjects() {}
+
+    /** Returns whether a store is one of this project's engines. */
+    public static boolean isOwn(String name) {
+        return StorageEngine.all().stream().anyMatch(engine -> engine.name().equals(name));
+    }
 
     public static List<SubjectProvider> all() {
         List<SubjectProvider> all = new ArrayList<>();

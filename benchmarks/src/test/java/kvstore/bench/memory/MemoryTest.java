@@ -55,24 +55,11 @@ class MemoryTest {
     }
 
     @Test
-    void verdictsAreComputedFromTheResults() {
+    void reportShowsPeakMemoryAndPauses() {
         String page = MemorySection.of(report(300e6, 250e6, 60));
 
         assertThat(page)
-                .contains("resident within memtables + 200 MB (203 MB), all included: **missed**")
-                .contains("the same without mapped files: **missed**")
-                .contains("no pause of 50 ms: **missed**")
-                .contains("flush keeps up with one writer: met")
-                .contains("is complete: met");
-    }
-
-    @Test
-    void anEngineWithACacheMayHaveThatMuchMore() {
-        String page = MemorySection.of(report("leveled", 204e6, 150e6, 12));
-
-        assertThat(page)
-                .contains("- leveled: resident within cache + memtables + 200 MB (204 MB), all included: met")
-                .doesNotContain("lsm");
+                .contains("| peak resident, MB | 300 |", "| peak without files, MB | 250 |").contains("| longest pause, ms | 60.0 |", "| writer slowed down, ms | 5 |");
     }
 
     @Test
@@ -84,36 +71,25 @@ class MemoryTest {
 
         assertThat(page)
                 .contains("all of them right | 60,000 |")
-                .contains("when everything has been read as well: **missed**")
+                .contains("| the same without files, MB | 300 |")
                 .doesNotContain("pause");
     }
 
     @Test
-    void goodResultsMeetTheTargets() {
-        String page = MemorySection.of(report(200e6, 150e6, 12));
-
-        assertThat(page).doesNotContain("missed");
-    }
-
-    @Test
-    void unmeasuredTargetCountsAsMissed() {
+    void failedFillIsReportedWithoutMeasurements() {
         MemoryReport.Found nothing = new MemoryReport.Found(Map.of(), Map.of(), List.of("-Xmx512m: out of memory"));
         String page =
                 MemorySection.of(new MemoryReport("c", MACHINE, PLAN, List.of(), List.of(), Map.of("lsm", nothing)));
 
-        assertThat(page).contains("out of memory").doesNotContain(": met");
+        assertThat(page).contains("out of memory").doesNotContain("peak resident");
     }
 
     private static MemoryReport report(double resident, double anonymous, double longestMillis) {
-        return report("lsm", resident, anonymous, longestMillis);
-    }
-
-    private static MemoryReport report(String engine, double resident, double anonymous, double longestMillis) {
         MemoryReport.Found found = new MemoryReport.Found(
                 Map.of("kept", 1.0, "peakResidentBytes", resident, "peakAnonymousBytes", anonymous),
                 Map.of("seconds", 2.0, "longestMillis", longestMillis, "longestStopMillis", 3.0, "writers_slowed", 5.0),
                 List.of());
         return new MemoryReport(
-                "benchmarks/run memory", MACHINE, PLAN, List.of("-Xmx512m"), List.of("-Xmx1g"), Map.of(engine, found));
+                "benchmarks/run memory", MACHINE, PLAN, List.of("-Xmx512m"), List.of("-Xmx1g"), Map.of("lsm", found));
     }
 }

@@ -34,15 +34,15 @@ class ReportsTest {
             new MachineInfo("a processor", 2, 8L << 30, "Linux 6", "ext4", "a JVM", 0.1);
 
     @Test
-    void ratiosAreFormedRoundByRoundAndComparedWithTheAim() {
+    void ratiosAreFormedRoundByRound() {
         String report = MarkdownReport.of(results(), "", "A note.");
 
         assertThat(report)
                 .contains("Made by `benchmarks/run \"<x>\"`")
                 .contains("1,000 keys of 16 bytes with values of 100 random bytes, no compression")
                 .contains("| fillseq | 400k | 100k |")
-                .contains("| fillseq | 4.00 | 2.00, 4.00, 5.00 | ≥ 3.00 | met |")
-                .contains("| open after a kill, ms | 0.50 | 0.50, 0.50, 0.50 | ≤ 0.35 | **missed** |")
+                .contains("| fillseq | 4.00 |\n")
+                .contains("| open after a kill, ms | 0.50 |\n")
                 .contains("## Notes")
                 .endsWith("A note.\n");
     }
@@ -73,15 +73,7 @@ class ReportsTest {
         Results results = results("lsm", "leveled", "rocksdb-bloom");
 
         assertThat(MarkdownReport.of(results, "", ""))
-                .contains("`lsm` meets 1 of its 3 aims, set beside `rocksdb` in this run.")
-                .contains("`leveled` meets 2 of its 4 aims, set beside `rocksdb-bloom` in this run.")
-                .contains("| fillseq | 4.00 | 4.00 | 2.00 |\n")
-                .containsSubsequence(
-                        "## The aims of lsm, as ratios to rocksdb",
-                        "| overwrite | 2.30 | 2.30 | ≥ 2.50 | **missed** |",
-                        "## The aims of leveled, as ratios to rocksdb-bloom",
-                        "| fillseq | 2.00 | 2.00 | ≥ 3.00 | **missed** |",
-                        "| on disk after overwrite | 0.90 | 0.90 | ≤ 1.00 | met |")
+                .containsSubsequence("## As a ratio to RocksDB without filters", "| fillseq | 4.00 | 4.00 | 2.00 |\n", "## As a ratio to RocksDB with Bloom filters", "| fillseq | 2.00 | 2.00 | 0.50 |\n")
                 .contains("| on disk after overwrite, MB | 180 | 180 | 200 | 200 |");
     }
 
@@ -96,39 +88,30 @@ class ReportsTest {
     }
 
     @Test
-    void whereStoresCompressWithLz4OnlyTheDiskIsJudged() {
+    void everyPageStatesLz4Compression() {
         Results results = results(PLAN.with(Compression.LZ4, 50, 0), "lsm", "leveled", "rocksdb-bloom");
 
         assertThat(MarkdownReport.of(results, "", ""))
                 .contains("with values of 100 bytes, 50 % of which are the same byte and the rest random, compressed"
                         + " with LZ4 by the stores that can;")
-                .containsSubsequence(
-                        "## The aims of leveled with LZ4, as ratios to rocksdb-bloom",
-                        "`leveled` meets 1 of its 1 aims, set beside `rocksdb-bloom` in this run.",
-                        "| on disk after overwrite | 0.90 | 0.90 | ≤ 1.00 | met |")
-                .doesNotContain("The aims of lsm")
-                .doesNotContain("≥");
+                .contains("| on disk after overwrite | 0.90 | 0.90 | 1.00 |");
         assertThat(HtmlReport.of(results))
-                .contains("compressed with LZ4 by the stores that can", "The aims of leveled with LZ4");
+                .contains("compressed with LZ4 by the stores that can");
         assertThat(ReadmeTable.of(results).putInto(ReadmeTable.BEGIN + ReadmeTable.END))
                 .contains("the same byte and the rest random, compressed with LZ4 (not by LMDB); median of");
     }
 
     @Test
-    void whereStoresCompressWithZstandardNothingIsJudged() {
+    void reportStatesZstandardCompression() {
         assertThat(MarkdownReport.of(results(PLAN.with(Compression.ZSTD, 50, 0), "leveled"), "", ""))
                 .contains("compressed with Zstandard by the stores that can")
-                .contains("| on disk after overwrite, MB | 180 | 200 |")
-                .doesNotContain("aims");
+                .contains("| on disk after overwrite, MB | 180 | 200 |");
     }
 
     @Test
-    void readwhilewritingIsNotJudgedIfItsWriterIsHeldBack() {
+    void reportStatesTheRateLimitOfTheWriter() {
         Plan heldBack = PLAN.with(Compression.NONE, 0, 90_000);
 
-        assertThat(Targets.of("lsm").orElseThrow().in(heldBack).ratios())
-                .containsKey("fillseq")
-                .doesNotContainKeys("readwhilewriting.reader", "readwhilewriting.writer");
         assertThat(MarkdownReport.of(results(heldBack, "lsm"), "", ""))
                 .contains("The writer of readwhilewriting is held to 90,000 writes a second.");
     }
@@ -163,18 +146,9 @@ class ReportsTest {
     }
 
     @Test
-    void withoutItsPeerAnEngineIsNotJudged() {
+    void baselineThatWasNotMeasuredHasNoRatios() {
         assertThat(MarkdownReport.of(results("leveled"), "", ""))
-                .contains("The aims of `leveled` are ratios to `rocksdb-bloom`, which took no part in this run.")
-                .doesNotContain("met |")
-                .doesNotContain("missed");
-    }
-
-    @Test
-    void aStoreWithoutAimsHasNoColumnForThem() {
-        assertThat(MarkdownReport.of(results("map"), "", ""))
-                .contains("| fillseq | 4.00 |\n")
-                .doesNotContain("aim");
+                .contains("RocksDB without filters").doesNotContain("RocksDB with Bloom filters");
     }
 
     @Test
@@ -186,24 +160,10 @@ class ReportsTest {
 
         assertThat(directory.resolve("report.md"))
                 .content()
-                .contains("`lsm` meets 1 of its 2 aims, set beside `rocksdb` in this run.")
+                .contains("| fillseq | 4.00 |")
                 .contains("on disk after fillrandom")
                 .doesNotContain("after overwrite");
         assertThat(directory.resolve("report.html")).content().doesNotContain("after overwrite");
-    }
-
-    @Test
-    void everyAimIsForSomethingThatTheReportShows() {
-        List<String> shown = Metric.compared().stream().map(Metric::name).toList();
-
-        assertThat(Subjects.all().stream().flatMap(store -> Targets.of(store.name()).stream()))
-                .as("engines with aims")
-                .extracting(Targets::engine)
-                .containsExactly("lsm", "leveled");
-        Targets.among(List.of("lsm", "leveled"))
-                .forEach(aims -> assertThat(shown)
-                        .as(aims.engine())
-                        .containsAll(aims.ratios().keySet()));
     }
 
     @Test
@@ -228,7 +188,7 @@ class ReportsTest {
         assertThat(MarkdownReport.of(again, "", ""))
                 .isEqualTo(MarkdownReport.of(results, "", ""))
                 .contains("- rocksdb in round 2: out of memory")
-                .contains("`lsm` meets 1 of its 2 aims, set beside `rocksdb` in this run.");
+                .contains("| fillseq | 4.00 |");
     }
 
     @Test

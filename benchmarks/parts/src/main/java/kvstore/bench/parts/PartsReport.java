@@ -2,7 +2,6 @@ package kvstore.bench.parts;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.OptionalDouble;
 
 /**
  * The results of the component microbenchmarks, rendered as Markdown.
@@ -21,7 +20,6 @@ record PartsReport(String command, String machine, List<ComponentResult> figures
         page.append("Made by `").append(command).append("` (JMH, one fork, `-prof gc`). ");
         page.append(machine)
                 .append(". \"Bytes allocated\" are for one operation or entry. Keys have 16 bytes, values 100.\n\n");
-        aims(page);
         if (!retained.isEmpty()) {
             page.append("## Bytes of an entry\n\n");
             page.append("What full maps hold of the heap, for one entry; key and value are 116 of it.\n\n");
@@ -47,31 +45,6 @@ record PartsReport(String command, String machine, List<ComponentResult> figures
                 "Memory of an entry in a full memtable, and in the JDK's map. Its key and value are 116 bytes of it.\n\n");
         retained(page);
         return page.toString();
-    }
-
-    private void aims(StringBuilder page) {
-        List<ComponentTarget> aims = ComponentTarget.of(this);
-        if (aims.isEmpty()) {
-            return;
-        }
-        page.append("## Aims\n\n");
-        page.append(String.format(
-                Locale.ROOT,
-                "%d of %d are met in this run.%n%n",
-                aims.stream().filter(ComponentTarget::met).count(),
-                aims.size()));
-        page.append("| aim | | reached | |\n|---|---:|---:|---|\n");
-        for (ComponentTarget aim : aims) {
-            page.append(String.format(
-                    Locale.ROOT,
-                    "| %s | %s %s | %.2f | %s |%n",
-                    aim.text(),
-                    aim.least() ? "≥" : "≤",
-                    aim.bound() == Math.rint(aim.bound()) ? Long.toString((long) aim.bound()) : aim.bound(),
-                    aim.reached().orElseThrow(),
-                    aim.met() ? "met" : "**missed**"));
-        }
-        page.append('\n');
     }
 
     private void retained(StringBuilder page) {
@@ -110,33 +83,5 @@ record PartsReport(String command, String machine, List<ComponentResult> figures
                     metric.unit(),
                     metric.allocated()));
         }
-    }
-
-    OptionalDouble score(String part, long entries, int threads) {
-        return figures.stream()
-                .filter(metric -> is(metric, part, entries, threads))
-                .mapToDouble(ComponentResult::score)
-                .findFirst();
-    }
-
-    OptionalDouble allocated(String part, long entries, int threads) {
-        return figures.stream()
-                .filter(metric -> is(metric, part, entries, threads))
-                .mapToDouble(ComponentResult::allocated)
-                .findFirst();
-    }
-
-    OptionalDouble ratio(String part, String to, long entries, int threads) {
-        return ratio(score(part, entries, threads), score(to, entries, threads));
-    }
-
-    OptionalDouble ratio(OptionalDouble part, OptionalDouble to) {
-        return part.isEmpty() || to.isEmpty()
-                ? OptionalDouble.empty()
-                : OptionalDouble.of(part.getAsDouble() / to.getAsDouble());
-    }
-
-    private static boolean is(ComponentResult metric, String part, long entries, int threads) {
-        return metric.part().equals(part) && metric.entries() == entries && metric.threads() == threads;
     }
 }
