@@ -93,6 +93,12 @@ class PipedShellTest {
         assertThat(run.errors()).isEqualTo("kv: line 2: unknown command 'PUTT'; did you mean PUT?\n");
     }
 
+    @Test
+    void compareInTheShellPointsToTheCommand() {
+        assertThat(run.input("COMPARE\n").kv()).isEqualTo(2);
+        assertThat(run.errors()).contains("run 'kv compare'").doesNotContain("COMPACT");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

@@ -1,12 +1,14 @@
 package kvstore.bench.compare;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
+import java.util.function.ToDoubleBiFunction;
+import kvstore.StoreOptions;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.report.Sample;
-import kvstore.bench.workload.Keys;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -24,15 +26,56 @@ public record ComparisonResult(
         int runs,
         List<Run> done,
         List<String> failures) {
-    /** A contender's settings as shown in reports. */
-    record Entrant(String name, String engine, String durability, long memtableBytes, long cacheBytes) {
+    /**
+     * A contender and its settings.
+     *
+     * @param name a label such as {@code my-simple-lsm} or {@code leveled:filter=0}
+     * @param remote whether the store runs in a server, which ignores these settings
+     */
+    record Entrant(
+            String name,
+            String engine,
+            int week,
+            boolean remote,
+            String durability,
+            long memtableBytes,
+            long cacheBytes,
+            String compaction,
+            String compression,
+            int filterBitsPerKey) {
         static Entrant of(Contender contender) {
+            StoreOptions options = contender.options();
             return new Entrant(
                     contender.name(),
                     contender.engine().name(),
-                    contender.options().durability().name().toLowerCase(Locale.ROOT),
-                    contender.options().memtableBytes(),
-                    contender.options().blockCacheBytes());
+                    contender.engine().week(),
+                    !contender.isFoundByName(),
+                    options.durability().name().toLowerCase(Locale.ROOT),
+                    options.memtableBytes(),
+                    options.blockCacheBytes(),
+                    options.compaction().name().toLowerCase(Locale.ROOT),
+                    options.tables().compression().name().toLowerCase(Locale.ROOT),
+                    options.tables().filterBitsPerKey());
+        }
+
+        /** Returns the name without the settings that follow it. */
+        String plainName() {
+            return name.split(":", -1)[0];
+        }
+
+        boolean isLearners() {
+            return !remote && name.startsWith("my-");
+        }
+
+        boolean isSimple() {
+            return !remote && name.startsWith(isLearners() ? "my-simple-" : "simple-");
+        }
+
+        /** Returns the most tables that a get may search, or NaN if the statistics do not report it. */
+        double readAmplification(Map<String, Long> stats) {
+            // Before week 3 there are no levels, so a get may search every table.
+            Long tables = stats.get(week < 3 ? "num_sstables" : "read_amplification");
+            return tables == null ? Double.NaN : tables;
         }
     }
 
@@ -67,6 +110,13 @@ public record ComparisonResult(
                 .toList();
     }
 
+    Entrant entrant(String name) {
+        return contenders.stream()
+                .filter(entrant -> entrant.name().equals(name))
+                .findFirst()
+                .orElseThrow();
+    }
+
     /** Returns the names of the phases (workloads or parts of them), in execution order. */
     List<String> figures() {
         return done.isEmpty()
@@ -86,16 +136,30 @@ public record ComparisonResult(
                 .toList();
     }
 
-    Sample sample(String contender, ToDoubleFunction<Run> value) {
-        return Sample.of(runsOf(contender), value);
-    }
-
-    double median(String contender, ToDoubleFunction<Run> value) {
-        return Sample.median(runsOf(contender), value);
-    }
-
     Sample rate(String contender, String metric) {
         return Sample.of(phases(contender, metric), WorkloadResult::perSecond);
+    }
+
+    /** Applies a function to two contenders' results, for each run in which both have a throughput. */
+    Sample paired(
+            String metric, String first, String second, ToDoubleBiFunction<WorkloadResult, WorkloadResult> value) {
+        List<Double> values = new ArrayList<>();
+        for (int run = 0; run < runs; run++) {
+            Optional<WorkloadResult> one = measured(first, run, metric);
+            Optional<WorkloadResult> other = measured(second, run, metric);
+            if (one.isPresent() && other.isPresent()) {
+                values.add(value.applyAsDouble(one.get(), other.get()));
+            }
+        }
+        return Sample.of(values, Double::doubleValue);
+    }
+
+    private Optional<WorkloadResult> measured(String contender, int number, String metric) {
+        return runsOf(contender).stream()
+                .filter(run -> run.run() == number)
+                .findFirst()
+                .flatMap(run -> run.phase(metric))
+                .filter(phase -> phase.perSecond() > 0);
     }
 
     /** Returns the median heap allocation per operation, in bytes. */
@@ -116,46 +180,5 @@ public record ComparisonResult(
                 .sorted(java.util.Comparator.comparingDouble(WorkloadResult::perSecond))
                 .toList();
         return sorted.get((sorted.size() - 1) / 2);
-    }
-
-    /** Returns bytes on disk per live byte, or NaN if there is no live data. */
-    static double spaceAmplification(Run run) {
-        ProcessResults found = run.found();
-        return found.liveBytes() == 0 ? Double.NaN : (double) found.diskBytes() / found.liveBytes();
-    }
-
-    /** Returns bytes written to disk, including the log, per byte put. */
-    static double writeAmplification(Run run) {
-        ProcessResults found = run.found();
-        return found.writtenBytes() < 0 || found.putBytes() == 0
-                ? Double.NaN
-                : (double) found.writtenBytes() / found.putBytes();
-    }
-
-    /** Returns the maximum number of tables that a lookup may have to search. */
-    static double readAmplification(Run run) {
-        return run.found()
-                .stats()
-                .getOrDefault("read_amplification", run.found().stats().getOrDefault("num_sstables", 0L));
-    }
-
-    static double peakMemoryBytes(Run run) {
-        return run.found().memory().getOrDefault("peakAnonymousBytes", 0.0);
-    }
-
-    /** Describes the benchmark settings in one line. */
-    public String settings() {
-        return String.format(
-                Locale.ROOT,
-                "%,d keys of %d bytes, values of %,d%s, %d %s%s; %d %s",
-                load.entries(),
-                Keys.BYTES,
-                load.valueBytes(),
-                load.compressiblePercent() == 0 ? "" : " (" + load.compressiblePercent() + " % compressible)",
-                load.threads(),
-                load.threads() == 1 ? "thread" : "threads",
-                load.keys() == KeyChoice.USUAL ? "" : ", " + load.keys().name().toLowerCase(Locale.ROOT) + " keys",
-                runs,
-                runs == 1 ? "run" : "runs");
     }
 }

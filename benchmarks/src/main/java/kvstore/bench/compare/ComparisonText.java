@@ -10,6 +10,7 @@ public final class ComparisonText {
     private static final int COLUMNS = 80;
     private static final int SHORTEST_NAME = 10;
     private static final int[] OTHER_COLUMNS = {8, 9, 10, 8};
+    private static final int[] COST_COLUMNS = {7, 6, 7, 7, 9, 7};
 
     private final ComparisonResult outcome;
     private final UnaryOperator<String> spelling;
@@ -26,12 +27,14 @@ public final class ComparisonText {
     }
 
     /**
-     * Renders the tables and verdicts.
+     * Renders the settings, tables and verdicts.
      *
      * @param spelling transliterates symbols such as ± for the terminal; the layout allows for longer replacements
      */
     public static String of(ComparisonResult outcome, UnaryOperator<String> spelling) {
         ComparisonText text = new ComparisonText(outcome, spelling);
+        ReportSettings.of(outcome).forEach(text::paragraph);
+        text.line("");
         if (!outcome.done().isEmpty()) {
             text.speed();
             text.space();
@@ -58,9 +61,7 @@ public final class ComparisonText {
                 row(
                         "  " + name,
                         ReportLabels.whole(rate.median().orElse(Double.NaN)),
-                        rate.size() < 2
-                                ? ""
-                                : ReportLabels.percent(rate.spread().orElse(0)),
+                        ReportLabels.spread(rate),
                         micros(micros, "p50"),
                         micros(micros, "p99"),
                         micros(micros, "p99.9"),
@@ -79,27 +80,20 @@ public final class ComparisonText {
     }
 
     private void space() {
-        line(pad("", nameColumns) + "  disk written  tables     disk recov. memory answers");
-        line(pad("", nameColumns) + "    MB per put per key per live     ms     MB");
+        line(pad("", nameColumns) + "      amplification    disk recovery memory results");
+        line(pad("", nameColumns) + "  write  read  space     MB       ms     MB");
         for (String name : outcome.names()) {
             long wrong = outcome.runsOf(name).stream()
                     .mapToLong(ComparisonResult.Run::wrong)
                     .sum();
-            line(pad("  " + name, nameColumns)
-                    + cell(
-                            ReportLabels.megabytes(outcome.median(
-                                    name, run -> (double) run.found().diskBytes())),
-                            6)
-                    + cell(ReportLabels.tenths(outcome.median(name, ComparisonResult::writeAmplification)), 8)
-                    + cell(ReportLabels.whole(outcome.median(name, ComparisonResult::readAmplification)), 8)
-                    + cell(ReportLabels.tenths(outcome.median(name, ComparisonResult::spaceAmplification)), 9)
-                    + cell(
-                            ReportLabels.whole(
-                                    outcome.median(name, run -> run.recovered().millis())),
-                            7)
-                    + cell(ReportLabels.whole(outcome.median(name, ComparisonResult::peakMemoryBytes) / 1e6), 7)
-                    + (wrong == 0 ? " correct" : " WRONG: " + wrong));
+            StringBuilder row = new StringBuilder(pad("  " + name, nameColumns));
+            StoreMetric[] metrics = StoreMetric.values();
+            for (int i = 0; i < metrics.length; i++) {
+                row.append(cell(metrics[i].cell(outcome, name), COST_COLUMNS[i]));
+            }
+            line(row + (wrong == 0 ? " correct" : " WRONG: " + wrong));
         }
+        paragraph(StoreMetric.LEGEND);
         line("");
     }
 
@@ -111,6 +105,10 @@ public final class ComparisonText {
                 line(ReportLabels.title(metric));
             }
             paragraph("  " + verdict.sentence());
+        }
+        if (!metric.isEmpty()) {
+            line("");
+            paragraph(Verdict.LEGEND);
         }
     }
 

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
+import kvstore.bench.report.Sample;
 import kvstore.bench.workload.Workload;
 
 /** Labels and number formats shared by all comparison reports. */
@@ -34,23 +35,32 @@ final class ReportLabels {
     /** Returns a short description of a phase. */
     static String description(String metric) {
         return isWriter(metric)
-                ? "overwrites as long as the others get"
+                ? "overwrites keys until the readers finish"
                 : workload(metric).description();
     }
 
-    /** Returns the past-tense verb that verdicts use for a phase. */
+    /** Returns the verb that verdicts use for a phase. */
     static String verb(String metric) {
         if (isWriter(metric)) {
-            return "wrote";
+            return "writes";
         }
         return switch (workload(metric)) {
-            case FILLSEQ, FILLSYNC, FILLRANDOM, OVERWRITE -> "wrote";
-            case READSEQ -> "walked";
-            case SEEKRANDOM -> "sought";
-            case DELETERANDOM -> "deleted";
-            case YCSB_A, YCSB_B, YCSB_C, YCSB_D, YCSB_E, YCSB_F -> "ran";
-            default -> "read";
+            case FILLSEQ, FILLSYNC, FILLRANDOM, OVERWRITE -> "writes";
+            case READSEQ -> "scans";
+            case SEEKRANDOM -> "seeks";
+            case DELETERANDOM -> "deletes";
+            case YCSB_A, YCSB_B, YCSB_C, YCSB_D, YCSB_E, YCSB_F -> "runs";
+            default -> "reads";
         };
+    }
+
+    static String unit(String metric) {
+        return workload(metric) == Workload.READSEQ ? "entries/s" : "ops/s";
+    }
+
+    /** Formats the spread of the runs. A single run has none. */
+    static String spread(Sample sample) {
+        return sample.size() < 2 ? "" : percent(sample.spread().orElse(0));
     }
 
     static String whole(double number) {
@@ -63,10 +73,6 @@ final class ReportLabels {
             return "–";
         }
         return number >= MANY ? whole(number) : String.format(Locale.ROOT, "%.1f", number);
-    }
-
-    static String megabytes(double bytes) {
-        return tenths(bytes / 1e6);
     }
 
     /** Formats a fraction as a percentage, such as {@code 3 %}. */

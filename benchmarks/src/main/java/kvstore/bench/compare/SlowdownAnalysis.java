@@ -1,102 +1,114 @@
 package kvstore.bench.compare;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+import kvstore.bench.compare.ComparisonResult.Entrant;
 
 /**
- * Explains from their statistics why one contender was slower than another in a workload. Only differences between the
- * two count, and the strongest reason comes first.
+ * Analyzes why one contender was slower than another in a workload.
+ *
+ * <p>A cause is time for which operations were blocked, and must account for most of the gap. Counters and background
+ * work have no known cost per operation, so they are reported only as observations.
  */
-final class SlowdownAnalysis {
-    private static final int MAX = 2;
-    private static final double NOTICED = 0.05;
-    private static final double MUCH = 0.2;
-    private static final double TIMES = 1.5;
-    private static final double FEW_BYTES = 64;
+record SlowdownAnalysis(ComparisonResult outcome, String figure, Entrant slow, Entrant fast) {
+    private static final double MIN_SHARE_OF_GAP = 0.5;
+    private static final double MIN_SHARE_DIFFERENCE = 0.2;
+    private static final double MIN_TABLE_RATIO = 1.5;
 
-    private final String slowName;
-    private final WorkloadResult slow;
-    private final String fastName;
-    private final WorkloadResult fast;
-    private final List<String> reasons = new ArrayList<>();
+    private record Cause(String name, double share) {}
 
-    private SlowdownAnalysis(String slowName, WorkloadResult slow, String fastName, WorkloadResult fast) {
-        this.slowName = slowName;
-        this.slow = slow;
-        this.fastName = fastName;
-        this.fast = fast;
+    /** Returns a clause that names the cause. Causes are not added up, because a pause can occur during a stall. */
+    Optional<String> cause() {
+        return Stream.of(
+                        new Cause("write stalls", shareOfGap(SlowdownAnalysis::stalledMillis)),
+                        new Cause("garbage collections", shareOfGap(SlowdownAnalysis::pausedMillis)))
+                .filter(cause -> cause.share() > MIN_SHARE_OF_GAP)
+                .max(Comparator.comparingDouble(Cause::share))
+                .map(cause -> slow.name() + "'s " + cause.name() + " account for "
+                        + (cause.share() >= 1
+                                ? "the whole gap"
+                                : "about " + ReportLabels.percent(cause.share()) + " of the gap"));
     }
 
-    /** Returns clauses that can follow "because", or an empty list if the statistics explain nothing. */
-    static List<String> of(String slowName, WorkloadResult slow, String fastName, WorkloadResult fast) {
-        SlowdownAnalysis reasons = new SlowdownAnalysis(slowName, slow, fastName, fast);
-        if (slow.putBytes() > 0) {
-            reasons.ofWrites();
+    /** Returns the extra blocked time per operation as a fraction of the extra total time: the median of the runs. */
+    private double shareOfGap(ToDoubleFunction<WorkloadResult> blockedMillis) {
+        if (slow.remote()) {
+            return 0; // the pauses are the client's, and a cluster's stalls may be those of any replica
         }
-        if (slow.putBytes() == 0 || ReportLabels.workload(slow.figure()).isOfYcsb()) {
-            reasons.ofReads();
-        }
-        reasons.ofMemory();
-        return reasons.reasons.subList(0, Math.min(MAX, reasons.reasons.size()));
+        return outcome.paired(figure, slow.name(), fast.name(), (slower, faster) -> {
+                    double gap = 1e3 / slower.perSecond() - 1e3 / faster.perSecond();
+                    double blocked = blockedMillis.applyAsDouble(slower) / slower.operations()
+                            - blockedMillis.applyAsDouble(faster) / faster.operations();
+                    return gap > 0 ? blocked / gap : 0;
+                })
+                .median()
+                .orElse(0);
     }
 
-    private void ofWrites() {
-        double waited = waited(slow);
-        if (waited / slow.wallMillis() > waited(fast) / fast.wallMillis() + NOTICED) {
-            String what = slow.grown("compactions") > 0 ? "for flushes and compactions" : "for flushes";
-            add(slowName + "'s writers had to wait " + what + " for " + ofTime(waited, slow));
+    private static double stalledMillis(WorkloadResult phase) {
+        return phase.putBytes() == 0 ? 0 : (double) (phase.grown("writers_slowed") + phase.grown("writers_held"));
+    }
+
+    /** Prorates the collection time, because results are checked with the clock stopped. */
+    private static double pausedMillis(WorkloadResult phase) {
+        double timedMillis = 1e3 * phase.operations() / phase.perSecond();
+        return phase.collectorMillis() * Math.min(1, timedMillis / phase.wallMillis());
+    }
+
+    /** Returns the reported statistics that favor the faster contender, from each one's median run. */
+    List<String> observations() {
+        WorkloadResult slower = outcome.typical(slow.name(), figure);
+        WorkloadResult faster = outcome.typical(fast.name(), figure);
+        List<String> found = new ArrayList<>();
+        if (slower.putBytes() == 0 || ReportLabels.workload(figure).isOfYcsb()) {
+            observeReads(slower, faster, found);
         }
-        if (slow.grown("log_rewrites") > fast.grown("log_rewrites")) {
-            long rewrites = slow.grown("log_rewrites");
-            add(slowName + " wrote its whole log afresh " + (rewrites == 1 ? "once" : rewrites + " times"));
+        if (slower.grown("log_rewrites") > faster.grown("log_rewrites")) {
+            long rewrites = slower.grown("log_rewrites");
+            found.add(slow.name() + " rewrote its log " + (rewrites == 1 ? "once" : rewrites + " times"));
         }
-        double merged = (double) slow.grown("compaction_time");
-        if (merged / slow.wallMillis() > fast.grown("compaction_time") / fast.wallMillis() + MUCH) {
-            add("another thread of " + slowName + " merged tables for " + ofTime(merged, slow) + " and wrote "
-                    + ReportLabels.megabytes((double) slow.grown("compaction_written")) + " MB");
+        if (compacting(slower) > compacting(faster) + MIN_SHARE_DIFFERENCE) {
+            found.add(slow.name() + " compacted for " + ReportLabels.percent(compacting(slower)) + " of the time");
         }
-        if (slow.grown("flushes") > 0 && fast.grown("flushes") == 0) {
-            add("another thread of " + slowName + " wrote out "
-                    + ReportLabels.counted(slow.grown("flushes"), "memtable", "memtables") + " as tables");
+        return found;
+    }
+
+    /** An unreported statistic is NaN, which fails every comparison. */
+    private void observeReads(WorkloadResult slower, WorkloadResult faster, List<String> found) {
+        double slowTables = slow.readAmplification(slower.after());
+        double fastTables = fast.readAmplification(faster.after());
+        if (slowTables > 0 && fast.week() == 1) {
+            found.add(slow.name() + " searches up to " + ReportLabels.counted((long) slowTables, "table", "tables")
+                    + ", " + fast.name() + " only memory");
+        } else if (slowTables > fastTables * MIN_TABLE_RATIO) {
+            found.add("read amplification was " + ReportLabels.whole(slowTables) + " for " + slow.name() + " and "
+                    + ReportLabels.whole(fastTables) + " for " + fast.name());
+        }
+        // A week 3 engine may have filters without counting their use.
+        boolean filtersKnown = slow.week() < 3 || slower.after().containsKey("filter_ruled_out");
+        if (slowTables > 0
+                && filtersKnown
+                && !ReportLabels.workload(figure).isScan()
+                && filtered(faster) > filtered(slower) + MIN_SHARE_DIFFERENCE) {
+            found.add(fast.name() + "'s Bloom filters avoided " + ReportLabels.percent(filtered(faster))
+                    + " of table lookups");
+        }
+        if (missed(slower) > missed(faster) + MIN_SHARE_DIFFERENCE) {
+            found.add(ReportLabels.percent(missed(slower)) + " of " + slow.name() + "'s block reads missed the cache");
         }
     }
 
-    private static double waited(WorkloadResult phase) {
-        return (double) (phase.grown("writers_slowed") + phase.grown("writers_held"));
+    private static double compacting(WorkloadResult phase) {
+        return Math.min(1, phase.grown("compaction_time") / phase.wallMillis());
     }
 
-    private void ofReads() {
-        double ruledOut = ruledOut(fast);
-        if (!ReportLabels.workload(slow.figure()).isScan() && ruledOut > ruledOut(slow) + NOTICED) {
-            add("filters spared " + fastName + " " + ReportLabels.percent(ruledOut) + " of its looks into tables"
-                    + (ruledOut(slow) > 0
-                            ? ", but " + slowName + " only " + ReportLabels.percent(ruledOut(slow))
-                            : ""));
-        }
-        long slowTables = tables(slow);
-        long fastTables = tables(fast);
-        if (fastTables == 0 && slowTables > 0) {
-            add(fastName + " has everything in memory while " + slowName + " has "
-                    + ReportLabels.counted(slowTables, "table", "tables") + " to look into");
-        } else if (slowTables > fastTables * TIMES) {
-            add("a key may be in any of "
-                    + ReportLabels.counted(slowTables, "table", "tables") + " of " + slowName + ", but only in "
-                    + fastTables + " of " + fastName);
-        }
-        double missed = missed(slow);
-        if (missed > missed(fast) + NOTICED) {
-            add(ReportLabels.percent(missed) + " of the blocks that " + slowName + " needed were not in its cache");
-        }
-        double merged = (double) slow.grown("compaction_time");
-        if (slow.putBytes() == 0
-                && merged / slow.wallMillis() > fast.grown("compaction_time") / fast.wallMillis() + MUCH) {
-            add("another thread of " + slowName + " still merged tables, for " + ofTime(merged, slow));
-        }
-    }
-
-    private static double ruledOut(WorkloadResult phase) {
-        long out = phase.grown("filter_ruled_out");
-        return share(out, phase.grown("filter_found") + phase.grown("filter_false_positives"));
+    private static double filtered(WorkloadResult phase) {
+        return share(
+                phase.grown("filter_ruled_out"), phase.grown("filter_found") + phase.grown("filter_false_positives"));
     }
 
     private static double missed(WorkloadResult phase) {
@@ -105,29 +117,5 @@ final class SlowdownAnalysis {
 
     private static double share(long part, long rest) {
         return part + rest == 0 ? 0 : (double) part / (part + rest);
-    }
-
-    private static long tables(WorkloadResult phase) {
-        return phase.after().getOrDefault("read_amplification", phase.after().getOrDefault("num_sstables", 0L));
-    }
-
-    private void ofMemory() {
-        double collected = slow.collectorMillis();
-        if (collected / slow.wallMillis() > fast.collectorMillis() / fast.wallMillis() + NOTICED) {
-            add("Java's garbage collector stopped " + slowName + " for " + ofTime(collected, slow));
-        }
-        if (slow.allocated() > fast.allocated() * TIMES && slow.allocated() - fast.allocated() > FEW_BYTES) {
-            add(slowName + " took " + ReportLabels.whole(slow.allocated())
-                    + " bytes of Java's heap for each operation, " + fastName + " only "
-                    + ReportLabels.whole(fast.allocated()));
-        }
-    }
-
-    private static String ofTime(double millis, WorkloadResult phase) {
-        return ReportLabels.whole(millis) + " of " + ReportLabels.whole(phase.wallMillis()) + " ms";
-    }
-
-    private void add(String reason) {
-        reasons.add(reason);
     }
 }

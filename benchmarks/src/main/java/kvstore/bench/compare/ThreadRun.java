@@ -69,6 +69,7 @@ final class ThreadRun {
      */
     long walk() throws IOException {
         scannedBytes = 0;
+        long allocatedBefore = Threads.allocatedBytes();
         long last = System.nanoTime();
         try (Cursor cursor = store.scan(KeyRange.all())) {
             int read;
@@ -81,6 +82,7 @@ final class ThreadRun {
                 last = now;
             } while (read == GROUP);
         }
+        allocatedBytes += Threads.allocatedBytes() - allocatedBefore;
         return scannedBytes;
     }
 

@@ -3,54 +3,44 @@ package kvstore.bench.compare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import kvstore.bench.report.Sample;
 
 /**
- * A one-sentence comparison of two contenders in one workload. The throughput ratio is computed per run, since the two
+ * A comparison of two contenders in one workload. The throughput ratio is computed per run, since the two
  * ran close together in time. The sentence gives the median ratio ± half the range of the ratios.
  */
 record Verdict(ComparisonResult outcome, String figure, String base, String other) {
+    static final String LEGEND =
+            "A cause is named only if its measured time accounts for most of the gap. The cost of an"
+                    + " observed difference was not measured.";
+
     private static final double SAME = 0.05;
 
-    /** Returns the verdicts that compare each contender with the first, for every workload. */
+    /** Returns the verdicts that compare each contender with its baseline, for every workload. */
     static List<Verdict> of(ComparisonResult outcome) {
         List<Verdict> verdicts = new ArrayList<>();
-        List<String> names = outcome.names();
+        Map<String, String> baselines =
+                Baselines.of(outcome.names().stream().map(outcome::entrant).toList());
         for (String figure : outcome.figures()) {
-            for (String other : names.subList(Math.min(1, names.size()), names.size())) {
-                verdicts.add(new Verdict(outcome, figure, names.get(0), other));
-            }
+            baselines.forEach((other, base) -> verdicts.add(new Verdict(outcome, figure, base, other)));
         }
         return verdicts;
     }
 
     /** Returns the throughput ratio of {@code fast} to {@code slow} in each run. */
-    static Sample ratio(ComparisonResult outcome, String figure, String fast, String slow) {
-        List<Double> ratios = new ArrayList<>();
-        for (ComparisonResult.Run run : outcome.runsOf(fast)) {
-            Optional<WorkloadResult> fastPhase = run.phase(figure);
-            Optional<WorkloadResult> slowPhase = outcome.runsOf(slow).stream()
-                    .filter(candidate -> candidate.run() == run.run())
-                    .findFirst()
-                    .flatMap(candidate -> candidate.phase(figure));
-            if (fastPhase.isPresent()
-                    && slowPhase.isPresent()
-                    && slowPhase.get().perSecond() > 0) {
-                ratios.add(fastPhase.get().perSecond() / slowPhase.get().perSecond());
-            }
-        }
-        return Sample.of(ratios, Double::doubleValue);
+    private Sample ratio(String fast, String slow) {
+        return outcome.paired(figure, fast, slow, (faster, slower) -> faster.perSecond() / slower.perSecond());
     }
 
-    /** Returns a sentence such as {@code lsm wrote 1.7 ± 0.1 × slower than map, because …}. */
+    /** Returns a sentence such as {@code lsm writes 1.70 ± 0.10 × slower than map}, with any cause or observations. */
     String sentence() {
-        Sample asFast = ratio(outcome, figure, other, base);
+        Sample asFast = ratio(other, base);
         if (asFast.median().isEmpty()) {
             return other + " and " + base + " were never measured in the same run.";
         }
         boolean faster = asFast.median().getAsDouble() >= 1;
-        Sample times = faster ? asFast : ratio(outcome, figure, base, other);
+        Sample times = faster ? asFast : ratio(base, other);
         double median = times.median().orElse(1);
         boolean once = times.size() < 2; // a single run is weak evidence and has no spread
         String deviation = once ? "" : String.format(Locale.ROOT, " ± %.2f", times.halfRange());
@@ -58,10 +48,9 @@ record Verdict(ComparisonResult outcome, String figure, String base, String othe
         if (!once && median - 1 <= times.halfRange()) {
             return String.format(
                     Locale.ROOT,
-                    "%s and %s %s at speeds that cannot be told apart: the ratio, %.2f%s ×, is within the spread.",
+                    "%s and %s cannot be told apart: the ratio, %.2f%s ×, is within the spread.",
                     other,
                     base,
-                    ReportLabels.verb(figure),
                     median,
                     deviation);
         }
@@ -90,12 +79,10 @@ record Verdict(ComparisonResult outcome, String figure, String base, String othe
     }
 
     private String reason(boolean faster) {
-        String fastName = faster ? other : base;
-        String slowName = faster ? base : other;
-        List<String> reasons = SlowdownAnalysis.of(
-                slowName, outcome.typical(slowName, figure), fastName, outcome.typical(fastName, figure));
-        return reasons.isEmpty()
-                ? "; their statistics do not explain why"
-                : ", because " + String.join(", and ", reasons); // each reason is a full clause, hence the comma
+        SlowdownAnalysis analysis = new SlowdownAnalysis(
+                outcome, figure, outcome.entrant(faster ? base : other), outcome.entrant(faster ? other : base));
+        List<String> observed = analysis.observations();
+        return analysis.cause().map(cause -> ": " + cause).orElse("")
+                + (observed.isEmpty() ? "" : ". Observed: " + String.join("; ", observed));
     }
 }

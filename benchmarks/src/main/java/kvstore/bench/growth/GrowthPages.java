@@ -108,7 +108,7 @@ public record GrowthPages(GrowthReport report, GrowthNotes notes) {
         GrowthColumn more = GrowthColumn.beside(figure);
         List<String> ours = columns.stream()
                 .filter(Subjects::isOwn)
-                .filter(store -> report.most(store, more.figure()).isPresent())
+                .filter(store -> report.most(store, more.figure()).orElse(0) > 0)
                 .toList();
         ours.forEach(store -> columns.add(more.title(store)));
         Table table = new Table(figure.sweep().axis().toLowerCase(Locale.ROOT), columns);

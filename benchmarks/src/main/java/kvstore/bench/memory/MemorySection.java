@@ -1,10 +1,7 @@
 package kvstore.bench.memory;
 
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import kvstore.bench.report.MarkdownPage;

@@ -16,8 +16,6 @@ public record BarPlot(String title, List<Bar> bars) {
     private static final double LETTER_WIDTH = 6.3;
     private static final int NUMBER_WIDTH = 110;
     private static final int PLOT_WIDTH = 250;
-    private static final int NARROW_WIDTH = 360;
-    private static final int LEAST_PLOT_WIDTH = 80;
 
     /**
      * One bar.
@@ -35,29 +33,15 @@ public record BarPlot(String title, List<Bar> bars) {
 
     /** Renders inline SVG. */
     public String inline() {
-        return svg(PLOT_WIDTH, NUMBER_WIDTH, false);
-    }
-
-    /** Renders inline SVG that also fits small screens. */
-    public String narrow() {
-        int numbers = NUMBER_WIDTH - 20;
-        return svg(Math.max(LEAST_PLOT_WIDTH, NARROW_WIDTH - labelWidth() - numbers), numbers, true);
-    }
-
-    /** @param besideSpread whether labels are placed after the error bar rather than directly after the bar */
-    private String svg(int plotWidth, int numberWidth, boolean besideSpread) {
-        double most = bars.stream()
-                .mapToDouble(bar -> besideSpread ? bar.value() * (1 + bar.spread()) : bar.value())
-                .max()
-                .orElse(1);
+        double most = bars.stream().mapToDouble(Bar::value).max().orElse(1);
         StringBuilder svg = new StringBuilder(String.format(
                 Locale.ROOT,
                 "<svg viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">%n",
-                labelWidth() + plotWidth + numberWidth,
+                labelWidth() + PLOT_WIDTH + NUMBER_WIDTH,
                 bars.size() * (BAR_HEIGHT + 6),
                 Html.escape(title)));
         for (int i = 0; i < bars.size(); i++) {
-            bar(svg, bars.get(i), i * (BAR_HEIGHT + 6), most <= 0 ? 0 : plotWidth / most, plotWidth, besideSpread);
+            bar(svg, bars.get(i), i * (BAR_HEIGHT + 6), most <= 0 ? 0 : PLOT_WIDTH / most);
         }
         return svg.append("</svg>").toString();
     }
@@ -67,11 +51,11 @@ public record BarPlot(String title, List<Bar> bars) {
         return Math.max(LEAST_LABEL_WIDTH, (int) (longest * LETTER_WIDTH) + 8);
     }
 
-    private void bar(StringBuilder svg, Bar bar, int top, double scale, int plotWidth, boolean besideSpread) {
+    private void bar(StringBuilder svg, Bar bar, int top, double scale) {
         double width = bar.value() * scale;
         int middle = top + BAR_HEIGHT / 2;
         int left = labelWidth();
-        double best = left + Math.min(width * (1 + bar.spread()), plotWidth);
+        double best = left + Math.min(width * (1 + bar.spread()), PLOT_WIDTH);
         svg.append(String.format(
                 Locale.ROOT,
                 "<text x=\"%d\" y=\"%d\" class=\"label\">%s</text>"
@@ -90,7 +74,7 @@ public record BarPlot(String title, List<Bar> bars) {
                 best,
                 middle,
                 middle,
-                (besideSpread ? best : left + width) + 6,
+                left + width + 6,
                 middle + 4,
                 Html.escape(bar.text())));
     }

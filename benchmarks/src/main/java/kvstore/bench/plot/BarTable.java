@@ -4,11 +4,16 @@ import java.util.List;
 import java.util.Locale;
 import kvstore.codec.Html;
 
-/** A table of bars, with a row per contender and a column per metric. Each column has its own scale. */
-public record BarTable(String title, List<String> names, List<Column> columns) {
-    private static final int NAME_WIDTH = 190;
-    private static final int COLUMN_WIDTH = 150;
-    private static final int BAR_WIDTH = 88;
+/**
+ * A table of bars, with a row per contender and a column per metric. Each column has its own scale.
+ *
+ * @param groups related columns; a group starts a new band of rows, and wraps after three columns
+ */
+public record BarTable(String title, List<String> names, List<List<Column>> groups) {
+    private static final int COLUMNS_PER_BAND = 3;
+    private static final int LETTER_WIDTH = 7;
+    private static final int COLUMN_WIDTH = 240;
+    private static final int BAR_WIDTH = 160;
     private static final int BAR_HEIGHT = 14;
     private static final int ROW_HEIGHT = 22;
     private static final int TOP = 26;
@@ -21,28 +26,47 @@ public record BarTable(String title, List<String> names, List<Column> columns) {
             </style>
             """;
 
-    /** Renders a standalone SVG file. */
-    public String svg() {
-        StringBuilder svg = new StringBuilder(String.format(
-                Locale.ROOT,
-                "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"bars\" viewBox=\"0 0 %d %d\" role=\"img\""
-                        + " aria-label=\"%s\">%n",
-                NAME_WIDTH + columns.size() * COLUMN_WIDTH,
-                TOP + names.size() * ROW_HEIGHT + 4,
-                Html.escape(title)));
-        svg.append(STYLE);
-        for (int column = 0; column < columns.size(); column++) {
-            text(svg, x(column), 14, "head", columns.get(column).title());
-        }
-        for (int row = 0; row < names.size(); row++) {
-            row(svg, row);
-        }
-        return svg.append("</svg>\n").toString();
+    /** Renders inline SVG. */
+    public String inline() {
+        return svg("");
     }
 
-    private void row(StringBuilder svg, int row) {
-        int top = TOP + row * ROW_HEIGHT;
-        text(svg, 0, top + BAR_HEIGHT - 3, "name", names.get(row));
+    /** Renders a standalone SVG file. */
+    public String standalone() {
+        return svg(" xmlns=\"http://www.w3.org/2000/svg\"");
+    }
+
+    private String svg(String attributes) {
+        StringBuilder bands = new StringBuilder();
+        int top = 0;
+        for (List<Column> group : groups) {
+            for (int first = 0; first < group.size(); first += COLUMNS_PER_BAND) {
+                band(bands, group.subList(first, Math.min(group.size(), first + COLUMNS_PER_BAND)), top);
+                top += TOP + names.size() * ROW_HEIGHT + 4;
+            }
+        }
+        return String.format(
+                Locale.ROOT,
+                "<svg%s class=\"bars\" viewBox=\"0 0 %d %d\" role=\"img\" aria-label=\"%s\">%n%s%s</svg>%n",
+                attributes,
+                x(COLUMNS_PER_BAND),
+                top,
+                Html.escape(title),
+                STYLE,
+                bands);
+    }
+
+    private void band(StringBuilder svg, List<Column> columns, int top) {
+        for (int column = 0; column < columns.size(); column++) {
+            text(svg, x(column), top + 18, "head", columns.get(column).title());
+        }
+        for (int row = 0; row < names.size(); row++) {
+            row(svg, columns, row, top + TOP + row * ROW_HEIGHT);
+        }
+    }
+
+    private void row(StringBuilder svg, List<Column> columns, int row, int top) {
+        text(svg, 2, top + BAR_HEIGHT - 3, "name", names.get(row));
         for (int i = 0; i < columns.size(); i++) {
             double width = columns.get(i).share(row) * BAR_WIDTH;
             svg.append(String.format(
@@ -61,8 +85,9 @@ public record BarTable(String title, List<String> names, List<Column> columns) {
         }
     }
 
-    private static int x(int column) {
-        return NAME_WIDTH + column * COLUMN_WIDTH;
+    private int x(int column) {
+        int longestName = names.stream().mapToInt(String::length).max().orElse(0);
+        return (longestName + 2) * LETTER_WIDTH + column * COLUMN_WIDTH;
     }
 
     private static void text(StringBuilder svg, int x, int y, String kind, String text) {

@@ -13,7 +13,7 @@ public final class HtmlPage implements Page {
             }
             body { font: 16px/1.5 system-ui, sans-serif; color: var(--ink); background: var(--paper); max-width: 60rem;
                    margin: 0 auto; padding: 1rem; }
-            .plots { display: grid; grid-template-columns: repeat(auto-fill, minmax(20rem, 1fr)); gap: 1.5rem; }
+            .plots { display: grid; grid-template-columns: repeat(auto-fill, minmax(min(20rem, 100%), 1fr)); gap: 1.5rem; }
             figure { margin: 0; } figcaption { font-weight: 600; }
             svg { width: 100%; height: auto; } svg text { font: 11px system-ui, sans-serif; fill: var(--ink); }
             svg .label { text-anchor: end; } .own { fill: var(--own); } .other { fill: var(--other); }
@@ -22,6 +22,9 @@ public final class HtmlPage implements Page {
             th, td { padding: 0.15rem 0.7rem 0.15rem 0; text-align: right; white-space: nowrap; }
             th:first-child, td:first-child { text-align: left; } thead th { border-bottom: 1px solid var(--soft); }
             polyline { fill: none; stroke-width: 2; } code { overflow-wrap: anywhere; }
+            summary { cursor: pointer; } svg.bars { min-width: 34rem; }
+            .legend { display: flex; flex-wrap: wrap; gap: 0.2rem 1.2rem; margin: 0.5rem 0; }
+            .legend svg { width: 40px; height: 10px; vertical-align: middle; }
             """;
 
     private static final Pattern MARKED = Pattern.compile("`([^`]*)`|\\*\\*(.+?)\\*\\*");
@@ -73,7 +76,7 @@ public final class HtmlPage implements Page {
         html("</tbody></table></div>\n");
     }
 
-    /** Appends a table that is collapsed to its summary by default. */
+    @Override
     public void folded(String summary, Table table) {
         html("<details>" + element("summary", summary) + "\n");
         table(table);

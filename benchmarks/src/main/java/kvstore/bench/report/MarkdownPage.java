@@ -38,6 +38,13 @@ public final class MarkdownPage implements Page {
         page.append('\n');
     }
 
+    @Override
+    public void folded(String summary, Table table) {
+        paragraph("<details><summary>" + summary + "</summary>");
+        table(table);
+        paragraph("</details>");
+    }
+
     private void row(List<String> cells) {
         page.append("| ").append(String.join(" | ", cells)).append(" |\n");
     }

@@ -14,6 +14,9 @@ public interface Page {
 
     void table(Table table);
 
+    /** Appends a table that is collapsed to its summary by default. */
+    void folded(String summary, Table table);
+
     /** Returns the finished page, ending in a single newline. */
     String end();
 }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import kvstore.StorageEngine;
 import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Table;
@@ -79,9 +78,12 @@ public final class MarkdownReport {
         List<String> others = new ArrayList<>(results.names());
         if (others.remove(baseline) && !others.isEmpty()) {
             page.heading("As a ratio to " + title);
-            page.paragraph("The median of each round's ratio to `" + baseline + "`. For times and sizes, lower is better.");
+            page.paragraph(
+                    "The median of each round's ratio to `" + baseline + "`. For times and sizes, lower is better.");
             page.table(StoreColumns.of(results, others)
-                    .table(results.compared(), (store, metric) -> Numbers.ratio(results.ratio(store, baseline, metric))));
+                    .table(
+                            results.compared(),
+                            (store, metric) -> Numbers.ratio(results.ratio(store, baseline, metric))));
         }
     }
 

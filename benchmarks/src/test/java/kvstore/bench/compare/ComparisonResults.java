@@ -19,6 +19,9 @@ final class ComparisonResults {
     private double load = 0.1;
     private boolean assertions;
     private long wrong;
+    private double collectorMillis;
+    private double untimedMillis;
+    private String durability = "os";
 
     /** Replaces the default write workload with a read workload. */
     ComparisonResults reading(Workload other) {
@@ -39,6 +42,32 @@ final class ComparisonResults {
     ComparisonResults wrong(long answers) {
         wrong = answers;
         return this;
+    }
+
+    ComparisonResults durability(String mode) {
+        durability = mode;
+        return this;
+    }
+
+    /** Sets the garbage collection time of the following contenders. Each runs a million operations. */
+    ComparisonResults collected(double millis) {
+        collectorMillis = millis;
+        return this;
+    }
+
+    /** Sets the time that the following contenders spend on checking results. */
+    ComparisonResults untimed(double millis) {
+        untimedMillis = millis;
+        return this;
+    }
+
+    /** Derives the week from the name. A name that starts with {@code localhost} is a remote store. */
+    private ComparisonResult.Entrant entrant(String name) {
+        boolean remote = name.startsWith("localhost");
+        int week = remote ? 4 : name.contains("map") ? 1 : name.contains("leveled") ? 3 : 2;
+        long memtable = name.contains(":memtable=1MB") ? 1 << 20 : 4 << 20;
+        return new ComparisonResult.Entrant(
+                name, name, week, remote, durability, memtable, 8 << 20, "leveled", "lz4", 10);
     }
 
     /** Sets a statistic that the next contender's engine reports after the workload. */
@@ -66,7 +95,7 @@ final class ComparisonResults {
                 workload.id(),
                 1_000_000,
                 0,
-                1_000,
+                1e9 / rate + untimedMillis,
                 rate,
                 100,
                 WorkloadResult.percentiles(nanos),
@@ -76,11 +105,19 @@ final class ComparisonResults {
                 List.of(EventMarker.of(EventMarker.Kind.FLUSH, 100, 300)),
                 Map.of(),
                 Map.copyOf(after),
-                0,
+                collectorMillis,
                 workload == Workload.FILLRANDOM ? 116_000_000 : 0,
                 wrong);
         return new ProcessResults(
-                List.of(phase), assertions, List.of(), Map.of("peakAnonymousBytes", 3e8), Map.of(), 116, 58, 100, 300);
+                List.of(phase),
+                assertions,
+                List.of(),
+                Map.of("peakAnonymousBytes", 3e8),
+                Map.copyOf(after),
+                116,
+                58,
+                100,
+                300);
     }
 
     ComparisonResult outcome() {
@@ -88,9 +125,7 @@ final class ComparisonResults {
                 "./kv compare",
                 new LoadSettings(List.of(workload), 1_000_000, 100, 1, 0, KeyChoice.USUAL, 7),
                 new MachineInfo("a processor", 2, 8L << 30, "Linux", "ext4", "Java 17", load),
-                names.stream()
-                        .map(name -> new ComparisonResult.Entrant(name, "lsm", "os", 1, 1))
-                        .toList(),
+                names.stream().map(this::entrant).toList(),
                 runs.stream().mapToInt(ComparisonResult.Run::run).max().orElse(0) + 1,
                 runs,
                 List.of());

@@ -49,6 +49,15 @@ class MeasuredProcessTest {
     }
 
     @Test
+    void fullScanCountsItsHeapAllocation() throws Exception {
+        LoadSettings load = new LoadSettings(List.of(Workload.READSEQ), 100, 20, 1, 0, KeyChoice.USUAL, 7);
+        Contender contender = new Contender("lsm", StorageEngine.named("lsm"), OPTIONS);
+        try (ContenderRun session = ContenderRun.run(contender, load, directory, "store", StoreListener.NONE)) {
+            assertThat(session.phases().get(0).allocated()).isPositive();
+        }
+    }
+
+    @Test
     void anotherProcessCanVerifyTheContents() throws Exception {
         LoadSettings load =
                 new LoadSettings(List.of(Workload.FILLRANDOM, Workload.YCSB_A), 1_000, 20, 2, 0, KeyChoice.USUAL, 7);

@@ -2,10 +2,13 @@ package kvstore.bench.compare;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 import kvstore.bench.report.Json;
+import kvstore.bench.workload.Workload;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ReportsTest {
@@ -21,7 +24,7 @@ class ReportsTest {
         assertThat(text.lines()).allMatch(line -> line.length() <= 80);
         assertThat(text)
                 .containsPattern("map +210,000 +5 % +500 +990 +999 +100\n")
-                .containsPattern("map +0.0 +3.0 +0 +2.0 +12 +300 correct\n");
+                .containsPattern("map +3.0 +– +2.0 +0.0 +12 +300 correct\n");
     }
 
     @Test
@@ -34,11 +37,11 @@ class ReportsTest {
 
     /** With names of these lengths, a line containing ± is exactly at the width limit. */
     @ParameterizedTest
-    @ValueSource(ints = {4, 7})
+    @ValueSource(ints = {6, 8})
     void signsThatAreSpelledOutFitTheTerminalToo(int length) {
         ComparisonResult outcome = new ComparisonResults()
                 .contender("map", 300, 310, 320)
-                .stat("flushes", 4)
+                .stat("writers_held", 9_000_000)
                 .contender("l".repeat(length), 100, 100, 100)
                 .outcome();
 
@@ -55,27 +58,98 @@ class ReportsTest {
 
         assertThat(outcome.correct()).isFalse();
         assertThat(ComparisonText.of(outcome, UnaryOperator.identity())).contains("WRONG: 9");
-        assertThat(ComparisonMarkdown.of(outcome, "x.svg")).contains("**some were wrong");
-        assertThat(ComparisonHtml.of(outcome)).contains("some were wrong");
+        assertThat(ComparisonPage.markdown(outcome, "x.svg")).contains("**some were wrong");
+        assertThat(ComparisonPage.html(outcome)).contains("some were wrong");
     }
 
     @Test
     void markdownPageShowsTheResultsAndThePlot() {
-        assertThat(ComparisonMarkdown.of(TWO, "x.svg"))
-                .contains("Made by `./kv compare`. 1,000,000 keys", "](x.svg)", "| `map` | 210k | ")
-                .contains(
-                        "- **fillrandom**: " + ComparisonResults.LONGEST_NAME + " wrote 2.00 ± 0.00 × slower than map");
-        assertThat(ComparisonMarkdown.plot(TWO))
-                .contains(">" + ComparisonResults.LONGEST_NAME + "<", ">210k<", ">MB on disk<");
+        assertThat(ComparisonPage.markdown(TWO, "x.svg"))
+                .contains("Made by `./kv compare`", "1,000,000 keys", "](x.svg)", "| `map` | 210,000 | ")
+                .contains("- **fillrandom**: " + ComparisonResults.LONGEST_NAME
+                        + " writes 2.00 ± 0.00 × slower than map");
+        assertThat(ComparisonPage.chart(TWO))
+                .contains(">" + ComparisonResults.LONGEST_NAME + "<", ">210k<", ">space amplification<");
     }
 
     @Test
     void pageNeedsNothingButItselfAndHasATableForEachPicture() {
-        String page = ComparisonHtml.of(TWO);
+        String page = ComparisonPage.html(TWO);
 
         assertThat(page).doesNotContain("<script", "http://", "https://", "url(", "<img");
         assertThat(page).contains("<td>210,000</td>", "flushes: 1 time, 200 ms", "stroke-dasharray");
-        assertThat(page.split("<details>", -1)).hasSizeGreaterThan(3);
+        assertThat(page.split("<table>", -1)).hasSizeGreaterThan(3);
+    }
+
+    @Test
+    void everyOutputStatesTheSettings() {
+        assertThat(List.of(text(TWO), ComparisonPage.html(TWO), ComparisonPage.markdown(TWO, "x.svg")))
+                .allSatisfy(output -> assertThat(output)
+                        .contains(
+                                "durability os: writes do not wait for an fsync",
+                                "memtable 4MB",
+                                "leveled: cache 8MB, compression lz4, filter 10 bits"));
+    }
+
+    @Test
+    void settingOfOneContenderIsNotStatedForAll() {
+        assertThat(text(new ComparisonResults()
+                        .contender("lsm:memtable=1MB", 1)
+                        .contender("lsm", 1)
+                        .outcome()))
+                .contains("memtable 4MB")
+                .doesNotContain("memtable 1MB", "cache");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sync, FILLRANDOM, every write waits for an fsync",
+        "os, FILLSYNC, every write waits for an fsync",
+        "interval, FILLRANDOM, fsync every write"
+    })
+    void settingsStateWhenWritesAreFsynced(String mode, Workload workload, String expected) {
+        assertThat(text(new ComparisonResults()
+                        .durability(mode)
+                        .reading(workload)
+                        .contender("simple-map", 1)
+                        .outcome()))
+                .contains(expected);
+    }
+
+    @Test
+    void tableCountIsTheReadAmplificationOnlyWithoutLevels() {
+        ComparisonResult outcome = new ComparisonResults()
+                .stat("num_sstables", 7)
+                .contender("simple-lsm", 1)
+                .stat("num_sstables", 7)
+                .contender("simple-leveled", 1)
+                .outcome();
+
+        assertThat(text(outcome)).containsPattern("simple-lsm +3.0 +7 ").containsPattern("simple-leveled +3.0 +– ");
+        assertThat(ComparisonPage.chart(outcome)).contains(">7.0<", ">–<").doesNotContain("NaN");
+    }
+
+    @Test
+    void clientsCostsAreNotShownAsThoseOfARemoteStore() {
+        assertThat(text(new ComparisonResults().contender("localhost:1", 1).outcome()))
+                .contains("localhost:1: its server's settings")
+                .containsPattern("localhost:1( +–){6} correct");
+    }
+
+    @Test
+    void pageOpensWithTheSummaryChart() {
+        assertThat(ComparisonPage.html(TWO)).containsPattern("</h1>\\s*<div[^>]*><svg class=\"bars\"");
+    }
+
+    @Test
+    void eachLatencyTickHasItsOwnUnit() {
+        assertThat(ComparisonPage.html(TWO))
+                .contains(">500 µs<", ">1 ms<", ">percentile<")
+                .doesNotContain(">µs<");
+    }
+
+    private static String text(ComparisonResult outcome) {
+        return ComparisonText.of(outcome, UnaryOperator.identity());
     }
 
     @Test

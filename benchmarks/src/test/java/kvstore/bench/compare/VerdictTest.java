@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import kvstore.bench.workload.Workload;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class VerdictTest {
     @Test
@@ -13,7 +15,7 @@ class VerdictTest {
                 .contender("lsm", 100, 50, 150)
                 .outcome();
 
-        assertThat(sentence(outcome)).startsWith("lsm wrote 2.00 ± 0.00 × slower than map");
+        assertThat(sentence(outcome)).startsWith("lsm writes 2.00 ± 0.00 × slower than map");
     }
 
     @Test
@@ -24,8 +26,7 @@ class VerdictTest {
                 .outcome();
 
         assertThat(sentence(outcome))
-                .isEqualTo("lsm and map wrote at speeds that cannot be told apart: the ratio, 1.10 ± 0.20 ×, is within"
-                        + " the spread.");
+                .isEqualTo("lsm and map cannot be told apart: the ratio, 1.10 ± 0.20 ×, is within" + " the spread.");
     }
 
     @Test
@@ -48,7 +49,7 @@ class VerdictTest {
                 .outcome();
 
         assertThat(sentence(outcome))
-                .isEqualTo("lsm wrote as fast as map: the difference, 1.03 ± 0.00 ×, is too small to count.");
+                .isEqualTo("lsm writes as fast as map: the difference, 1.03 ± 0.00 ×, is too small to count.");
     }
 
     @Test
@@ -62,32 +63,17 @@ class VerdictTest {
                 .contender("lsm", 103)
                 .outcome();
 
-        assertThat(sentence(apart)).startsWith("lsm wrote 3.00 × faster than map in one run; ");
+        assertThat(sentence(apart)).startsWith("lsm writes 3.00 × faster than map in one run.");
         assertThat(sentence(alike))
-                .isEqualTo("lsm wrote as fast as map in one run: the difference, 1.03 ×, is too small to count.");
+                .isEqualTo("lsm writes as fast as map in one run: the difference, 1.03 ×, is too small to count.");
     }
 
     @Test
-    void reasonsComeFromTheSlowerEnginesStats() {
-        ComparisonResult outcome = new ComparisonResults()
-                .contender("map", 300, 300, 300)
-                .stat("writers_held", 250)
-                .stat("flushes", 4)
-                .contender("lsm", 100, 100, 100)
-                .outcome();
-
-        assertThat(sentence(outcome))
-                .endsWith(
-                        "slower than map, because lsm's writers had to wait for flushes for 250 of 1,000 ms, and another"
-                                + " thread of lsm wrote out 4 memtables as tables.");
-    }
-
-    @Test
-    void twoReasonsReadAsTwoSentences() {
+    void countersAreObservationsAndNotCauses() {
         ComparisonResult outcome = new ComparisonResults()
                 .reading(Workload.READRANDOM)
                 .contender("map", 300, 300, 300)
-                .stat("num_sstables", 3)
+                .stat("read_amplification", 3)
                 .stat("cache_misses", 9)
                 .stat("cache_hits", 1)
                 .contender("leveled", 100, 100, 100)
@@ -95,22 +81,22 @@ class VerdictTest {
 
         assertThat(sentence(outcome))
                 .endsWith(
-                        "because map has everything in memory while leveled has 3 tables to look into, and 90 % of the"
-                                + " blocks that leveled needed were not in its cache.");
+                        "slower than map. Observed: leveled searches up to 3 tables, map only memory; 90 % of leveled's block reads missed the cache.");
     }
 
     @Test
-    void filtersExplainGetsButNotScans() {
-        assertThat(sentence(filtered(Workload.READRANDOM)))
-                .endsWith("faster than lsm, because filters spared leveled 90 % of its looks into tables.");
-        assertThat(sentence(filtered(Workload.READSEQ)))
-                .endsWith("faster than lsm; their statistics do not explain why.");
+    void filtersAreMentionedForGetsButNotScans() {
+        assertThat(sentence(filtered("lsm", 3, Workload.READRANDOM)))
+                .endsWith("faster than lsm. Observed: leveled's Bloom filters avoided 90 % of table lookups.");
+        assertThat(sentence(filtered("lsm", 3, Workload.READSEQ))).endsWith("faster than lsm.");
     }
 
-    private static ComparisonResult filtered(Workload workload) {
+    private static ComparisonResult filtered(String slow, int tables, Workload workload) {
         return new ComparisonResults()
                 .reading(workload)
-                .contender("lsm", 100, 100, 100)
+                .stat("num_sstables", tables)
+                .stat("read_amplification", tables)
+                .contender(slow, 100, 100, 100)
                 .stat("filter_ruled_out", 90)
                 .stat("filter_found", 10)
                 .contender("leveled", 300, 300, 300)
@@ -124,7 +110,86 @@ class VerdictTest {
                 .contender("lsm", 100)
                 .outcome();
 
-        assertThat(sentence(outcome)).endsWith("slower than map in one run; their statistics do not explain why.");
+        assertThat(sentence(outcome)).endsWith("slower than map in one run.");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"map, 0", "simple-leveled, 3"})
+    void filtersAreNotMentionedAgainstAnEngineWithoutTablesOrFilterStatistics(String slow, int tables) {
+        assertThat(sentence(filtered(slow, tables, Workload.READMISSING))).doesNotContain("filters");
+    }
+
+    @Test
+    void engineWithoutStatisticsIsNotAssumedToHaveNoTables() {
+        ComparisonResult outcome = new ComparisonResults()
+                .reading(Workload.READRANDOM)
+                .contender("simple-lsm", 300)
+                .stat("num_sstables", 3)
+                .contender("lsm", 100)
+                .outcome();
+
+        assertThat(sentence(outcome)).isEqualTo("simple-lsm reads 3.00 × faster than lsm in one run.");
+    }
+
+    /** The workload takes lsm 1,000 ms and leveled 2,000 ms. */
+    @ParameterizedTest
+    @CsvSource({
+        "FILLRANDOM, 0, 800, write stalls account for about 80 % of the gap.",
+        "FILLRANDOM, 0, 1200, write stalls account for the whole gap.",
+        "FILLRANDOM, 0, 400, in one run.",
+        "FILLRANDOM, 600, 800, in one run.",
+        "READWHILEWRITING, 0, 800, in one run."
+    })
+    void stallsAreTheCauseOnlyIfTheyCoverMostOfAWritersGap(Workload workload, long fast, long slow, String ending) {
+        ComparisonResult outcome = new ComparisonResults()
+                .reading(workload)
+                .stat("writers_held", fast)
+                .contender("lsm", 1e6)
+                .stat("writers_held", slow)
+                .contender("leveled", 5e5)
+                .outcome();
+
+        assertThat(sentence(outcome)).endsWith(ending);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "260, 0, in one run.",
+        "700, 0, garbage collections account for about 70 % of the gap.",
+        "700, 2000, in one run."
+    })
+    void collectionsAreTheCauseOnlyIfTheirTimedPartCoversMostOfTheGap(long millis, long untimed, String ending) {
+        ComparisonResult outcome = new ComparisonResults()
+                .contender("map", 1e6)
+                .collected(millis)
+                .untimed(untimed)
+                .contender("lsm", 5e5)
+                .outcome();
+
+        assertThat(sentence(outcome)).endsWith(ending);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "map lsm leveled, lsm/map leveled/lsm",
+        "leveled map, leveled/map",
+        "simple-map simple-lsm simple-leveled, simple-lsm/simple-map simple-leveled/simple-lsm",
+        "my-simple-lsm simple-lsm my-lsm lsm, my-simple-lsm/simple-lsm simple-lsm/lsm my-lsm/lsm",
+        "my-simple-lsm lsm, my-simple-lsm/lsm",
+        "lsm leveled:filter=0 leveled, leveled:filter=0/leveled leveled/lsm",
+        "leveled:filter=5 leveled:filter=0, leveled:filter=0/leveled:filter=5",
+        "simple-map leveled, leveled/simple-map",
+        "map leveled localhost:1, leveled/map localhost:1/leveled"
+    })
+    void eachEngineIsComparedWithItsClosestRelative(String engines, String pairs) {
+        ComparisonResults results = new ComparisonResults();
+        for (String engine : engines.split(" ", -1)) {
+            results.contender(engine, 100);
+        }
+
+        assertThat(Verdict.of(results.outcome()))
+                .map(verdict -> verdict.other() + "/" + verdict.base())
+                .containsExactly(pairs.split(" ", -1));
     }
 
     private static String sentence(ComparisonResult outcome) {

@@ -59,7 +59,8 @@ class MemoryTest {
         String page = MemorySection.of(report(300e6, 250e6, 60));
 
         assertThat(page)
-                .contains("| peak resident, MB | 300 |", "| peak without files, MB | 250 |").contains("| longest pause, ms | 60.0 |", "| writer slowed down, ms | 5 |");
+                .contains("| peak resident, MB | 300 |", "| peak without files, MB | 250 |")
+                .contains("| longest pause, ms | 60.0 |", "| writer slowed down, ms | 5 |");
     }
 
     @Test

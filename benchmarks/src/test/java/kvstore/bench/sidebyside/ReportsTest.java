@@ -73,7 +73,11 @@ class ReportsTest {
         Results results = results("lsm", "leveled", "rocksdb-bloom");
 
         assertThat(MarkdownReport.of(results, "", ""))
-                .containsSubsequence("## As a ratio to RocksDB without filters", "| fillseq | 4.00 | 4.00 | 2.00 |\n", "## As a ratio to RocksDB with Bloom filters", "| fillseq | 2.00 | 2.00 | 0.50 |\n")
+                .containsSubsequence(
+                        "## As a ratio to RocksDB without filters",
+                        "| fillseq | 4.00 | 4.00 | 2.00 |\n",
+                        "## As a ratio to RocksDB with Bloom filters",
+                        "| fillseq | 2.00 | 2.00 | 0.50 |\n")
                 .contains("| on disk after overwrite, MB | 180 | 180 | 200 | 200 |");
     }
 
@@ -95,8 +99,7 @@ class ReportsTest {
                 .contains("with values of 100 bytes, 50 % of which are the same byte and the rest random, compressed"
                         + " with LZ4 by the stores that can;")
                 .contains("| on disk after overwrite | 0.90 | 0.90 | 1.00 |");
-        assertThat(HtmlReport.of(results))
-                .contains("compressed with LZ4 by the stores that can");
+        assertThat(HtmlReport.of(results)).contains("compressed with LZ4 by the stores that can");
         assertThat(ReadmeTable.of(results).putInto(ReadmeTable.BEGIN + ReadmeTable.END))
                 .contains("the same byte and the rest random, compressed with LZ4 (not by LMDB); median of");
     }
@@ -148,7 +151,8 @@ class ReportsTest {
     @Test
     void baselineThatWasNotMeasuredHasNoRatios() {
         assertThat(MarkdownReport.of(results("leveled"), "", ""))
-                .contains("RocksDB without filters").doesNotContain("RocksDB with Bloom filters");
+                .contains("RocksDB without filters")
+                .doesNotContain("RocksDB with Bloom filters");
     }
 
     @Test

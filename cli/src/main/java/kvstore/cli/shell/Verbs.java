@@ -51,10 +51,16 @@ final class Verbs {
      */
     static Verb named(String word) {
         return find(word)
-                .orElseThrow(() -> new IllegalArgumentException("unknown command '" + word + "'"
-                        + Suggestion.nearest(word, namesAndAliases())
-                                .map(best -> "; did you mean " + best + "?")
-                                .orElse("; HELP lists all")));
+                .orElseThrow(() -> new IllegalArgumentException("unknown command '" + word + "'" + advice(word)));
+    }
+
+    private static String advice(String word) {
+        if (word.equalsIgnoreCase("compare")) { // the closest verb, COMPACT, would rewrite the store
+            return "; to compare engines, run 'kv compare' outside the shell";
+        }
+        return Suggestion.nearest(word, namesAndAliases())
+                .map(best -> "; did you mean " + best + "?")
+                .orElse("; HELP lists all");
     }
 
     static List<String> names() {

@@ -12,8 +12,7 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.bench.CommonOptions;
 import kvstore.bench.compare.Comparison;
-import kvstore.bench.compare.ComparisonHtml;
-import kvstore.bench.compare.ComparisonMarkdown;
+import kvstore.bench.compare.ComparisonPage;
 import kvstore.bench.compare.ComparisonResult;
 import kvstore.bench.compare.ComparisonText;
 import kvstore.bench.compare.Contender;
@@ -93,7 +92,7 @@ public final class CompareCommand extends Subcommand {
             split = ",",
             paramLabel = "NAME",
             description = {
-                "Engines to compare, by default all. The others are compared with the first. An engine may have settings,"
+                "Engines to compare, by default all. Each week is compared with the one before. An engine may have settings,"
                         + " as in leveled:filter=0:compression=none; " + Contenders.SETTINGS + "."
             })
     String @Nullable [] engines;
@@ -183,7 +182,7 @@ public final class CompareCommand extends Subcommand {
         String address = context.flags().connect;
         ComparisonResult outcome = address == null ? run(load, compared) : runBeside(address, load, compared, options);
         Style style = context.flags().style();
-        context.out().print(outcome.settings() + "\n\n" + ComparisonText.of(outcome, style::text));
+        context.out().print(ComparisonText.of(outcome, style::text));
         context.environment().err().print(ComparisonText.warnings(outcome, style::text));
         writeReports(outcome);
         if (!outcome.correct()) {
@@ -239,13 +238,13 @@ public final class CompareCommand extends Subcommand {
 
     private void writeReports(ComparisonResult outcome) throws IOException {
         if (report != null) {
-            new ReportFile("--report", report).write(ComparisonHtml.of(outcome));
+            new ReportFile("--report", report).write(ComparisonPage.html(outcome));
         }
         if (markdown != null) {
             ReportFile plot = new ReportFile("--md", markdown).beside(MARKDOWN, PLOT);
-            plot.write(ComparisonMarkdown.plot(outcome));
+            plot.write(ComparisonPage.chart(outcome));
             new ReportFile("--md", markdown)
-                    .write(ComparisonMarkdown.of(
+                    .write(ComparisonPage.markdown(
                             outcome, String.valueOf(plot.path().getFileName())));
         }
         if (json != null) {
