@@ -32,7 +32,7 @@ final class SideBySide {
 
     private static final String REASONS = """
 
-            Why they differ:
+            How their designs differ:
               batched       The cluster's leader puts all waiting puts into one entry of the log. The lesson makes an entry of each.
               fsynced       So each node of the cluster fsyncs once for many puts. The lesson's nodes fsync once for each.
               side by side  The cluster's leader sends an entry while its own disk writes it. The lesson's leader fsyncs it first.
@@ -110,7 +110,10 @@ final class SideBySide {
         theirs.client().writeEach(all);
         boolean areKnown = ours.isCluster() && theirs.isLesson();
         List<String> lines = new ArrayList<>();
-        lines.add(String.format(Locale.ROOT, "%-20s %12s %12s %8s", "a second", "--connect", "--beside", "ratio"));
+        lines.add(KEYS + " keys, values of " + VALUE.length + " bytes; " + rounds + (rounds == 1 ? " run" : " runs"));
+        lines.add("each store has its server's settings, including durability");
+        lines.add("");
+        lines.add(String.format(Locale.ROOT, "%-20s %12s %12s %8s", "ops/s", "--connect", "--beside", "ratio"));
         for (boolean puts : List.of(true, false)) {
             for (int inFlight : IN_FLIGHT) {
                 lines.add(line(ours, theirs, puts, inFlight, rounds));

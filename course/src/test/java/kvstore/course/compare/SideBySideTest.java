@@ -63,9 +63,13 @@ class SideBySideTest {
     void bothStoresAreMeasuredAndEmptyAgain() throws Exception {
         List<String> lines = SideBySide.compare(ours.address(), theirs.address(), 1, TURN);
 
-        assertThat(lines).hasSize(7);
-        assertThat(lines.get(0)).contains("--connect", "--beside");
-        assertThat(lines.subList(1, 7))
+        assertThat(lines)
+                .hasSize(10)
+                .startsWith(
+                        "64 keys, values of 100 bytes; 1 run",
+                        "each store has its server's settings, including durability");
+        assertThat(lines.get(3)).contains("--connect", "--beside");
+        assertThat(lines.subList(4, 10))
                 .allMatch(line -> line.matches("(puts|gets), \\d+ in flight( +[1-9][\\d,]*){2} +[\\d.]+"));
         assertThat(isEmpty(one)).isTrue();
         assertThat(isEmpty(other)).isTrue();
