@@ -1,0 +1,300 @@
+package kvstore.simple.adapter;
+
+import static java.util.Objects.requireNonNull;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import kvstore.Cursor;
+import kvstore.Durability;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import kvstore.Limits;
+import kvstore.ReadSet;
+import kvstore.Snapshot;
+import kvstore.StoreStats;
+import kvstore.WriteBatch;
+import kvstore.WriteBatchInternal;
+import kvstore.WritesStoppedException;
+import kvstore.codec.ExpiringValue;
+import kvstore.codec.OperationCursor;
+import kvstore.directory.DataDirectory;
+import kvstore.simple.Bytes;
+import kvstore.simple.EntryIterator;
+import kvstore.simple.KeyValue;
+import kvstore.simple.log.WriteAheadLog;
+import kvstore.watch.StorePicture;
+import kvstore.watch.StorePicture.TablePart;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adapts a {@link SimpleStore} to {@link KeyValueStore}. It holds the one lock, validates and copies arguments, and
+ * stops all writes after the first failure.
+ */
+final class StoreAdapter implements KeyValueStore {
+    private final String engine;
+    private final DataDirectory directory;
+    private final WriteAheadLog log;
+    private final SimpleStore store;
+    private final boolean syncEachWrite;
+
+    /** The cursors that still read from the store itself. */
+    private final Set<RangeCursor> attached = new HashSet<>();
+
+    private @Nullable Throwable firstFailure;
+    private boolean hasUnsyncedWrites;
+    private boolean closed;
+
+    StoreAdapter(String engine, DataDirectory directory, WriteAheadLog log, SimpleStore store, Durability durability) {
+        this.engine = engine;
+        this.directory = directory;
+        this.log = log;
+        this.store = store;
+        // There is always a log and never a background thread, so INTERVAL and NONE get the next stronger mode.
+        this.syncEachWrite = durability == Durability.SYNC || durability == Durability.INTERVAL;
+    }
+
+    @Override
+    public void put(byte[] key, byte[] value) throws IOException {
+        Limits.checkKey(key);
+        Limits.checkValue(value);
+        commit(List.of(new KeyValue(key.clone(), value.clone())));
+    }
+
+    @Override
+    public void delete(byte[] key) throws IOException {
+        Limits.checkKey(key);
+        commit(List.of(new KeyValue(key.clone(), null)));
+    }
+
+    @Override
+    public void write(WriteBatch batch) throws IOException {
+        List<KeyValue> entries = new ArrayList<>();
+        OperationCursor operation = new OperationCursor().reset(WriteBatchInternal.operations(batch));
+        while (operation.next()) {
+            byte[] value = switch (operation.kind()) {
+                case PUT -> plainValue(operation.value());
+                case DELETE -> null;
+                case DELETE_RANGE -> throw unsupported("atomic range deletions");
+            };
+            entries.add(new KeyValue(operation.key(), value));
+        }
+        commit(entries);
+    }
+
+    /** A batch escapes a value that merely resembles one with a TTL, by giving it an infinite TTL. */
+    private byte[] plainValue(byte[] stored) {
+        if (!ExpiringValue.is(stored, 0, stored.length)) {
+            return stored;
+        }
+        if (ExpiringValue.deadline(stored, 0) != ExpiringValue.NEVER) {
+            throw unsupported("TTLs");
+        }
+        return Arrays.copyOfRange(stored, ExpiringValue.HEADER_BYTES, stored.length);
+    }
+
+    private void commit(List<KeyValue> batch) throws IOException {
+        change(() -> {
+            if (!batch.isEmpty()) {
+                store.write(batch, syncEachWrite);
+                hasUnsyncedWrites = !syncEachWrite;
+            }
+        });
+    }
+
+    @Override
+    public void sync() throws IOException {
+        makeDurable(log::sync);
+    }
+
+    @Override
+    public void flush() throws IOException {
+        makeDurable(store::flush);
+    }
+
+    /** Compacts all tables, whatever the range. */
+    @Override
+    public void compact(KeyRange range) throws IOException {
+        SimpleStore.Change compaction = store.fullCompaction().orElseThrow(() -> unsupported("compaction"));
+        flush();
+        change(compaction);
+    }
+
+    private synchronized void makeDurable(SimpleStore.Change change) throws IOException {
+        change(change);
+        hasUnsyncedWrites = false;
+    }
+
+    private synchronized void change(SimpleStore.Change change) throws IOException {
+        checkOpen();
+        if (firstFailure != null) {
+            throw new WritesStoppedException(firstFailure);
+        }
+        attached.forEach(RangeCursor::detach);
+        attached.clear();
+        try {
+            change.run();
+        } catch (IOException | RuntimeException | Error e) {
+            firstFailure = e; // only recovery can determine what reached the disk
+            throw e;
+        }
+    }
+
+    @Override
+    public synchronized byte @Nullable [] get(byte[] key) throws IOException {
+        checkOpen();
+        Limits.checkKey(key);
+        byte[] value = store.get(key);
+        return value == null ? null : value.clone();
+    }
+
+    @Override
+    public synchronized Cursor scan(KeyRange range) throws IOException {
+        RangeCursor cursor = new RangeCursor(entriesOf(range));
+        attached.add(cursor);
+        return cursor;
+    }
+
+    /** Reads the whole range into memory, because a simple store iterates only forward. */
+    @Override
+    public synchronized Cursor scanReverse(KeyRange range) throws IOException {
+        List<KeyValue> entries = entriesOf(range).toList();
+        Collections.reverse(entries);
+        return new RangeCursor(EntryIterator.of(entries));
+    }
+
+    private EntryIterator entriesOf(KeyRange range) throws IOException {
+        checkOpen();
+        EntryIterator entries = store.scan(Objects.requireNonNullElse(range.from(), Bytes.EMPTY));
+        return () -> {
+            KeyValue entry = entries.next();
+            return entry != null && range.contains(entry.key()) ? entry : null;
+        };
+    }
+
+    @Override
+    public Snapshot snapshot() {
+        throw unsupported("snapshots or transactions");
+    }
+
+    @Override
+    public void writeIf(ReadSet reads, WriteBatch batch) {
+        throw unsupported("transactions");
+    }
+
+    @Override
+    public void checkpoint(Path target) {
+        throw unsupported("checkpoints");
+    }
+
+    private UnsupportedOperationException unsupported(String feature) {
+        return new UnsupportedOperationException(engine + " does not support " + feature + "; use the engine leveled");
+    }
+
+    @Override
+    public synchronized StoreStats stats() {
+        StorePicture picture = picture();
+        List<TablePart> tables = picture.tables();
+        // A get searches each unsorted table, and one table of each level from 1 on.
+        long sortedRuns = tables.stream().map(table -> table.level() > 0 ? "level " + table.level() : table.name()).distinct().count();
+        return StoreStats.of(picture.memtables().get(0).bytes(), tables.size())
+                .with("log_size", picture.log().bytes(), "bytes")
+                .with("table_size", tables.stream().mapToLong(TablePart::bytes).sum(), "bytes")
+                .with("read_amplification", sortedRuns, "tables")
+                .with("writes_stopped", firstFailure == null ? 0 : 1, "");
+    }
+
+    @Override
+    public synchronized StorePicture picture() {
+        checkOpen();
+        return store.describe();
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (closed) {
+            return;
+        }
+        closed = true;
+        try (directory; store) {
+            if (firstFailure == null) {
+                log.mark();
+            } else if (hasUnsyncedWrites) {
+                throw new WritesStoppedException(firstFailure);
+            }
+        }
+    }
+
+    private void checkOpen() {
+        if (closed) {
+            throw new IllegalStateException("the store is closed: directory=" + directory.path());
+        }
+    }
+
+    /**
+     * A copy-on-write cursor. A simple store keeps no old versions, so the rest of the range is copied into memory if
+     * the store is about to change while the cursor is open.
+     */
+    private final class RangeCursor implements Cursor {
+        private EntryIterator entries;
+        private @Nullable KeyValue current;
+
+        RangeCursor(EntryIterator entries) {
+            this.entries = entries;
+        }
+
+        void detach() {
+            try {
+                entries = EntryIterator.of(entries.toList());
+            } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                entries = () -> { throw e; }; // fails the scan instead of the unrelated write
+            }
+        }
+
+        @Override
+        public boolean next() throws IOException {
+            synchronized (StoreAdapter.this) {
+                checkOpen();
+                try {
+                    current = entries.next();
+                    return current != null;
+                } catch (IOException e) {
+                    entries = () -> { throw e; }; // a retry would skip the unreadable entries
+                    throw e;
+                }
+            }
+        }
+
+        @Override
+        public byte[] key() {
+            return current().key().clone();
+        }
+
+        @Override
+        public byte[] value() {
+            return requireNonNull(current().value(), "the store's scan returned a tombstone").clone();
+        }
+
+        private KeyValue current() {
+            if (current == null) {
+                throw new IllegalStateException("the cursor is not at an entry; check the result of next()");
+            }
+            return current;
+        }
+
+        @Override
+        public void close() {
+            synchronized (StoreAdapter.this) {
+                attached.remove(this);
+                current = null;
+                entries = () -> { throw new IllegalStateException("the cursor is closed"); };
+            }
+        }
+    }
+}

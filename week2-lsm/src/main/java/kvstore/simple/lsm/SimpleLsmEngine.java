@@ -1,0 +1,34 @@
+package kvstore.simple.lsm;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import kvstore.StoreOptions;
+import kvstore.VerifyReport.FileReport;
+import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
+import kvstore.simple.adapter.SimpleEngine;
+import kvstore.simple.adapter.SimpleStore;
+import kvstore.simple.log.WriteAheadLog;
+
+/** The simple engine of week 2. */
+public final class SimpleLsmEngine extends SimpleEngine {
+    public SimpleLsmEngine() {
+        super("simple-lsm", "Teaching LSM Tree", 2);
+    }
+
+    @Override
+    protected SimpleStore newStore(DataDirectory directory, WriteAheadLog log, StoreOptions options) {
+        return new SimpleLsm(log, new TableStack(directory), options.memtableBytes());
+    }
+
+    @Override
+    protected List<FileReport> verifyTables(DataDirectory directory) throws IOException {
+        List<FileReport> files = new ArrayList<>();
+        for (int number : IntStream.range(0, SSTable.numbersIn(directory).size()).toArray()) {
+            files.add(verifyFile(directory, FileNames.table(number), "table", () -> SSTable.verify(directory, number)));
+        }
+        return files;
+    }
+}

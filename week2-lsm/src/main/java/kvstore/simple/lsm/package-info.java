@@ -1,0 +1,9 @@
+/**
+ * The engine {@code simple-lsm}: a log, a skip list and sorted tables. Start with {@code SimpleLsm}.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
+ */
+@NullMarked
+package kvstore.simple.lsm;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,9 @@
+/**
+ * The engine {@code simple-leveled}: week 2's tree with compaction. Start with {@code LeveledTables}.
+ *
+ * <p><b>Internal:</b> this package may change in any release.
+ */
+@NullMarked
+package kvstore.simple.leveled;
+
+import org.jspecify.annotations.NullMarked;
