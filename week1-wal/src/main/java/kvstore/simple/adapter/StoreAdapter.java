@@ -206,8 +206,8 @@ final class StoreAdapter implements KeyValueStore {
         return StoreStats.of(picture.memtables().get(0).bytes(), tables.size())
                 .with("log_size", picture.log().bytes(), "bytes")
                 .with("table_size", tables.stream().mapToLong(TablePart::bytes).sum(), "bytes")
-                .with("read_amplification", sortedRuns, "tables")
-                .with("writes_stopped", firstFailure == null ? 0 : 1, "");
+                .with("read_amplification", sortedRuns, "tables at most")
+                .with("writes_stopped", firstFailure == null ? 0 : 1, "(1: yes)");
     }
 
     @Override

@@ -1,0 +1,202 @@
+package kvstore.integration;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static kvstore.simple.check.Fixtures.DATA;
+import static kvstore.simple.check.Fixtures.bytes;
+import static kvstore.simple.check.Fixtures.flipped;
+import static kvstore.simple.check.Fixtures.write;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import kvstore.CorruptionException;
+import kvstore.Cursor;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import kvstore.StorageEngine;
+import kvstore.StoreOptions;
+import kvstore.WriteBatch;
+import kvstore.WrongEngineException;
+import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
+import kvstore.io.sim.Fault;
+import kvstore.io.sim.SimulatedDisk;
+import kvstore.lab.CrashScenario;
+import kvstore.lab.faults.FaultLaboratory;
+import kvstore.lab.faults.FaultScenario;
+import kvstore.repeat.LongTest;
+import kvstore.repeat.Sample;
+import kvstore.repeat.Setting;
+import kvstore.repeat.TestData;
+import kvstore.simple.Bytes;
+import kvstore.simple.adapter.SimpleStore;
+import kvstore.simple.leveled.SimpleLeveledEngine;
+import kvstore.simple.lsm.SimpleLsmEngine;
+import kvstore.simple.map.SimpleMapEngine;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The simple engines behind their adapter, and beside the tuned engines. */
+class SimpleEnginesIT {
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final StoreOptions options = StoreOptions.defaults().withDisk(disk);
+
+    static List<StorageEngine> engines() {
+        return List.of(new SimpleMapEngine(), new SimpleLsmEngine(), new SimpleLeveledEngine());
+    }
+
+    @ParameterizedTest @MethodSource("engines")
+    void simpleAndTunedEnginesRefuseEachOthersDirectories(StorageEngine simple) throws IOException {
+        for (StorageEngine tuned : StorageEngine.all()) {
+            assertRefused(simple, tuned);
+            assertRefused(tuned, simple);
+        }
+    }
+
+    private static void assertRefused(StorageEngine owner, StorageEngine other) throws IOException {
+        SimulatedDisk disk = new SimulatedDisk();
+        StoreOptions options = StoreOptions.defaults().withDisk(disk);
+        try (KeyValueStore store = owner.open(DATA, options)) {
+            store.put(bytes("a"), bytes("1"));
+        }
+        long before = disk.contentsHash();
+        assertThatThrownBy(() -> other.open(DATA, options)).isInstanceOf(WrongEngineException.class);
+        assertThat(disk.contentsHash()).isEqualTo(before);
+
+        disk.delete(DATA.resolve(FileNames.STORE));
+        before = disk.contentsHash();
+        assertThatThrownBy(() -> other.open(DATA, options)).isInstanceOf(CorruptionException.class);
+        assertThat(disk.contentsHash()).isEqualTo(before);
+    }
+
+    @Test
+    void simpleLsmReadsTheLogAndTablesOfLsm() throws IOException {
+        assertReadable(StorageEngine.named("lsm"), new SimpleLsmEngine());
+    }
+
+    @Test
+    void mapReadsTheLogOfSimpleMap() throws IOException {
+        assertReadable(new SimpleMapEngine(), StorageEngine.named("map"));
+    }
+
+    @Test
+    void bothImplementationsWriteIdenticalTables() throws IOException {
+        fill(new SimpleLsmEngine(), DATA);
+        fill(StorageEngine.named("lsm"), Path.of("/tuned"));
+
+        assertThat(disk.bytesOf(DATA.resolve(FileNames.table(0)))).isEqualTo(disk.bytesOf(Path.of("/tuned", FileNames.table(0))));
+    }
+
+    private void assertReadable(StorageEngine writer, StorageEngine reader) throws IOException {
+        fill(writer, DATA);
+        DataDirectory.claim(DATA, reader.name(), disk);
+
+        try (KeyValueStore store = reader.open(DATA, options)) {
+            for (Map.Entry<byte[], byte[]> entry : TestData.entries().entrySet()) {
+                assertThat(store.get(entry.getKey())).isEqualTo(entry.getValue());
+            }
+            assertThat(store.get(bytes("deleted later"))).isNull();
+            assertThat(store.get(bytes("only in the log"))).isEmpty();
+        }
+    }
+
+    private void fill(StorageEngine engine, Path path) throws IOException {
+        try (KeyValueStore store = engine.open(path, options)) {
+            WriteBatch batch = new WriteBatch().put(bytes("deleted later"), bytes("1")).delete(bytes("tombstone"));
+            TestData.entries().forEach(batch::put);
+            store.write(batch);
+            store.flush();
+            store.write(new WriteBatch().delete(bytes("deleted later")).put(bytes("only in the log"), Bytes.EMPTY));
+        }
+    }
+
+    @ParameterizedTest @MethodSource("engines")
+    void corruptOrMissingLogIsReportedAndLeftUnchanged(StorageEngine engine) throws IOException {
+        fill(engine, DATA);
+        assertThat(engine.verify(DATA, options).sound()).isTrue();
+        byte[] log = disk.bytesOf(DATA.resolve(FileNames.LOG));
+        Path path = write(disk, FileNames.LOG, flipped(log, log.length - 40));
+        long before = disk.contentsHash();
+
+        assertThat(engine.verify(DATA, options).sound()).isFalse();
+        assertThatThrownBy(() -> engine.open(DATA, options)).isInstanceOf(CorruptionException.class);
+        assertThat(disk.contentsHash()).isEqualTo(before);
+        disk.delete(path);
+        assertThatThrownBy(() -> engine.open(DATA, options)).isInstanceOf(CorruptionException.class);
+    }
+
+    @ParameterizedTest @MethodSource("engines")
+    void readOnlyStoreChangesNoFile(StorageEngine engine) throws IOException {
+        fill(engine, DATA);
+        long before = disk.contentsHash();
+
+        try (KeyValueStore store = engine.openReadOnly(DATA, options)) {
+            assertThat(store.get(bytes("only in the log"))).isEmpty();
+        }
+        assertThat(disk.contentsHash()).isEqualTo(before);
+    }
+
+    @ParameterizedTest @MethodSource("engines")
+    void cursorsKeepTheirRangeAndIgnoreLaterWrites(StorageEngine engine) throws IOException {
+        try (KeyValueStore store = engine.open(DATA, options)) {
+            for (String key : List.of("a", "b", "c", "d")) {
+                store.put(bytes(key), bytes(key));
+                store.flush();
+            }
+            KeyRange range = KeyRange.of(bytes("b"), bytes("d"));
+            try (Cursor forward = store.scan(range); Cursor backward = store.scanReverse(range)) {
+                store.deleteRange(KeyRange.all());
+                store.put(bytes("bb"), bytes("new"));
+                CrashScenario.compact(store);
+
+                assertThat(valuesOf(forward)).isEqualTo("bc");
+                assertThat(valuesOf(backward)).isEqualTo("cb");
+            }
+        }
+    }
+
+    private static String valuesOf(Cursor cursor) throws IOException {
+        StringBuilder values = new StringBuilder();
+        while (cursor.next()) {
+            values.append(new String(cursor.value(), UTF_8));
+        }
+        return values.toString();
+    }
+
+    @ParameterizedTest @MethodSource("engines")
+    void unsupportedCallNamesAnotherEngineAndDoesNotStopWrites(StorageEngine engine) throws IOException {
+        try (KeyValueStore store = engine.open(DATA, options)) {
+            List<SimpleStore.Change> calls = List.of(
+                    store::snapshot,
+                    () -> store.transact(transaction -> transaction.get(bytes("a"))),
+                    () -> store.checkpoint(Path.of("/copy")),
+                    () -> store.put(bytes("a"), bytes("1"), Duration.ofHours(1)),
+                    () -> store.write(new WriteBatch().deleteRange(KeyRange.all())));
+            for (SimpleStore.Change call : calls) {
+                assertThatThrownBy(call::run).isInstanceOf(UnsupportedOperationException.class).hasMessageContaining("use the engine leveled");
+            }
+            store.put(bytes("a"), bytes("1"));
+        }
+    }
+
+    @ParameterizedTest @MethodSource("engines")
+    @LongTest
+    void anyFailedDiskOperationStopsWritesAndLosesNothing(StorageEngine engine) throws IOException {
+        // The other scenarios take checkpoints.
+        for (FaultScenario scenario : List.of(FaultScenario.COMMITS, FaultScenario.COMPACTION)) {
+            FaultLaboratory laboratory = new FaultLaboratory(engine, scenario, Setting.seed());
+            for (Fault.Effect effect : Fault.Effect.values()) {
+                int operation = 1 + effect.ordinal() % Sample.of(3, 1);
+                while (laboratory.strike(Fault.at(operation).with(effect))) {
+                    operation += Sample.of(3, 1);
+                }
+                assertThat(operation).isGreaterThan(30);
+            }
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package kvstore.simple.check;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Random;
+import java.util.TreeMap;
+import kvstore.Cursor;
+import kvstore.Durability;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import kvstore.StorageEngine;
+import kvstore.StoreOptions;
+import kvstore.WriteBatch;
+import kvstore.codec.Printable;
+import kvstore.io.Disk;
+import kvstore.io.sim.CrashState;
+import kvstore.io.sim.DiskHistory;
+import kvstore.io.sim.SimulatedDisk;
+import kvstore.simple.Bytes;
+import kvstore.simple.EntryIterator;
+import kvstore.simple.KeyValue;
+
+/** Runs random batches against an engine and a {@link TreeMap}. Throws an {@link AssertionError} if they differ. */
+public final class ModelCheck {
+    private final StorageEngine engine;
+    private final List<byte[]> keys;
+    private final Random random;
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final NavigableMap<byte[], KeyValue> model = new TreeMap<>(Bytes::compare);
+
+    /** An instance runs one check. */
+    public ModelCheck(StorageEngine engine, List<byte[]> keys, long seed) {
+        this.engine = engine;
+        this.keys = keys;
+        this.random = new Random(seed);
+    }
+
+    /** Compares a get and a scan after each batch, and reopens the store several times. */
+    public void checkReads() throws IOException {
+        for (int life = 0; life < 6; life++) {
+            try (KeyValueStore store = open(disk, Durability.OS)) {
+                requireEqual("scan after reopening", List.copyOf(model.values()), scan(store, KeyRange.all()));
+                for (int i = 0; i < 60; i++) {
+                    store.write(randomBatch());
+                    byte[] key = randomKey();
+                    requireEqual("get", List.of(model.getOrDefault(key, new KeyValue(key, null))), List.of(new KeyValue(key, store.get(key))));
+                    requireEqual("scan from " + Printable.of(key), List.copyOf(model.tailMap(key).values()), scan(store, KeyRange.of(key, null)));
+                }
+            }
+        }
+    }
+
+    /** Cuts the power after each disk operation. A prefix of the batches must survive, including all durable ones. */
+    public void checkPowerCuts(Durability durability) throws IOException {
+        List<List<KeyValue>> afterBatch = new ArrayList<>(List.of(List.of()));
+        NavigableMap<Integer, Integer> durableBatchesAt = new TreeMap<>(Map.of(0, 0));
+        for (int life = 0; life < 2; life++) {
+            try (KeyValueStore store = open(disk, durability)) {
+                for (int i = 1; i <= 8; i++) {
+                    store.write(randomBatch());
+                    afterBatch.add(List.copyOf(model.values()));
+                    if (durability == Durability.SYNC) {
+                        durableBatchesAt.put(disk.operationCount(), afterBatch.size() - 1);
+                    }
+                    if (i % 3 == 0) {
+                        store.flush();
+                        durableBatchesAt.put(disk.operationCount(), afterBatch.size() - 1);
+                    }
+                }
+            }
+            durableBatchesAt.put(disk.operationCount(), afterBatch.size() - 1);
+        }
+        DiskHistory history = disk.history();
+        int durable = 0;
+        for (int cut = 0; cut <= disk.operationCount(); cut++) {
+            durable = durableBatchesAt.getOrDefault(cut, durable);
+            for (CrashState state : history.statesAfter(cut, 1)) {
+                try (KeyValueStore store = open(state.disk(), durability)) {
+                    int survived = afterBatch.lastIndexOf(scan(store, KeyRange.all()));
+                    if (survived < durable) {
+                        String found = survived < 0 ? "no prefix of the" : survived + " of " + durable + " durable";
+                        throw new AssertionError("the store has " + found + " batches: " + state.describe());
+                    }
+                } catch (IOException e) {
+                    throw new AssertionError("recovery failed with " + e + ": " + state.describe(), e);
+                }
+            }
+        }
+    }
+
+    private KeyValueStore open(Disk on, Durability durability) throws IOException {
+        StoreOptions options = StoreOptions.defaults().withMemtableBytes(StoreOptions.MIN_MEMTABLE_BYTES);
+        return engine.open(Fixtures.DATA, options.withDisk(on).withDurability(durability));
+    }
+
+    /** Also applies the batch to the model. Each batch overwrites the same key, which exposes stale replays. */
+    private WriteBatch randomBatch() {
+        WriteBatch batch = new WriteBatch();
+        for (byte[] key : List.of(keys.get(0), randomKey(), randomKey())) {
+            if (random.nextInt(4) == 0) {
+                batch.delete(key);
+                model.remove(key);
+            } else {
+                byte[] value = new byte[random.nextInt(8) == 0 ? 0 : random.nextInt(1200)];
+                random.nextBytes(value);
+                batch.put(key, value);
+                model.put(key, new KeyValue(key, value));
+            }
+        }
+        return batch;
+    }
+
+    private byte[] randomKey() {
+        return keys.get(random.nextInt(keys.size()));
+    }
+
+    private static List<KeyValue> scan(KeyValueStore store, KeyRange range) throws IOException {
+        try (Cursor cursor = store.scan(range)) {
+            EntryIterator entries = () -> cursor.next() ? new KeyValue(cursor.key(), cursor.value()) : null;
+            return entries.toList();
+        }
+    }
+
+    private static void requireEqual(String read, List<KeyValue> expected, List<KeyValue> actual) {
+        int at = Arrays.mismatch(expected.toArray(), actual.toArray());
+        if (at >= 0) {
+            throw new AssertionError(read + ": expected " + (at < expected.size() ? expected.get(at) : "the end") + ", but was " + (at < actual.size() ? actual.get(at) : "the end"));
+        }
+    }
+}

@@ -1,0 +1,61 @@
+package kvstore.simple.map;
+
+import static kvstore.simple.check.Fixtures.DATA;
+import static kvstore.simple.check.Fixtures.bytes;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import kvstore.Durability;
+import kvstore.KeyValueStore;
+import kvstore.StoreOptions;
+import kvstore.io.sim.Fault;
+import kvstore.io.sim.OperationKind;
+import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.Setting;
+import kvstore.repeat.TestData;
+import kvstore.simple.check.ModelCheck;
+import org.junit.jupiter.api.Test;
+
+class SimpleMapTest {
+    private final SimulatedDisk disk = new SimulatedDisk();
+
+    @Test
+    void readsMatchTheModel() throws IOException {
+        new ModelCheck(new SimpleMapEngine(), TestData.keys(), Setting.seed()).checkReads();
+    }
+
+    @Test
+    void writeWhoseFsyncFailsIsInvisible() throws IOException {
+        try (KeyValueStore store = open(Durability.SYNC)) {
+            disk.inject(Fault.at(1).on(OperationKind.FORCE));
+
+            assertThatThrownBy(() -> store.put(bytes("a"), bytes("1"))).isInstanceOf(IOException.class);
+            assertThat(store.get(bytes("a"))).isNull();
+        }
+    }
+
+    @Test
+    void writeWithoutSyncDoesNotFsync() throws IOException {
+        try (KeyValueStore store = open(Durability.OS)) {
+            store.put(bytes("a"), bytes("1"));
+
+            assertThat(store.picture().log().forcedOperation()).as("fsynced operations").isZero();
+        }
+    }
+
+    @Test
+    void flushDropsOverwrittenValuesFromTheLog() throws IOException {
+        try (KeyValueStore store = open(Durability.OS)) {
+            store.put(bytes("a"), new byte[10_000]);
+            store.put(bytes("a"), bytes("1"));
+            store.flush();
+
+            assertThat(store.picture().log().bytes()).as("size of the log").isLessThan(10_000);
+        }
+    }
+
+    private KeyValueStore open(Durability durability) throws IOException {
+        return new SimpleMapEngine().open(DATA, StoreOptions.defaults().withDisk(disk).withDurability(durability));
+    }
+}

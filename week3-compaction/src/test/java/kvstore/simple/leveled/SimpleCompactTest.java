@@ -1,0 +1,68 @@
+package kvstore.simple.leveled;
+
+import static kvstore.simple.check.Fixtures.bytes;
+import static kvstore.simple.check.Fixtures.directory;
+import static kvstore.simple.check.Fixtures.put;
+import static kvstore.simple.check.Fixtures.tombstone;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import kvstore.directory.DataDirectory;
+import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.Setting;
+import kvstore.repeat.TestData;
+import kvstore.simple.Bytes;
+import kvstore.simple.EntryIterator;
+import kvstore.simple.KeyValue;
+import kvstore.simple.check.ModelCheck;
+import kvstore.simple.lsm.MergeIterator;
+import kvstore.simple.lsm.SSTable;
+import org.junit.jupiter.api.Test;
+
+class SimpleCompactTest {
+    private static final int TABLE_BYTES = 1000;
+
+    private final DataDirectory directory = directory(new SimulatedDisk());
+    private final LeveledTables tables = new LeveledTables(directory, TABLE_BYTES);
+
+    @Test
+    void tombstonesAreDroppedOnlyIfThePlanAllowsIt() throws IOException {
+        tables.addToLevel0(EntryIterator.of(List.of(put("a", "1"))));
+        tables.addToLevel0(EntryIterator.of(List.of(tombstone("a"))));
+
+        tables.compact(new CompactionPlan(tables.version().tables(), 1, false));
+        assertThat(tables.get(bytes("a"))).isEqualTo(tombstone("a"));
+        tables.compact(new CompactionPlan(tables.version().tables(), 2, true));
+        assertThat(SSTable.numbersIn(directory)).as("table files after everything was deleted").isEmpty();
+    }
+
+    @Test
+    void outputIsSplitIntoTablesOfAboutTheTargetSize() throws IOException {
+        List<KeyValue> entries = entriesOf100Bytes(0, 105);
+        tables.addToLevel0(EntryIterator.of(entries));
+        tables.compact(new CompactionPlan(tables.version().tables(), 3, true));
+
+        assertThat(tables.version().level(3)).hasSizeBetween(7, 15);
+        assertThat(new MergeIterator(tables.scans(Bytes.EMPTY)).toList()).isEqualTo(entries);
+    }
+
+    @Test
+    void noLevelIsTooLargeAfterAFlush() throws IOException {
+        for (int flush = 0; flush < 20; flush++) {
+            tables.add(EntryIterator.of(entriesOf100Bytes(flush * 25, 30)));
+
+            assertThat(CompactionPlan.pick(tables.version(), TABLE_BYTES)).as("pending compaction").isNull();
+        }
+    }
+
+    @Test
+    void readsMatchTheModel() throws IOException {
+        new ModelCheck(new SimpleLeveledEngine(), TestData.keys(), Setting.seed()).checkReads();
+    }
+
+    private static List<KeyValue> entriesOf100Bytes(int first, int count) {
+        return IntStream.range(first, first + count).mapToObj(i -> put("k" + (1000 + i), "x".repeat(95))).toList();
+    }
+}

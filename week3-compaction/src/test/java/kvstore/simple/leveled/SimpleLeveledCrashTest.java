@@ -1,0 +1,22 @@
+package kvstore.simple.leveled;
+
+import java.io.IOException;
+import kvstore.Durability;
+import kvstore.repeat.Setting;
+import kvstore.repeat.TestData;
+import kvstore.simple.check.ModelCheck;
+import org.junit.jupiter.api.Test;
+
+class SimpleLeveledCrashTest {
+    private final ModelCheck check = new ModelCheck(new SimpleLeveledEngine(), TestData.keys(), Setting.seed());
+
+    @Test
+    void powerCutLosesNoAcknowledgedWrite() throws IOException {
+        check.checkPowerCuts(Durability.SYNC);
+    }
+
+    @Test
+    void powerCutWithoutFsyncLeavesAPrefixOfTheWrites() throws IOException {
+        check.checkPowerCuts(Durability.OS);
+    }
+}
