@@ -120,6 +120,7 @@
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
+                    <exclude>kvstore/simple/**</exclude>
                   </excludes>
                 </filter>
                 <filter>

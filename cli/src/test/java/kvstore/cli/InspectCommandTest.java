@@ -11,7 +11,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kvstore.KeyValueStore;
+import kvstore.StoreOptions;
 import kvstore.cli.terminal.Environment.Terminals;
+import kvstore.simple.leveled.SimpleLeveledEngine;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -50,6 +53,22 @@ class InspectCommandTest {
                 .contains("... 36 more bytes")
                 .endsWith("verdict: sound, 2 records, closed cleanly\n");
         assertThat(run.output().lines()).allMatch(line -> line.length() <= 80);
+    }
+
+    @Test
+    void filesOfASimpleEngineAreRecognizedAndIntact() throws IOException {
+        Path directory = temporary.resolve("simple");
+        try (KeyValueStore store = new SimpleLeveledEngine().open(directory, StoreOptions.defaults())) {
+            store.put(new byte[] {'a'}, new byte[] {'1'});
+            store.flush();
+            store.delete(new byte[] {'a'});
+        }
+
+        for (String file : new String[] {"wal.log", "sstable_0.db", "MANIFEST"}) {
+            assertThat(run.kv("inspect", directory.resolve(file).toString(), "--hex"))
+                    .isZero();
+            assertThat(run.output()).contains("verdict: sound");
+        }
     }
 
     @ParameterizedTest

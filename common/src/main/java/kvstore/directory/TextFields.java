@@ -57,6 +57,20 @@ public final class TextFields {
 
     /** Like {@link #cutStore}, for {@code replication/STATE}. Only the checksum is validated. */
     public static Verdict cutReplication(Path path, ReadFile file, FieldSink sink) throws IOException {
+        return cutAnyText(path, file, sink, "what the store is to its copies");
+    }
+
+    /** Returns whether the file starts like the manifest of {@code simple-leveled}. */
+    public static boolean isSimpleManifest(ReadFile file) throws IOException {
+        return begins(file, "simple-leveled tables");
+    }
+
+    /** Like {@link #cutReplication}, for the manifest of {@code simple-leveled}. */
+    public static Verdict cutSimpleManifest(Path path, ReadFile file, FieldSink sink) throws IOException {
+        return cutAnyText(path, file, sink, "the level of each table");
+    }
+
+    private static Verdict cutAnyText(Path path, ReadFile file, FieldSink sink, String summary) throws IOException {
         return cutChecked(file, sink, () -> {
             byte[] bytes = new byte[(int) Math.min(PIECE_BYTES * 4L, file.size())];
             file.read(0, bytes, 0, bytes.length);
@@ -66,7 +80,7 @@ public final class TextFields {
             if (!found.equals(expected)) {
                 throw new CorruptionException(path, last, expected.strip(), "other bytes");
             }
-            return "what the store is to its copies";
+            return summary;
         });
     }
 

@@ -121,6 +121,8 @@ class LayersIT {
                     "kvstore.compress..")
             .optionalLayer("sorted")
             .definedBy("kvstore.sorted..")
+            .optionalLayer("simple")
+            .definedBy("kvstore.simple..")
             .optionalLayer("map")
             .definedBy("kvstore.map..")
             .optionalLayer("wal")
@@ -219,6 +221,10 @@ class LayersIT {
             .mayOnlyBeAccessedByLayers("lsm", "leveled", "production", "cli", "course")
             .whereLayer("sorted")
             .mayOnlyBeAccessedByLayers("tables", "compaction", "lsm", "leveled", "cli", "course")
+            .whereLayer("simple")
+            .mayOnlyBeAccessedByLayers("cli", "course")
+            .whereLayer("simple")
+            .mayOnlyAccessLayers("api", "directory", "io", "codec")
             .whereLayer("map")
             .mayOnlyBeAccessedByLayers("around raft", "cli", "course")
             .whereLayer("wal")
@@ -227,6 +233,7 @@ class LayersIT {
             .mayOnlyAccessLayers("api", "codec")
             .whereLayer("directory")
             .mayOnlyBeAccessedByLayers(
+                    "simple",
                     "lab",
                     "replication",
                     "cluster",

@@ -50,7 +50,8 @@ class SimpleEnginesIT {
         return List.of(new SimpleMapEngine(), new SimpleLsmEngine(), new SimpleLeveledEngine());
     }
 
-    @ParameterizedTest @MethodSource("engines")
+    @ParameterizedTest
+    @MethodSource("engines")
     void simpleAndTunedEnginesRefuseEachOthersDirectories(StorageEngine simple) throws IOException {
         for (StorageEngine tuned : StorageEngine.all()) {
             assertRefused(simple, tuned);
@@ -89,7 +90,8 @@ class SimpleEnginesIT {
         fill(new SimpleLsmEngine(), DATA);
         fill(StorageEngine.named("lsm"), Path.of("/tuned"));
 
-        assertThat(disk.bytesOf(DATA.resolve(FileNames.table(0)))).isEqualTo(disk.bytesOf(Path.of("/tuned", FileNames.table(0))));
+        assertThat(disk.bytesOf(DATA.resolve(FileNames.table(0))))
+                .isEqualTo(disk.bytesOf(Path.of("/tuned", FileNames.table(0))));
     }
 
     private void assertReadable(StorageEngine writer, StorageEngine reader) throws IOException {
@@ -107,7 +109,8 @@ class SimpleEnginesIT {
 
     private void fill(StorageEngine engine, Path path) throws IOException {
         try (KeyValueStore store = engine.open(path, options)) {
-            WriteBatch batch = new WriteBatch().put(bytes("deleted later"), bytes("1")).delete(bytes("tombstone"));
+            WriteBatch batch =
+                    new WriteBatch().put(bytes("deleted later"), bytes("1")).delete(bytes("tombstone"));
             TestData.entries().forEach(batch::put);
             store.write(batch);
             store.flush();
@@ -115,7 +118,8 @@ class SimpleEnginesIT {
         }
     }
 
-    @ParameterizedTest @MethodSource("engines")
+    @ParameterizedTest
+    @MethodSource("engines")
     void corruptOrMissingLogIsReportedAndLeftUnchanged(StorageEngine engine) throws IOException {
         fill(engine, DATA);
         assertThat(engine.verify(DATA, options).sound()).isTrue();
@@ -130,7 +134,8 @@ class SimpleEnginesIT {
         assertThatThrownBy(() -> engine.open(DATA, options)).isInstanceOf(CorruptionException.class);
     }
 
-    @ParameterizedTest @MethodSource("engines")
+    @ParameterizedTest
+    @MethodSource("engines")
     void readOnlyStoreChangesNoFile(StorageEngine engine) throws IOException {
         fill(engine, DATA);
         long before = disk.contentsHash();
@@ -141,7 +146,8 @@ class SimpleEnginesIT {
         assertThat(disk.contentsHash()).isEqualTo(before);
     }
 
-    @ParameterizedTest @MethodSource("engines")
+    @ParameterizedTest
+    @MethodSource("engines")
     void cursorsKeepTheirRangeAndIgnoreLaterWrites(StorageEngine engine) throws IOException {
         try (KeyValueStore store = engine.open(DATA, options)) {
             for (String key : List.of("a", "b", "c", "d")) {
@@ -149,7 +155,8 @@ class SimpleEnginesIT {
                 store.flush();
             }
             KeyRange range = KeyRange.of(bytes("b"), bytes("d"));
-            try (Cursor forward = store.scan(range); Cursor backward = store.scanReverse(range)) {
+            try (Cursor forward = store.scan(range);
+                    Cursor backward = store.scanReverse(range)) {
                 store.deleteRange(KeyRange.all());
                 store.put(bytes("bb"), bytes("new"));
                 CrashScenario.compact(store);
@@ -168,7 +175,8 @@ class SimpleEnginesIT {
         return values.toString();
     }
 
-    @ParameterizedTest @MethodSource("engines")
+    @ParameterizedTest
+    @MethodSource("engines")
     void unsupportedCallNamesAnotherEngineAndDoesNotStopWrites(StorageEngine engine) throws IOException {
         try (KeyValueStore store = engine.open(DATA, options)) {
             List<SimpleStore.Change> calls = List.of(
@@ -178,13 +186,16 @@ class SimpleEnginesIT {
                     () -> store.put(bytes("a"), bytes("1"), Duration.ofHours(1)),
                     () -> store.write(new WriteBatch().deleteRange(KeyRange.all())));
             for (SimpleStore.Change call : calls) {
-                assertThatThrownBy(call::run).isInstanceOf(UnsupportedOperationException.class).hasMessageContaining("use the engine leveled");
+                assertThatThrownBy(call::run)
+                        .isInstanceOf(UnsupportedOperationException.class)
+                        .hasMessageContaining("use the engine leveled");
             }
             store.put(bytes("a"), bytes("1"));
         }
     }
 
-    @ParameterizedTest @MethodSource("engines")
+    @ParameterizedTest
+    @MethodSource("engines")
     @LongTest
     void anyFailedDiskOperationStopsWritesAndLosesNothing(StorageEngine engine) throws IOException {
         // The other scenarios take checkpoints.

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface EntryIterator {
     /** Returns the next entry, or {@code null} at the end and on all later calls. */
-    @Nullable KeyValue next() throws IOException;
+    @Nullable
+    KeyValue next() throws IOException;
 
     static EntryIterator of(Iterable<KeyValue> entries) {
         Iterator<KeyValue> iterator = entries.iterator();

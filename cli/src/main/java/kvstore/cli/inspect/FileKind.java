@@ -62,6 +62,11 @@ public enum FileKind {
             (disk, path, file) -> TextFields.isReplication(file),
             name -> false,
             (disk, path, file, sink) -> TextFields.cutReplication(path, file, sink)),
+    SIMPLE_MANIFEST(
+            "manifest of simple-leveled",
+            (disk, path, file) -> TextFields.isSimpleManifest(file),
+            name -> false,
+            (disk, path, file, sink) -> TextFields.cutSimpleManifest(path, file, sink)),
     LOCK(
             "lock",
             (disk, path, file) -> false,

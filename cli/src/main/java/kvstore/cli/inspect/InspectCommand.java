@@ -163,7 +163,7 @@ public final class InspectCommand extends Subcommand {
                     BlockTableInspector.describe(disk, path, lines);
                     BlockTableVerifier.verify(disk, path);
                 }
-                case STORE, INVENTORY, CLOCK, REPLICATION, LOCK, BROKEN_TABLE, COMMANDS, REPLIES ->
+                case STORE, INVENTORY, CLOCK, REPLICATION, SIMPLE_MANIFEST, LOCK, BROKEN_TABLE, COMMANDS, REPLIES ->
                     inspection.dump(extent(Long.MAX_VALUE), look());
             }
         } catch (UncheckedIOException e) {

@@ -112,7 +112,8 @@ public abstract class SimpleEngine implements StorageEngine {
         long run() throws IOException;
     }
 
-    protected static FileReport verifyFile(DataDirectory directory, String name, String kind, FileCheck check) throws IOException {
+    protected static FileReport verifyFile(DataDirectory directory, String name, String kind, FileCheck check)
+            throws IOException {
         Path file = directory.file(name);
         long bytes = 0;
         try {

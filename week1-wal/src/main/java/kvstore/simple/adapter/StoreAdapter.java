@@ -202,7 +202,10 @@ final class StoreAdapter implements KeyValueStore {
         StorePicture picture = picture();
         List<TablePart> tables = picture.tables();
         // A get searches each unsorted table, and one table of each level from 1 on.
-        long sortedRuns = tables.stream().map(table -> table.level() > 0 ? "level " + table.level() : table.name()).distinct().count();
+        long sortedRuns = tables.stream()
+                .map(table -> table.level() > 0 ? "level " + table.level() : table.name())
+                .distinct()
+                .count();
         return StoreStats.of(picture.memtables().get(0).bytes(), tables.size())
                 .with("log_size", picture.log().bytes(), "bytes")
                 .with("table_size", tables.stream().mapToLong(TablePart::bytes).sum(), "bytes")
@@ -222,7 +225,8 @@ final class StoreAdapter implements KeyValueStore {
             return;
         }
         closed = true;
-        try (directory; store) {
+        try (directory;
+                store) {
             if (firstFailure == null) {
                 log.mark();
             } else if (hasUnsyncedWrites) {
@@ -253,7 +257,9 @@ final class StoreAdapter implements KeyValueStore {
             try {
                 entries = EntryIterator.of(entries.toList());
             } catch (IOException | RuntimeException | OutOfMemoryError e) {
-                entries = () -> { throw e; }; // fails the scan instead of the unrelated write
+                entries = () -> {
+                    throw e;
+                }; // fails the scan instead of the unrelated write
             }
         }
 
@@ -265,7 +271,9 @@ final class StoreAdapter implements KeyValueStore {
                     current = entries.next();
                     return current != null;
                 } catch (IOException e) {
-                    entries = () -> { throw e; }; // a retry would skip the unreadable entries
+                    entries = () -> {
+                        throw e;
+                    }; // a retry would skip the unreadable entries
                     throw e;
                 }
             }
@@ -278,7 +286,8 @@ final class StoreAdapter implements KeyValueStore {
 
         @Override
         public byte[] value() {
-            return requireNonNull(current().value(), "the store's scan returned a tombstone").clone();
+            return requireNonNull(current().value(), "the store's scan returned a tombstone")
+                    .clone();
         }
 
         private KeyValue current() {
@@ -293,7 +302,9 @@ final class StoreAdapter implements KeyValueStore {
             synchronized (StoreAdapter.this) {
                 attached.remove(this);
                 current = null;
-                entries = () -> { throw new IllegalStateException("the cursor is closed"); };
+                entries = () -> {
+                    throw new IllegalStateException("the cursor is closed");
+                };
             }
         }
     }

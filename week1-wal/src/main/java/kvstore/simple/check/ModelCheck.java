@@ -47,8 +47,14 @@ public final class ModelCheck {
                 for (int i = 0; i < 60; i++) {
                     store.write(randomBatch());
                     byte[] key = randomKey();
-                    requireEqual("get", List.of(model.getOrDefault(key, new KeyValue(key, null))), List.of(new KeyValue(key, store.get(key))));
-                    requireEqual("scan from " + Printable.of(key), List.copyOf(model.tailMap(key).values()), scan(store, KeyRange.of(key, null)));
+                    requireEqual(
+                            "get",
+                            List.of(model.getOrDefault(key, new KeyValue(key, null))),
+                            List.of(new KeyValue(key, store.get(key))));
+                    requireEqual(
+                            "scan from " + Printable.of(key),
+                            List.copyOf(model.tailMap(key).values()),
+                            scan(store, KeyRange.of(key, null)));
                 }
             }
         }
@@ -128,7 +134,8 @@ public final class ModelCheck {
     private static void requireEqual(String read, List<KeyValue> expected, List<KeyValue> actual) {
         int at = Arrays.mismatch(expected.toArray(), actual.toArray());
         if (at >= 0) {
-            throw new AssertionError(read + ": expected " + (at < expected.size() ? expected.get(at) : "the end") + ", but was " + (at < actual.size() ? actual.get(at) : "the end"));
+            throw new AssertionError(read + ": expected " + (at < expected.size() ? expected.get(at) : "the end")
+                    + ", but was " + (at < actual.size() ? actual.get(at) : "the end"));
         }
     }
 }

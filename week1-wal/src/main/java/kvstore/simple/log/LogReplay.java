@@ -57,7 +57,8 @@ public final class LogReplay {
      * Returns the batch at {@link #offset}, which is empty for a mark, and advances {@code offset} and {@link
      * #nextSequence}. Returns {@code null} without advancing if the record is incomplete or a checksum is wrong.
      */
-    @Nullable List<KeyValue> nextBatch() throws IOException {
+    @Nullable
+    List<KeyValue> nextBatch() throws IOException {
         // exercise week1/simple-read
         RecordHeader header = headerAt(offset);
         long start = offset + RecordHeader.BYTES;

@@ -14,7 +14,8 @@ class SimpleHeaderTest {
     void bytesAreThoseOfTheChapter() {
         byte[] header = new RecordHeader(0xA685FFE1, 15, 1, 1, 0).encode(1, 68);
 
-        assertThat(HexFormat.of().formatHex(header)).isEqualTo("614bd5f9" + "e1ff85a6" + "0f000000" + "01000000" + "0100000000000000" + "0000000000000000");
+        assertThat(HexFormat.of().formatHex(header))
+                .isEqualTo("614bd5f9" + "e1ff85a6" + "0f000000" + "01000000" + "0100000000000000" + "0000000000000000");
     }
 
     @Test
@@ -23,15 +24,21 @@ class SimpleHeaderTest {
             byte[] header = HEADER.encode(9, offset);
 
             assertThat(RecordHeader.decode(header, 9, offset)).isEqualTo(HEADER);
-            assertThat(RecordHeader.decode(header, 8, offset)).as("in another log").isNull();
-            assertThat(RecordHeader.decode(header, 9, offset + (1L << 32))).as("4 GiB later").isNull();
+            assertThat(RecordHeader.decode(header, 8, offset))
+                    .as("in another log")
+                    .isNull();
+            assertThat(RecordHeader.decode(header, 9, offset + (1L << 32)))
+                    .as("4 GiB later")
+                    .isNull();
         }
     }
 
     @Test
     void flippedBitInAnyByteIsDetected() {
         for (int at = 0; at < RecordHeader.BYTES; at++) {
-            assertThat(RecordHeader.decode(flipped(HEADER.encode(1, 36), at), 1, 36)).as("byte %d", at).isNull();
+            assertThat(RecordHeader.decode(flipped(HEADER.encode(1, 36), at), 1, 36))
+                    .as("byte %d", at)
+                    .isNull();
         }
     }
 }

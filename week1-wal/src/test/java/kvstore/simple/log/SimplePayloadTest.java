@@ -20,7 +20,10 @@ class SimplePayloadTest {
 
     @Test
     void anyBatchIsDecodedAsItWasEncoded() {
-        for (List<KeyValue> batch : List.of(withTombstones(TestData.entries()), List.<KeyValue>of(), List.of(put("b", "1"), tombstone("a"), put("b", "2")))) {
+        for (List<KeyValue> batch : List.of(
+                withTombstones(TestData.entries()),
+                List.<KeyValue>of(),
+                List.of(put("b", "1"), tombstone("a"), put("b", "2")))) {
             assertThat(Payload.decode(Payload.encode(batch))).isEqualTo(batch);
         }
     }

@@ -39,15 +39,20 @@ class SimpleReadTest {
         byte[] log = test.contents();
 
         for (int at = start; at < log.length; at++) {
-            assertThat(TestLog.reader(Arrays.copyOf(log, at)).nextBatch()).as("truncated at %d", at).isNull();
-            assertThat(TestLog.reader(flipped(log, at)).nextBatch()).as("flipped at %d", at).isNull();
+            assertThat(TestLog.reader(Arrays.copyOf(log, at)).nextBatch())
+                    .as("truncated at %d", at)
+                    .isNull();
+            assertThat(TestLog.reader(flipped(log, at)).nextBatch())
+                    .as("flipped at %d", at)
+                    .isNull();
         }
     }
 
     @Test
     void impossibleLengthIsRejectedBeforeAllocation() throws IOException {
         for (int length : new int[] {-1, Integer.MAX_VALUE}) {
-            assertThat(readerOf(new RecordHeader(0, length, 1, 1, 0)).nextBatch()).isNull();
+            assertThat(readerOf(new RecordHeader(0, length, 1, 1, 0)).nextBatch())
+                    .isNull();
         }
     }
 
@@ -60,6 +65,8 @@ class SimpleReadTest {
 
     private static LogReplay readerOf(RecordHeader header) throws IOException {
         ByteBuffer log = Bytes.allocate(FileHeader.BYTES + RecordHeader.BYTES);
-        return TestLog.reader(log.put(new FileHeader(1, 1).encode()).put(header.encode(1, FileHeader.BYTES)).array());
+        return TestLog.reader(log.put(new FileHeader(1, 1).encode())
+                .put(header.encode(1, FileHeader.BYTES))
+                .array());
     }
 }

@@ -52,7 +52,9 @@ class SimpleRewriteTest {
 
         for (int cut = start; cut <= test.disk.operationCount(); cut++) {
             for (CrashState state : test.disk.history().statesAfter(cut, 2)) {
-                assertThat(TestLog.replay(state.disk().bytesOf(TestLog.PATH))).as("%s", state).isIn(old, rewritten);
+                assertThat(TestLog.replay(state.disk().bytesOf(TestLog.PATH)))
+                        .as("%s", state)
+                        .isIn(old, rewritten);
             }
         }
     }

@@ -23,7 +23,9 @@ class SimpleTornTailTest {
         for (int end = start; end < test.contents().length; end++) {
             byte[] torn = Arrays.copyOf(test.contents(), end);
             assertThat(TestLog.replay(torn)).containsExactly(put("a", "1"), tombstone("a"));
-            assertThat(TestLog.replay(Arrays.copyOf(torn, 512))).as("followed by zeros").hasSize(2);
+            assertThat(TestLog.replay(Arrays.copyOf(torn, 512)))
+                    .as("followed by zeros")
+                    .hasSize(2);
         }
     }
 

@@ -40,7 +40,9 @@ class SimpleMapTest {
         try (KeyValueStore store = open(Durability.OS)) {
             store.put(bytes("a"), bytes("1"));
 
-            assertThat(store.picture().log().forcedOperation()).as("fsynced operations").isZero();
+            assertThat(store.picture().log().forcedOperation())
+                    .as("fsynced operations")
+                    .isZero();
         }
     }
 
@@ -56,6 +58,7 @@ class SimpleMapTest {
     }
 
     private KeyValueStore open(Durability durability) throws IOException {
-        return new SimpleMapEngine().open(DATA, StoreOptions.defaults().withDisk(disk).withDurability(durability));
+        return new SimpleMapEngine()
+                .open(DATA, StoreOptions.defaults().withDisk(disk).withDurability(durability));
     }
 }

@@ -85,7 +85,8 @@ final class MemTable {
     }
 
     /** Returns the key's entry, which may be a tombstone, or {@code null} if there is none. */
-    @Nullable KeyValue get(byte[] key) {
+    @Nullable
+    KeyValue get(byte[] key) {
         // exercise week2/simple-skip-list
         Node node = predecessors(key)[0].next[0];
         return node != null && Arrays.equals(node.entry.key(), key) ? node.entry : null;

@@ -13,9 +13,9 @@ import kvstore.directory.FileNames;
 import kvstore.io.Closing;
 import kvstore.io.ReadFile;
 import kvstore.simple.Bytes;
-import kvstore.simple.adapter.SimpleEngine;
 import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
+import kvstore.simple.adapter.SimpleEngine;
 import kvstore.watch.StorePicture.TablePart;
 import org.jspecify.annotations.Nullable;
 
@@ -186,7 +186,9 @@ public final class SSTable implements Closeable {
                 byte[] key = table.keys.get(i);
                 long offset = table.offsets.get(i);
                 ByteBuffer stored = table.input.read(offset, Integer.BYTES + key.length);
-                if (Bytes.compare(previous, key) >= 0 || stored.getInt() != key.length || !stored.equals(Bytes.wrap(key))) {
+                if (Bytes.compare(previous, key) >= 0
+                        || stored.getInt() != key.length
+                        || !stored.equals(Bytes.wrap(key))) {
                     throw table.input.corruption(offset, "a key that is out of order or differs from the index");
                 }
                 previous = table.entryAt(i).key();

@@ -26,7 +26,8 @@ public final class SimpleLsmEngine extends SimpleEngine {
     @Override
     protected List<FileReport> verifyTables(DataDirectory directory) throws IOException {
         List<FileReport> files = new ArrayList<>();
-        for (int number : IntStream.range(0, SSTable.numbersIn(directory).size()).toArray()) {
+        for (int number :
+                IntStream.range(0, SSTable.numbersIn(directory).size()).toArray()) {
             files.add(verifyFile(directory, FileNames.table(number), "table", () -> SSTable.verify(directory, number)));
         }
         return files;

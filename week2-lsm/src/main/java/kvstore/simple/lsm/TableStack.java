@@ -64,7 +64,9 @@ final class TableStack implements Tables {
 
     @Override
     public List<TablePart> describe() {
-        return tables.stream().map(table -> table.describe(StorePicture.NO_LEVEL)).toList();
+        return tables.stream()
+                .map(table -> table.describe(StorePicture.NO_LEVEL))
+                .toList();
     }
 
     @Override

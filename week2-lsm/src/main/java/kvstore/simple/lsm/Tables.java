@@ -19,7 +19,8 @@ public interface Tables extends Closeable {
     void add(EntryIterator entries) throws IOException;
 
     /** Returns the key's newest entry, which may be a tombstone, or {@code null} if there is none. */
-    @Nullable KeyValue get(byte[] key) throws IOException;
+    @Nullable
+    KeyValue get(byte[] key) throws IOException;
 
     /** Returns the sources for a {@link MergeIterator} that starts at {@code from}, newest first. */
     List<EntryIterator> scans(byte[] from);

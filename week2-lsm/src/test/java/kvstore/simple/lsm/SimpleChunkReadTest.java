@@ -27,7 +27,9 @@ class SimpleChunkReadTest {
 
         for (int[] range : new int[][] {{0, 4}, {4094, 4}, {4096, 4096}, {1, 12_999}, {12_999, 1}, {13_000, 0}}) {
             ByteBuffer read = input.read(range[0], range[1]);
-            assertThat(read).as("%d bytes at %d", range[1], range[0]).isEqualTo(ByteBuffer.wrap(CONTENTS, range[0], range[1]));
+            assertThat(read)
+                    .as("%d bytes at %d", range[1], range[0])
+                    .isEqualTo(ByteBuffer.wrap(CONTENTS, range[0], range[1]));
             assertThat(read.order()).isEqualTo(ByteOrder.LITTLE_ENDIAN);
         }
     }

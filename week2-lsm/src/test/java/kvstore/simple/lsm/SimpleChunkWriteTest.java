@@ -35,8 +35,12 @@ class SimpleChunkWriteTest {
         byte[] contents = randomBytes(length);
         ByteBuffer file = Bytes.wrap(fileOf(contents, piece));
 
-        assertThat(file.remaining()).as("file size for %d bytes", length).isEqualTo(length + (length + 4095) / 4096 * 4 + 24);
-        assertThat(Arrays.mismatch(Bytes.take(file, length), contents)).as("first wrong offset").isEqualTo(-1);
+        assertThat(file.remaining())
+                .as("file size for %d bytes", length)
+                .isEqualTo(length + (length + 4095) / 4096 * 4 + 24);
+        assertThat(Arrays.mismatch(Bytes.take(file, length), contents))
+                .as("first wrong offset")
+                .isEqualTo(-1);
         for (int at = 0; at < length; at += 4096) {
             byte[] chunk = Arrays.copyOfRange(contents, at, Math.min(length, at + 4096));
             assertThat(file.getInt()).as("checksum of the chunk at %d", at).isEqualTo(Bytes.checksum(chunk));

@@ -53,7 +53,9 @@ class SimpleFlushTest {
                 store.put(bytes("a"), bytes("1"));
 
                 LogPart log = store.picture().log();
-                assertThat(log.forcedOperation() == log.lastOperation()).as("fsynced in mode %s", durability).isEqualTo(durability == Durability.SYNC);
+                assertThat(log.forcedOperation() == log.lastOperation())
+                        .as("fsynced in mode %s", durability)
+                        .isEqualTo(durability == Durability.SYNC);
             }
         }
     }
@@ -86,9 +88,13 @@ class SimpleFlushTest {
                 for (CrashState state : disk.history().statesAfter(cut, 2)) {
                     SimulatedDisk left = state.disk();
                     if (left.exists(DATA.resolve(FileNames.table(0)))) {
-                        assertThat(logOf(left).size()).as("operations in the log beside the table").isIn(0, 2);
+                        assertThat(logOf(left).size())
+                                .as("operations in the log beside the table")
+                                .isIn(0, 2);
                     } else {
-                        assertThat(logOf(left)).as("the log before the table exists").isNotEmpty();
+                        assertThat(logOf(left))
+                                .as("the log before the table exists")
+                                .isNotEmpty();
                     }
                 }
             }

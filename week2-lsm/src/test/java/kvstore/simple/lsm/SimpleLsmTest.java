@@ -42,7 +42,9 @@ class SimpleLsmTest {
             disk.inject(Fault.at(1).on(OperationKind.FORCE));
 
             assertThatThrownBy(() -> store.put(bytes("a"), bytes("1"))).isInstanceOf(IOException.class);
-            assertThat(store.get(bytes("a"))).as("a write that was applied before its fsync").isNull();
+            assertThat(store.get(bytes("a")))
+                    .as("a write that was applied before its fsync")
+                    .isNull();
         }
     }
 }

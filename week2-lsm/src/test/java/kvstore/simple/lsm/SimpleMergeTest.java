@@ -41,7 +41,8 @@ class SimpleMergeTest {
 
     @Test
     void longRunOfTombstonesIsSkippedWithTheValuesThatItHides() throws IOException {
-        List<KeyValue> newer = TestData.longRun().stream().map(key -> new KeyValue(key, null)).toList();
+        List<KeyValue> newer =
+                TestData.longRun().stream().map(key -> new KeyValue(key, null)).toList();
         List<KeyValue> older = List.of(new KeyValue(newer.get(7).key(), bytes("hidden")), put("live", ""));
 
         MergeIterator merged = new MergeIterator(List.of(EntryIterator.of(newer), EntryIterator.of(older)));
@@ -52,7 +53,8 @@ class SimpleMergeTest {
     void sourcesAreReadOnDemand() throws IOException {
         EntryIterator source = EntryIterator.of(List.of(put("a", ""), put("b", ""), put("c", ""), put("d", "")));
 
-        assertThat(new MergeIterator(List.of(source)).withoutTombstones().next()).isEqualTo(put("a", ""));
+        assertThat(new MergeIterator(List.of(source)).withoutTombstones().next())
+                .isEqualTo(put("a", ""));
         assertThat(source.toList()).as("entries not read yet").isNotEmpty();
     }
 }

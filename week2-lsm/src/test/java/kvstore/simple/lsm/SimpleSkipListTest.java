@@ -28,8 +28,11 @@ class SimpleSkipListTest {
         Collections.shuffle(entries, new Random(Setting.seed()));
 
         for (KeyValue entry : entries) {
-            assertThat(memtable.get(entry.key())).as("before the put of %s", entry).isNull();
-            assertThat(memtable.scan(entry.key()).toList()).isEqualTo(List.copyOf(model.tailMap(entry.key()).values()));
+            assertThat(memtable.get(entry.key()))
+                    .as("before the put of %s", entry)
+                    .isNull();
+            assertThat(memtable.scan(entry.key()).toList())
+                    .isEqualTo(List.copyOf(model.tailMap(entry.key()).values()));
             memtable.put(entry);
             model.put(entry.key(), entry);
             assertThat(memtable.get(entry.key().clone())).isEqualTo(entry);
@@ -51,7 +54,9 @@ class SimpleSkipListTest {
         assertThat(memtable.nodesOnLevel(0)).isEqualTo(10_000);
         for (int level = 1; level <= 3; level++) {
             int below = memtable.nodesOnLevel(level - 1);
-            assertThat(memtable.nodesOnLevel(level)).as("nodes on level %d", level).isBetween(below / 16, below * 2 / 3);
+            assertThat(memtable.nodesOnLevel(level))
+                    .as("nodes on level %d", level)
+                    .isBetween(below / 16, below * 2 / 3);
         }
     }
 

@@ -54,7 +54,8 @@ class SimpleTableReadTest {
 
     @Test
     void anyFlippedByteOrTruncationIsCorruption() throws IOException {
-        SSTable.create(directory, 0, EntryIterator.of(List.of(put("a", "1"), tombstone("b")))).close();
+        SSTable.create(directory, 0, EntryIterator.of(List.of(put("a", "1"), tombstone("b"))))
+                .close();
         byte[] file = disk.bytesOf(DATA.resolve(FileNames.table(0)));
 
         for (int at = 0; at < file.length; at++) {

@@ -35,7 +35,8 @@ record CompactionPlan(List<Table> inputs, int outputLevel, boolean dropsTombston
         }
         for (int level = 1; level < Version.LEVELS - 1; level++) {
             List<Table> tables = version.level(level);
-            long bytes = tables.stream().mapToLong(table -> table.file().fileBytes()).sum();
+            long bytes =
+                    tables.stream().mapToLong(table -> table.file().fileBytes()).sum();
             if (bytes > maxBytes(level, tableBytes)) {
                 Table oldest = Collections.min(tables, Comparator.comparingLong(Table::number));
                 return pushDown(version, List.of(oldest), level + 1);

@@ -96,7 +96,9 @@ final class LeveledTables implements Tables {
     /** Merges the inputs into tables of about {@link #tableBytes}, which replace the inputs in one commit. */
     void compact(CompactionPlan plan) throws IOException {
         // exercise week3/simple-compact
-        MergeIterator merged = new MergeIterator(plan.inputs().stream().map(table -> table.file().scan(Bytes.EMPTY)).toList());
+        MergeIterator merged = new MergeIterator(plan.inputs().stream()
+                .map(table -> table.file().scan(Bytes.EMPTY))
+                .toList());
         EntryIterator entries = plan.dropsTombstones() ? merged.withoutTombstones() : merged;
         List<Table> outputs = new ArrayList<>();
         KeyValue entry = entries.next();
@@ -160,7 +162,9 @@ final class LeveledTables implements Tables {
 
     @Override
     public List<TablePart> describe() {
-        return version.tables().stream().map(table -> table.file().describe(table.level())).toList();
+        return version.tables().stream()
+                .map(table -> table.file().describe(table.level()))
+                .toList();
     }
 
     @Override

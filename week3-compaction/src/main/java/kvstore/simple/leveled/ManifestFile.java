@@ -55,6 +55,9 @@ final class ManifestFile {
     private static List<String> tableLines(DataDirectory directory) throws IOException {
         Path path = SimpleEngine.requireFile(directory, FileNames.MANIFEST);
         String text = CheckedText.read(directory.disk(), path, MAX_BYTES);
-        return CheckedText.parts(path, text, FORM, "a list of tables").group(1).lines().toList();
+        return CheckedText.parts(path, text, FORM, "a list of tables")
+                .group(1)
+                .lines()
+                .toList();
     }
 }

@@ -12,7 +12,8 @@ record Table(long number, int level, SSTable file, Bloom filter) {
     }
 
     /** Returns the key's entry, which may be a tombstone, or {@code null} if there is none. */
-    @Nullable KeyValue get(byte[] key) throws IOException {
+    @Nullable
+    KeyValue get(byte[] key) throws IOException {
         return filter.mightContain(key) ? file.get(key) : null;
     }
 

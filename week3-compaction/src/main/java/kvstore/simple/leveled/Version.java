@@ -18,14 +18,18 @@ import org.jspecify.annotations.Nullable;
 final class Version {
     static final int LEVELS = 7;
 
-    private static final Comparator<Table> NEWEST_FIRST = Comparator.comparingLong(Table::number).reversed();
+    private static final Comparator<Table> NEWEST_FIRST =
+            Comparator.comparingLong(Table::number).reversed();
     private static final Comparator<Table> BY_KEY = Comparator.comparing(Table::firstKey, Bytes::compare);
 
     private final List<List<Table>> levels;
 
     Version(List<Table> tables) {
         levels = IntStream.range(0, LEVELS)
-                .mapToObj(level -> tables.stream().filter(table -> table.level() == level).sorted(level == 0 ? NEWEST_FIRST : BY_KEY).toList())
+                .mapToObj(level -> tables.stream()
+                        .filter(table -> table.level() == level)
+                        .sorted(level == 0 ? NEWEST_FIRST : BY_KEY)
+                        .toList())
                 .toList();
     }
 
@@ -48,7 +52,8 @@ final class Version {
     }
 
     /** Returns the key's newest entry, which may be a tombstone, or {@code null} if there is none. */
-    @Nullable KeyValue get(byte[] key) throws IOException {
+    @Nullable
+    KeyValue get(byte[] key) throws IOException {
         // exercise week3/simple-levels
         List<Table> candidates = new ArrayList<>(level(0));
         for (int level = 1; level < LEVELS; level++) {

@@ -35,7 +35,9 @@ class SimpleCompactTest {
         tables.compact(new CompactionPlan(tables.version().tables(), 1, false));
         assertThat(tables.get(bytes("a"))).isEqualTo(tombstone("a"));
         tables.compact(new CompactionPlan(tables.version().tables(), 2, true));
-        assertThat(SSTable.numbersIn(directory)).as("table files after everything was deleted").isEmpty();
+        assertThat(SSTable.numbersIn(directory))
+                .as("table files after everything was deleted")
+                .isEmpty();
     }
 
     @Test
@@ -53,7 +55,9 @@ class SimpleCompactTest {
         for (int flush = 0; flush < 20; flush++) {
             tables.add(EntryIterator.of(entriesOf100Bytes(flush * 25, 30)));
 
-            assertThat(CompactionPlan.pick(tables.version(), TABLE_BYTES)).as("pending compaction").isNull();
+            assertThat(CompactionPlan.pick(tables.version(), TABLE_BYTES))
+                    .as("pending compaction")
+                    .isNull();
         }
     }
 
@@ -63,6 +67,8 @@ class SimpleCompactTest {
     }
 
     private static List<KeyValue> entriesOf100Bytes(int first, int count) {
-        return IntStream.range(first, first + count).mapToObj(i -> put("k" + (1000 + i), "x".repeat(95))).toList();
+        return IntStream.range(first, first + count)
+                .mapToObj(i -> put("k" + (1000 + i), "x".repeat(95)))
+                .toList();
     }
 }

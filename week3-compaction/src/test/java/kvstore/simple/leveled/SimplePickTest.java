@@ -51,7 +51,8 @@ class SimplePickTest {
         tree.add(1, "a", "b");
         tree.add(3, "a", "b");
 
-        assertThat(CompactionPlan.pick(tree.version(), TABLE_BYTES)).isEqualTo(new CompactionPlan(List.of(oldest), 2, true));
+        assertThat(CompactionPlan.pick(tree.version(), TABLE_BYTES))
+                .isEqualTo(new CompactionPlan(List.of(oldest), 2, true));
     }
 
     @Test
