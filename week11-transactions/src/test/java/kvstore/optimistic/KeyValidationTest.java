@@ -1,5 +1,9 @@
 package kvstore.optimistic;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.List;
+import kvstore.repeat.TestData;
 import static kvstore.optimistic.Stores.bytes;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -77,6 +81,17 @@ class KeyValidationTest {
 
         assertThatCode(() -> check("a")).doesNotThrowAnyException();
     }
+
+@ParameterizedTest
+@MethodSource("kvstore.repeat.TestData#collisions")
+void updateToASimilarValueConflicts(TestData.Collision values) throws IOException {
+store.put(bytes("a"), values.first());
+try (Snapshot before = store.snapshot()) {
+store.put(bytes("a"), values.second());
+
+assertThatThrownBy(() -> new Validator(before, store).checkKeys(List.of(bytes("a"))), "the values %s", values).isInstanceOf(ConflictException.class);
+}
+}
 
     private void check(String... keys) throws IOException {
         new Validator(snapshot, store)

@@ -1,5 +1,7 @@
 package kvstore.optimistic;
 
+import java.util.Map;
+import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static kvstore.optimistic.Stores.bytes;
 import static kvstore.optimistic.Stores.get;
@@ -99,4 +101,13 @@ class OwnWritesTest {
 
         assertThat(get(transaction, "a")).isEqualTo("2");
     }
+
+@Test
+void binaryAndEmptyValuesAreReadBack() throws IOException {
+for (Map.Entry<byte[], byte[]> entry : TestData.entries().entrySet()) {
+transaction.put(entry.getKey(), entry.getValue());
+
+assertThat(transaction.get(entry.getKey())).isEqualTo(entry.getValue());
+}
+}
 }

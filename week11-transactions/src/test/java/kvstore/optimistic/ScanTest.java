@@ -1,5 +1,8 @@
 package kvstore.optimistic;
 
+import java.util.NavigableMap;
+import java.util.Map;
+import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static kvstore.optimistic.Stores.bytes;
 import static kvstore.optimistic.Stores.entries;
@@ -81,4 +84,16 @@ class ScanTest {
 
         assertThat(entries(transaction.scan(KeyRange.all()))).containsExactly("a=1", "f=6");
     }
+
+@Test
+void binaryKeysAndEmptyValuesAreScanned() throws IOException {
+NavigableMap<byte[], byte[]> written = TestData.entries();
+for (Map.Entry<byte[], byte[]> entry : written.entrySet()) {
+transaction.put(entry.getKey(), entry.getValue());
+}
+byte[] from = bytes("g"); // after the stored keys
+
+assertThat(EntriesCursor.load(transaction, KeyRange.all()).values()).containsAll(written.values());
+assertThat(EntriesCursor.load(transaction, KeyRange.of(from, null)).keySet()).containsExactlyElementsOf(written.tailMap(from).keySet());
+}
 }

@@ -1,5 +1,7 @@
 package kvstore.sharded;
 
+import java.util.NavigableMap;
+import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -83,6 +85,21 @@ class MergedCursorTest {
                 .isInstanceOf(IOException.class)
                 .hasMessage("the scan has failed; restart it: the connection was lost");
     }
+
+@Test
+void binaryKeysAreMergedInUnsignedOrder() throws IOException {
+NavigableMap<byte[], byte[]> entries = TestData.entries();
+for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
+servers.at(RECORD.serverOf(entry.getKey()).name()).store().put(entry.getKey(), entry.getValue());
+}
+
+List<byte[]> found = new ArrayList<>();
+try (Cursor cursor = ShardedScan.of(new Shards.Opened<>(RECORD, cursors(false)), false, slot -> true)) {
+while (cursor.next()) { found.add(cursor.key()); }
+}
+
+assertThat(found).containsExactlyElementsOf(entries.keySet());
+}
 
     private static final class BrokenCursor implements Cursor {
         @Override

@@ -1,5 +1,7 @@
 package kvstore.sharded;
 
+import java.util.Map;
+import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -271,6 +273,36 @@ class RebalanceCopierTest {
                     .hasValue(0);
         }
     }
+
+@Test
+void binaryKeysAndValuesAreCopiedUnchanged() throws IOException {
+Map<byte[], byte[]> entries = TestData.entries();
+entries.keySet().removeIf(key -> !COPYING.moves(ServerList.slotOf(key)));
+give(COPYING);
+for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
+write(new WriteBatch().put(entry.getKey(), entry.getValue()));
+}
+ListRecord next = COPYING.nextRound();
+give(next);
+
+copyChanged(next, () -> {});
+
+for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
+assertThat(servers.at("c").store().get(entry.getKey())).isEqualTo(entry.getValue());
+}
+}
+
+@Test
+void binaryKeysAndEmptyValuesAreKeptAndNoted() {
+TestData.entries().forEach((key, value) -> {
+WriteBatch batch = new WriteBatch().put(key, value);
+
+WriteBatch noted = RebalanceCopier.noting(batch, COPYING);
+
+assertThat(changes(noted)).isEqualTo(changes(batch));
+assertThat(Batches.keys(noted)).contains(key).hasSize(COPYING.moves(ServerList.slotOf(key)) ? 2 : 1);
+});
+}
 
     private boolean isKilledAfter(int steps, ListRecord record) throws IOException {
         int[] left = {steps};

@@ -1,5 +1,7 @@
 package kvstore.replication;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -52,6 +54,12 @@ class DivergenceCheckTest {
                         .map(Refusal::getReason))
                 .contains(Reason.OLD_FORMAT);
     }
+
+@ParameterizedTest
+@MethodSource("kvstore.repeat.TestData#largeOffsets")
+void standbyThatIsFarAheadHasDiverged(long after) {
+assertThat(reason(copy(11, 1, after))).contains(Reason.DIVERGED);
+}
 
     private static FetchRequest copy(long timeline, int epoch, long after) {
         return FetchRequest.newBuilder()

@@ -1,5 +1,7 @@
 package kvstore.replication;
 
+import java.util.Arrays;
+import kvstore.repeat.TestData;
 import static kvstore.replication.Machine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,6 +56,17 @@ class InitialCopyTest {
             assertThat(InitialCopy.rest(copy).contains(bytes("a"))).isFalse();
         }
     }
+
+@Test
+void copyResumesRightAfterABinaryKey() throws IOException {
+try (KeyValueStore copy = new Machine().open()) {
+for (byte[] key : TestData.entries().keySet()) {
+copy.put(key, new byte[0]);
+
+assertThat(InitialCopy.rest(copy).from()).isEqualTo(Arrays.copyOf(key, key.length + 1));
+}
+}
+}
 
     private static final class ReadFromItsEnd extends ForwardingStore {
         ReadFromItsEnd(KeyValueStore store) {

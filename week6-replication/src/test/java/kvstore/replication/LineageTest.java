@@ -1,5 +1,7 @@
 package kvstore.replication;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -63,4 +65,13 @@ class LineageTest {
     void lineageSurvivesAMessage() {
         assertThat(Lineage.of(lineage.toMessage())).isEqualTo(lineage);
     }
+
+@ParameterizedTest
+@MethodSource("kvstore.repeat.TestData#largeOffsets")
+void timelineMayBeginAtALargeOperationNumber(long after) {
+Timeline late = new Timeline(13, 2, after);
+Lineage history = new Lineage(7, List.of(FIRST, late));
+
+assertThat(List.of(1L, after, after + 1)).map(history::of).containsExactly(FIRST, FIRST, late);
+}
 }

@@ -1,5 +1,6 @@
 package kvstore.production.users;
 
+import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -80,6 +81,19 @@ class RangeRightsTest {
         assertAllowed(reader("\u00ff"), "\u00ff", null, "every key from 0xFF on begins with 0xFF");
         assertRejected(reader("\u00ff"), "a", null, "a");
     }
+
+@Test
+void binaryPrefixAllowsExactlyThePrefixesThatExtendIt() {
+List<byte[]> keys = TestData.keys();
+for (byte[] granted : keys) {
+ByteString prefix = ByteString.copyFrom(granted);
+Rights rights = new Rights("user", List.of(prefix), List.of(), false);
+for (byte[] scanned : keys) {
+KeyRange range = KeyRange.prefix(scanned);
+assertThat(rights.mayRead(range)).as(() -> "a scan of " + range.describe() + "; the user " + rights.describe()).isEqualTo(ByteString.copyFrom(scanned).startsWith(prefix));
+}
+}
+}
 
     private static void assertAllowed(Rights rights, @Nullable String from, @Nullable String to, String reason) {
         assertThat(rights.mayRead(range(from, to)))

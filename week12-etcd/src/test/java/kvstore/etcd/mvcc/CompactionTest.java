@@ -1,5 +1,9 @@
 package kvstore.etcd.mvcc;
 
+import kvstore.etcd.v3.PutRequest;
+import com.google.protobuf.ByteString;
+import java.util.Map;
+import kvstore.repeat.TestData;
 import static kvstore.etcd.testing.Requests.all;
 import static kvstore.etcd.testing.Requests.compact;
 import static kvstore.etcd.testing.Requests.delete;
@@ -89,4 +93,18 @@ class CompactionTest {
 
         assertThat(replica.records()).hasSize(3);
     }
+
+@Test
+void binaryKeysAndEmptyValuesAreKept() throws Exception {
+Map<byte[], byte[]> entries = TestData.entries();
+for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
+replica.apply(PutRequest.newBuilder().setKey(ByteString.copyFrom(entry.getKey())).setValue(ByteString.copyFrom(entry.getValue())));
+}
+replica.apply(put("last", "1"), delete("last"));
+replica.apply(compact(replica.revision()));
+
+replica.collectGarbage();
+
+assertThat(replica.range(all()).getKvsList()).map(pair -> pair.getValue().toByteArray()).containsExactlyElementsOf(entries.values());
+}
 }

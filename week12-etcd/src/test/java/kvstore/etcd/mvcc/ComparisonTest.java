@@ -1,5 +1,8 @@
 package kvstore.etcd.mvcc;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import kvstore.repeat.TestData;
 import static kvstore.etcd.testing.Requests.bytes;
 import static kvstore.etcd.testing.Requests.compare;
 import static kvstore.etcd.testing.Requests.put;
@@ -48,6 +51,16 @@ class ComparisonTest {
                 .isFalse();
         assertThat(holds(compare("p/", CompareTarget.VERSION).setVersion(1))).isTrue();
     }
+
+@ParameterizedTest
+@MethodSource("kvstore.repeat.TestData#collisions")
+void similarValuesAreNotEqual(TestData.Collision values) throws Exception {
+replica.apply(put("a", "").setValue(ByteString.copyFrom(values.first())));
+Compare.Builder compare = compare("a", CompareTarget.VALUE);
+
+assertThat(holds(compare.setValue(ByteString.copyFrom(values.first())))).isTrue();
+assertThat(holds(compare.setValue(ByteString.copyFrom(values.second())))).isFalse();
+}
 
     private boolean holds(Compare.Builder compare) throws IOException {
         return replica.read(Budget.UNLIMITED, keys -> Comparison.holds(keys, compare.build()));

@@ -1,5 +1,8 @@
 package kvstore.etcd.mvcc;
 
+import kvstore.etcd.v3.Event;
+import com.google.protobuf.ByteString;
+import kvstore.repeat.TestData;
 import static kvstore.etcd.testing.Requests.delete;
 import static kvstore.etcd.testing.Requests.describe;
 import static kvstore.etcd.testing.Requests.put;
@@ -55,4 +58,13 @@ class HistoryTest {
         assertThat(page.events()).hasSize(2);
         assertThat(page.through()).isEqualTo(2);
     }
+
+@Test
+void binaryAndEmptyValuesArePutEvents() throws Exception {
+for (byte[] value : TestData.values()) {
+replica.apply(put("a", "").setValue(ByteString.copyFrom(value)));
+}
+
+assertThat(replica.events(2)).allMatch(event -> event.getType() == Event.EventType.PUT).map(event -> event.getKv().getValue().toByteArray()).containsExactlyElementsOf(TestData.values());
+}
 }

@@ -1,5 +1,9 @@
 package kvstore.etcd.mvcc;
 
+import kvstore.etcd.v3.PutRequest;
+import com.google.protobuf.ByteString;
+import java.util.Map;
+import kvstore.repeat.TestData;
 import static kvstore.etcd.testing.Requests.bytes;
 import static kvstore.etcd.testing.Requests.delete;
 import static kvstore.etcd.testing.Requests.put;
@@ -57,6 +61,20 @@ class PutTest {
 
         assertThat(change.getPrevious().getModRevision()).isEqualTo(2);
     }
+
+@Test
+void binaryKeysAndEmptyValuesCountTheirVersions() throws Exception {
+for (Map.Entry<byte[], byte[]> entry : TestData.entries().entrySet()) {
+ByteString key = ByteString.copyFrom(entry.getKey());
+PutRequest.Builder put = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(entry.getValue()));
+
+replica.apply(put, put);
+
+KeyVersion head = replica.read(Budget.UNLIMITED, keys -> keys.head(key));
+assertThat(head.getVersion()).as("version").isEqualTo(2);
+assertThat(head.getCreateRevision()).as("create revision").isEqualTo(head.getModRevision() - 1);
+}
+}
 
     private List<Long> numbersOf(String key) throws IOException {
         KeyVersion head = replica.read(Budget.UNLIMITED, keys -> keys.head(bytes(key)));

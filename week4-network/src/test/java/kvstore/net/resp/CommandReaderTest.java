@@ -1,5 +1,6 @@
 package kvstore.net.resp;
 
+import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -211,6 +212,15 @@ class CommandReaderTest {
 
         assertThat(client.commands).containsExactlyElementsOf(expected);
     }
+
+@Test
+void wordsMayContainAnyBytes() {
+List<String> words = TestData.values().stream().map(value -> new String(value, ISO_8859_1)).toList();
+
+words.forEach(word -> client.sends("*1\r\n$" + word.length() + "\r\n" + word + "\r\n"));
+
+assertThat(client.commands).containsExactlyElementsOf(words);
+}
 
     private static String randomWord(Random random) {
         String alphabet = "\r\n$*1a\0\u00ff";

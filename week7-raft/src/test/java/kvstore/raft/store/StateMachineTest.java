@@ -1,5 +1,8 @@
 package kvstore.raft.store;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -89,4 +92,17 @@ class StateMachineTest {
 
         assertThatThrownBy(() -> machine.apply(entry)).isInstanceOf(IOException.class);
     }
+
+@ParameterizedTest
+@MethodSource("kvstore.repeat.TestData#largeOffsets")
+void snapshotRestoresBinaryEntriesAndLargeIndexes(long index) throws IOException {
+WriteBatch batch = new WriteBatch();
+TestData.entries().forEach(batch::put);
+machine.apply(new Entry(index, 1, new Command(new Request("c1", index), StateMachine.change(batch)), null));
+StateMachine other = new StateMachine(open(), rule -> {});
+
+other.restore(machine.snapshot());
+
+assertThat(other.snapshot()).isEqualTo(machine.snapshot());
+}
 }

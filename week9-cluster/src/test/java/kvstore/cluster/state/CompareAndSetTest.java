@@ -1,5 +1,9 @@
 package kvstore.cluster.state;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import com.google.protobuf.ByteString;
+import kvstore.repeat.TestData;
 import static kvstore.cluster.state.TestStore.absent;
 import static kvstore.cluster.state.TestStore.bytes;
 import static kvstore.cluster.state.TestStore.change;
@@ -159,6 +163,19 @@ class CompareAndSetTest {
                 .as("the revision after a put and its expiry; stored() must return expired keys, or none is removed")
                 .isEqualTo(2);
     }
+
+@ParameterizedTest
+@MethodSource("kvstore.repeat.TestData#collisions")
+void conditionDistinguishesSimilarKeys(TestData.Collision keys) throws IOException {
+assertThat(kinds(0, putIfAbsent(keys.first()), putIfAbsent(keys.second()))).containsExactly(Kind.DONE, Kind.DONE);
+assertThat(kinds(0, putIfAbsent(keys.first()), putIfAbsent(keys.second()))).containsExactly(Kind.REFUSED, Kind.REFUSED);
+}
+
+/** Returns a conditional put of an empty value. */
+private static Write putIfAbsent(byte[] key) {
+ByteString bytes = ByteString.copyFrom(key);
+return given(TestStore.write(TestStore.change("", "").setKey(bytes)), TestStore.absent("").setKey(bytes));
+}
 
     private List<Kind> kinds(long clockMillis, Write... writes) throws IOException {
         return store.at(clockMillis, writes).outcomes().stream()

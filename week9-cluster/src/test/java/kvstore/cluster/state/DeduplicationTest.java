@@ -1,5 +1,7 @@
 package kvstore.cluster.state;
 
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static kvstore.cluster.state.TestStore.absent;
 import static kvstore.cluster.state.TestStore.delete;
 import static kvstore.cluster.state.TestStore.given;
@@ -182,6 +184,14 @@ class DeduplicationTest {
                 .as("a retry after a restart; only the session's outcomes are stored with the data")
                 .isEqualTo(Outcome.done(1));
     }
+
+@ParameterizedTest
+@MethodSource("kvstore.repeat.TestData#largeOffsets")
+void retryWithALargeRequestNumberIsRecognized(long number) throws IOException {
+store.at(0, request(number, put("a", "old")), put("a", "new"));
+
+assertThat(store.once(0, request(number, put("a", "old")))).isEqualTo(Outcome.done(1));
+}
 
     private Write request(long number, Write write) {
         return numbered(client, number, write);

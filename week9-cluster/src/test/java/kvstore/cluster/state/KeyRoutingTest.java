@@ -1,5 +1,6 @@
 package kvstore.cluster.state;
 
+import kvstore.repeat.TestData;
 import static kvstore.cluster.state.TestStore.absent;
 import static kvstore.cluster.state.TestStore.bytes;
 import static kvstore.cluster.state.TestStore.change;
@@ -87,6 +88,11 @@ class KeyRoutingTest {
 
         assertThat(map.groupOf(KEY)).as("the shard of slot %d", SLOT).isEqualTo(first);
     }
+
+@Test
+void binaryKeyBelongsToTheRangeOfItsSlot() {
+assertThat(TestData.keys()).map(ByteString::copyFrom).allMatch(key -> new SlotRange(Slots.of(key), 1).has(key));
+}
 
     private static PlacedGroup shard(int from, int to) {
         return PlacedGroup.newBuilder().setFirstSlot(from).setSlots(to - from).build();
