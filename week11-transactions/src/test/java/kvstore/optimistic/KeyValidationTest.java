@@ -1,21 +1,21 @@
 package kvstore.optimistic;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.List;
-import kvstore.repeat.TestData;
 import static kvstore.optimistic.Stores.bytes;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import kvstore.ConflictException;
 import kvstore.KeyValueStore;
 import kvstore.Snapshot;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Validation of single keys. */
 class KeyValidationTest {
@@ -82,16 +82,18 @@ class KeyValidationTest {
         assertThatCode(() -> check("a")).doesNotThrowAnyException();
     }
 
-@ParameterizedTest
-@MethodSource("kvstore.repeat.TestData#collisions")
-void updateToASimilarValueConflicts(TestData.Collision values) throws IOException {
-store.put(bytes("a"), values.first());
-try (Snapshot before = store.snapshot()) {
-store.put(bytes("a"), values.second());
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#collisions")
+    void updateToASimilarValueConflicts(TestData.Collision values) throws IOException {
+        store.put(bytes("a"), values.first());
+        try (Snapshot before = store.snapshot()) {
+            store.put(bytes("a"), values.second());
 
-assertThatThrownBy(() -> new Validator(before, store).checkKeys(List.of(bytes("a"))), "the values %s", values).isInstanceOf(ConflictException.class);
-}
-}
+            assertThatThrownBy(
+                            () -> new Validator(before, store).checkKeys(List.of(bytes("a"))), "the values %s", values)
+                    .isInstanceOf(ConflictException.class);
+        }
+    }
 
     private void check(String... keys) throws IOException {
         new Validator(snapshot, store)

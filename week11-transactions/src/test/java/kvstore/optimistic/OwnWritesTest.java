@@ -1,16 +1,16 @@
 package kvstore.optimistic;
 
-import java.util.Map;
-import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static kvstore.optimistic.Stores.bytes;
 import static kvstore.optimistic.Stores.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Map;
 import java.util.Objects;
 import kvstore.KeyValueStore;
 import kvstore.StoreTransaction;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -102,12 +102,12 @@ class OwnWritesTest {
         assertThat(get(transaction, "a")).isEqualTo("2");
     }
 
-@Test
-void binaryAndEmptyValuesAreReadBack() throws IOException {
-for (Map.Entry<byte[], byte[]> entry : TestData.entries().entrySet()) {
-transaction.put(entry.getKey(), entry.getValue());
+    @Test
+    void binaryAndEmptyValuesAreReadBack() throws IOException {
+        for (Map.Entry<byte[], byte[]> entry : TestData.entries().entrySet()) {
+            transaction.put(entry.getKey(), entry.getValue());
 
-assertThat(transaction.get(entry.getKey())).isEqualTo(entry.getValue());
-}
-}
+            assertThat(transaction.get(entry.getKey())).isEqualTo(entry.getValue());
+        }
+    }
 }

@@ -1,9 +1,5 @@
 package kvstore.optimistic;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import kvstore.WriteBatch;
-import kvstore.repeat.TestData;
 import static kvstore.optimistic.Stores.bytes;
 import static kvstore.optimistic.Stores.range;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -15,9 +11,13 @@ import kvstore.ConflictException;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Snapshot;
+import kvstore.WriteBatch;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Validation of scanned ranges. */
 class RangeValidationTest {
@@ -99,27 +99,35 @@ class RangeValidationTest {
                 .hasMessageContaining(range("x", "z").describe());
     }
 
-@ParameterizedTest
-@MethodSource("kvstore.repeat.TestData#collisions")
-void updateToASimilarValueConflicts(TestData.Collision values) throws IOException {
-store.put(bytes("a"), values.first());
-try (Snapshot before = store.snapshot()) {
-store.put(bytes("a"), values.second());
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#collisions")
+    void updateToASimilarValueConflicts(TestData.Collision values) throws IOException {
+        store.put(bytes("a"), values.first());
+        try (Snapshot before = store.snapshot()) {
+            store.put(bytes("a"), values.second());
 
-assertThatThrownBy(() -> new Validator(before, store).checkRanges(List.of(KeyRange.all())), "the values %s", values).isInstanceOf(ConflictException.class);
-}
-}
+            assertThatThrownBy(
+                            () -> new Validator(before, store).checkRanges(List.of(KeyRange.all())),
+                            "the values %s",
+                            values)
+                    .isInstanceOf(ConflictException.class);
+        }
+    }
 
-@ParameterizedTest
-@MethodSource("kvstore.repeat.TestData#collisions")
-void replacementByASimilarKeyConflicts(TestData.Collision keys) throws IOException {
-store.put(keys.first(), bytes("1"));
-try (Snapshot before = store.snapshot()) {
-store.write(new WriteBatch().delete(keys.first()).put(keys.second(), bytes("1")));
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#collisions")
+    void replacementByASimilarKeyConflicts(TestData.Collision keys) throws IOException {
+        store.put(keys.first(), bytes("1"));
+        try (Snapshot before = store.snapshot()) {
+            store.write(new WriteBatch().delete(keys.first()).put(keys.second(), bytes("1")));
 
-assertThatThrownBy(() -> new Validator(before, store).checkRanges(List.of(KeyRange.all())), "the keys %s", keys).isInstanceOf(ConflictException.class);
-}
-}
+            assertThatThrownBy(
+                            () -> new Validator(before, store).checkRanges(List.of(KeyRange.all())),
+                            "the keys %s",
+                            keys)
+                    .isInstanceOf(ConflictException.class);
+        }
+    }
 
     private void check(KeyRange... ranges) throws IOException {
         new Validator(snapshot, store).checkRanges(List.of(ranges));

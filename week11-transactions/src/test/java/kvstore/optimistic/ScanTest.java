@@ -1,8 +1,5 @@
 package kvstore.optimistic;
 
-import java.util.NavigableMap;
-import java.util.Map;
-import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static kvstore.optimistic.Stores.bytes;
 import static kvstore.optimistic.Stores.entries;
@@ -10,8 +7,11 @@ import static kvstore.optimistic.Stores.range;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Map;
+import java.util.NavigableMap;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,15 +85,16 @@ class ScanTest {
         assertThat(entries(transaction.scan(KeyRange.all()))).containsExactly("a=1", "f=6");
     }
 
-@Test
-void binaryKeysAndEmptyValuesAreScanned() throws IOException {
-NavigableMap<byte[], byte[]> written = TestData.entries();
-for (Map.Entry<byte[], byte[]> entry : written.entrySet()) {
-transaction.put(entry.getKey(), entry.getValue());
-}
-byte[] from = bytes("g"); // after the stored keys
+    @Test
+    void binaryKeysAndEmptyValuesAreScanned() throws IOException {
+        NavigableMap<byte[], byte[]> written = TestData.entries();
+        for (Map.Entry<byte[], byte[]> entry : written.entrySet()) {
+            transaction.put(entry.getKey(), entry.getValue());
+        }
+        byte[] from = bytes("g"); // after the stored keys
 
-assertThat(EntriesCursor.load(transaction, KeyRange.all()).values()).containsAll(written.values());
-assertThat(EntriesCursor.load(transaction, KeyRange.of(from, null)).keySet()).containsExactlyElementsOf(written.tailMap(from).keySet());
-}
+        assertThat(EntriesCursor.load(transaction, KeyRange.all()).values()).containsAll(written.values());
+        assertThat(EntriesCursor.load(transaction, KeyRange.of(from, null)).keySet())
+                .containsExactlyElementsOf(written.tailMap(from).keySet());
+    }
 }

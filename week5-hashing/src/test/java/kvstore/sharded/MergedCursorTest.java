@@ -1,7 +1,5 @@
 package kvstore.sharded;
 
-import java.util.NavigableMap;
-import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -11,11 +9,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -86,20 +86,22 @@ class MergedCursorTest {
                 .hasMessage("the scan has failed; restart it: the connection was lost");
     }
 
-@Test
-void binaryKeysAreMergedInUnsignedOrder() throws IOException {
-NavigableMap<byte[], byte[]> entries = TestData.entries();
-for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
-servers.at(RECORD.serverOf(entry.getKey()).name()).store().put(entry.getKey(), entry.getValue());
-}
+    @Test
+    void binaryKeysAreMergedInUnsignedOrder() throws IOException {
+        NavigableMap<byte[], byte[]> entries = TestData.entries();
+        for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
+            servers.at(RECORD.serverOf(entry.getKey()).name()).store().put(entry.getKey(), entry.getValue());
+        }
 
-List<byte[]> found = new ArrayList<>();
-try (Cursor cursor = ShardedScan.of(new Shards.Opened<>(RECORD, cursors(false)), false, slot -> true)) {
-while (cursor.next()) { found.add(cursor.key()); }
-}
+        List<byte[]> found = new ArrayList<>();
+        try (Cursor cursor = ShardedScan.of(new Shards.Opened<>(RECORD, cursors(false)), false, slot -> true)) {
+            while (cursor.next()) {
+                found.add(cursor.key());
+            }
+        }
 
-assertThat(found).containsExactlyElementsOf(entries.keySet());
-}
+        assertThat(found).containsExactlyElementsOf(entries.keySet());
+    }
 
     private static final class BrokenCursor implements Cursor {
         @Override

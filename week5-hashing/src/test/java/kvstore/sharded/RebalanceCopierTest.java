@@ -1,7 +1,5 @@
 package kvstore.sharded;
 
-import java.util.Map;
-import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,12 +8,14 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.WriteBatch;
+import kvstore.repeat.TestData;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -274,35 +274,35 @@ class RebalanceCopierTest {
         }
     }
 
-@Test
-void binaryKeysAndValuesAreCopiedUnchanged() throws IOException {
-Map<byte[], byte[]> entries = TestData.entries();
-entries.keySet().removeIf(key -> !COPYING.moves(ServerList.slotOf(key)));
-give(COPYING);
-for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
-write(new WriteBatch().put(entry.getKey(), entry.getValue()));
-}
-ListRecord next = COPYING.nextRound();
-give(next);
+    @Test
+    void binaryKeysAndValuesAreCopiedUnchanged() throws IOException {
+        Map<byte[], byte[]> entries = TestData.entries();
+        entries.keySet().removeIf(key -> !COPYING.moves(ServerList.slotOf(key)));
+        give(COPYING);
+        for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
+            write(new WriteBatch().put(entry.getKey(), entry.getValue()));
+        }
+        ListRecord next = COPYING.nextRound();
+        give(next);
 
-copyChanged(next, () -> {});
+        copyChanged(next, () -> {});
 
-for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
-assertThat(servers.at("c").store().get(entry.getKey())).isEqualTo(entry.getValue());
-}
-}
+        for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
+            assertThat(servers.at("c").store().get(entry.getKey())).isEqualTo(entry.getValue());
+        }
+    }
 
-@Test
-void binaryKeysAndEmptyValuesAreKeptAndNoted() {
-TestData.entries().forEach((key, value) -> {
-WriteBatch batch = new WriteBatch().put(key, value);
+    @Test
+    void binaryKeysAndEmptyValuesAreKeptAndNoted() {
+        TestData.entries().forEach((key, value) -> {
+            WriteBatch batch = new WriteBatch().put(key, value);
 
-WriteBatch noted = RebalanceCopier.noting(batch, COPYING);
+            WriteBatch noted = RebalanceCopier.noting(batch, COPYING);
 
-assertThat(changes(noted)).isEqualTo(changes(batch));
-assertThat(Batches.keys(noted)).contains(key).hasSize(COPYING.moves(ServerList.slotOf(key)) ? 2 : 1);
-});
-}
+            assertThat(changes(noted)).isEqualTo(changes(batch));
+            assertThat(Batches.keys(noted)).contains(key).hasSize(COPYING.moves(ServerList.slotOf(key)) ? 2 : 1);
+        });
+    }
 
     private boolean isKilledAfter(int steps, ListRecord record) throws IOException {
         int[] left = {steps};

@@ -1,7 +1,5 @@
 package kvstore.replication;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -11,6 +9,8 @@ import kvstore.replication.v1.FetchRequest;
 import kvstore.replication.v1.Refusal;
 import kvstore.replication.v1.Refusal.Reason;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests which standbys a primary accepts. The primary has 170 operations and was promoted after the 150th. */
 class DivergenceCheckTest {
@@ -55,11 +55,11 @@ class DivergenceCheckTest {
                 .contains(Reason.OLD_FORMAT);
     }
 
-@ParameterizedTest
-@MethodSource("kvstore.repeat.TestData#largeOffsets")
-void standbyThatIsFarAheadHasDiverged(long after) {
-assertThat(reason(copy(11, 1, after))).contains(Reason.DIVERGED);
-}
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#largeOffsets")
+    void standbyThatIsFarAheadHasDiverged(long after) {
+        assertThat(reason(copy(11, 1, after))).contains(Reason.DIVERGED);
+    }
 
     private static FetchRequest copy(long timeline, int epoch, long after) {
         return FetchRequest.newBuilder()

@@ -1,15 +1,15 @@
 package kvstore.replication;
 
-import java.util.Arrays;
-import kvstore.repeat.TestData;
 import static kvstore.replication.Machine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.Arrays;
 import kvstore.Cursor;
 import kvstore.ForwardingStore;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.Test;
 
 /** Tests where an interrupted initial copy resumes. */
@@ -57,16 +57,16 @@ class InitialCopyTest {
         }
     }
 
-@Test
-void copyResumesRightAfterABinaryKey() throws IOException {
-try (KeyValueStore copy = new Machine().open()) {
-for (byte[] key : TestData.entries().keySet()) {
-copy.put(key, new byte[0]);
+    @Test
+    void copyResumesRightAfterABinaryKey() throws IOException {
+        try (KeyValueStore copy = new Machine().open()) {
+            for (byte[] key : TestData.entries().keySet()) {
+                copy.put(key, new byte[0]);
 
-assertThat(InitialCopy.rest(copy).from()).isEqualTo(Arrays.copyOf(key, key.length + 1));
-}
-}
-}
+                assertThat(InitialCopy.rest(copy).from()).isEqualTo(Arrays.copyOf(key, key.length + 1));
+            }
+        }
+    }
 
     private static final class ReadFromItsEnd extends ForwardingStore {
         ReadFromItsEnd(KeyValueStore store) {

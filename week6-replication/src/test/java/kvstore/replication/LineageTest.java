@@ -1,12 +1,12 @@
 package kvstore.replication;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import kvstore.replication.Lineage.Timeline;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests a store's history of primaries, and which operations belong to which timeline. */
 class LineageTest {
@@ -66,12 +66,12 @@ class LineageTest {
         assertThat(Lineage.of(lineage.toMessage())).isEqualTo(lineage);
     }
 
-@ParameterizedTest
-@MethodSource("kvstore.repeat.TestData#largeOffsets")
-void timelineMayBeginAtALargeOperationNumber(long after) {
-Timeline late = new Timeline(13, 2, after);
-Lineage history = new Lineage(7, List.of(FIRST, late));
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#largeOffsets")
+    void timelineMayBeginAtALargeOperationNumber(long after) {
+        Timeline late = new Timeline(13, 2, after);
+        Lineage history = new Lineage(7, List.of(FIRST, late));
 
-assertThat(List.of(1L, after, after + 1)).map(history::of).containsExactly(FIRST, FIRST, late);
-}
+        assertThat(List.of(1L, after, after + 1)).map(history::of).containsExactly(FIRST, FIRST, late);
+    }
 }

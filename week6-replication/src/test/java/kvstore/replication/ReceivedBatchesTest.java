@@ -1,9 +1,5 @@
 package kvstore.replication;
 
-import kvstore.repeat.Ungraded;
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import kvstore.repeat.TestData;
 import static kvstore.replication.Machine.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -13,8 +9,12 @@ import java.io.IOException;
 import java.util.List;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
+import kvstore.repeat.TestData;
+import kvstore.repeat.Ungraded;
 import kvstore.replication.v1.Batch;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the write batches in a primary's response. */
 class ReceivedBatchesTest {
@@ -33,28 +33,31 @@ class ReceivedBatchesTest {
     @Test
     void missingOperationsAreNoticed() {
         assertThatThrownBy(() -> ReceivedBatches.of(List.of(message(9, TWO)), 8))
-                .isInstanceOf(IOException.class).satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining("operation 9 instead of 8")));
+                .isInstanceOf(IOException.class)
+                .satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining("operation 9 instead of 8")));
         assertThatThrownBy(() -> ReceivedBatches.of(List.of(message(8, TWO), message(11, ONE)), 8))
-                .isInstanceOf(IOException.class).satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining("operation 11 instead of 10")));
+                .isInstanceOf(IOException.class)
+                .satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining("operation 11 instead of 10")));
     }
 
     @Test
     void duplicateOperationsAreDetected() {
         assertThatThrownBy(() -> ReceivedBatches.of(List.of(message(7, TWO)), 8))
-                .isInstanceOf(IOException.class).satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining("operation 7 instead of 8")));
+                .isInstanceOf(IOException.class)
+                .satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining("operation 7 instead of 8")));
     }
 
-@ParameterizedTest
-@MethodSource("kvstore.repeat.TestData#largeOffsets")
-void binaryBatchesWithLargeOperationNumbersAreKept(long first) throws IOException {
-WriteBatch batch = new WriteBatch();
-TestData.entries().forEach(batch::put);
-Batch sent = message(first, batch);
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#largeOffsets")
+    void binaryBatchesWithLargeOperationNumbersAreKept(long first) throws IOException {
+        WriteBatch batch = new WriteBatch();
+        TestData.entries().forEach(batch::put);
+        Batch sent = message(first, batch);
 
-ReceivedBatches received = ReceivedBatches.of(List.of(sent, message(first + batch.size(), ONE)), first);
+        ReceivedBatches received = ReceivedBatches.of(List.of(sent, message(first + batch.size(), ONE)), first);
 
-assertThat(message(first, received.each().get(0))).isEqualTo(sent);
-}
+        assertThat(message(first, received.each().get(0))).isEqualTo(sent);
+    }
 
     private static Batch message(long first, WriteBatch batch) {
         return Batch.newBuilder()

@@ -1,6 +1,5 @@
 package kvstore.replication;
 
-import kvstore.repeat.Ungraded;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -19,6 +18,7 @@ import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.repeat.Setting;
+import kvstore.repeat.Ungraded;
 import kvstore.replication.v1.Batch;
 import kvstore.replication.v1.FetchRequest;
 import kvstore.replication.v1.Refusal;
@@ -186,7 +186,8 @@ class ReplicationModelTest {
             if (messages.size() > 1) {
                 messages.remove(random.nextInt(messages.size() - 1));
                 assertThatThrownBy(() -> ReceivedBatches.of(messages, first), "a batch is missing")
-                        .isInstanceOf(IOException.class).satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining(" instead of ")));
+                        .isInstanceOf(IOException.class)
+                        .satisfies(e -> Ungraded.check(() -> assertThat(e).hasMessageContaining(" instead of ")));
             }
         }
     }

@@ -29,6 +29,7 @@ import org.junit.platform.engine.discovery.ClassSelector;
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.PostDiscoveryFilter;
+import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -44,6 +45,9 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * far.
  */
 final class LoadedTests {
+    /** The system property that excludes long tests. */
+    static final String QUICK = "kvstore.learn.quick";
+
     private static final long LIMIT_SECONDS = 300;
 
     private LoadedTests() {}
@@ -103,11 +107,13 @@ final class LoadedTests {
                 .filter(source -> source instanceof MethodSource)
                 .map(source -> tests.contains(name(source)))
                 .orElse(true));
+        PostDiscoveryFilter tier =
+                Boolean.getBoolean(QUICK) ? TagFilter.excludeTags("long") : descriptor -> FilterResult.includedIf(true);
         LauncherFactory.create()
                 .execute(
                         LauncherDiscoveryRequestBuilder.request()
                                 .selectors(selectors)
-                                .filters(askedFor)
+                                .filters(askedFor, tier)
                                 .build(),
                         new TestExecutionListener() {
                             @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.fail;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,8 +30,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * method of the week's final test runs with all other tasks solved. The named tests must pass with the reference
  * solution. In week 1 all of the task's tests must; those of later weeks take minutes, and some need a dedicated JVM.
  *
- * <p>An alternative solution must pass the tests of its task and the final test, and from week 4 on also the tests of
- * all later tasks.
+ * <p>An alternative solution must pass the tests of its task, the final test, and the tests of later tasks: in weeks 1
+ * to 3 of those in the same file, and afterwards of all.
  *
  * <p>Weeks 1 to 3 have hundreds of wrong solutions. Except in a soak run, only a sample of their tasks is checked
  * completely; for each other task, only the last wrong solution is.
@@ -132,7 +133,8 @@ class WrongBodiesTest {
             List<Path> classes = harness.with(alternative, task, Stage.COMPLETE);
             List<String> tests = exercises.tasks().stream()
                     .dropWhile(earlier -> !earlier.equals(task))
-                    .limit(exercises.week().engine().isPresent() ? 1 : Long.MAX_VALUE)
+                    .filter(each -> exercises.week().engine().isEmpty()
+                            || !Collections.disjoint(exercises.files(each), exercises.files(task)))
                     .flatMap(each -> each.tests().stream())
                     .toList();
             Set<String> red = new TreeSet<>(harness.red(classes, tests));

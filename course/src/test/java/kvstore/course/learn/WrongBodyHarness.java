@@ -24,6 +24,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import kvstore.programs.ShortLivedJvm;
+import kvstore.repeat.Ungraded;
 
 /**
  * Builds and tests versions of a module in which one task has another solution. Only the changed files are compiled;
@@ -59,6 +60,7 @@ final class WrongBodyHarness implements Closeable {
         tests = new ProcessBuilder(ShortLivedJvm.command(
                         "-ea",
                         "-Xmx768m",
+                        "-D" + Ungraded.GRADING + "=true",
                         "-cp",
                         joined(Stream.concat(libraries.stream().filter(path -> !isOurs(path)), Stream.of(own))
                                 .toList()),
@@ -85,16 +87,23 @@ final class WrongBodyHarness implements Closeable {
         List<Task> later = exercises
                 .tasks()
                 .subList(exercises.tasks().indexOf(task) + 1, exercises.tasks().size());
-        Set<String> open = later.stream().map(Task::name).collect(Collectors.toSet());
+        return withStubs(later.stream().map(Task::name).collect(Collectors.toSet()));
+    }
+
+    /** Compiles the stage in which the named tasks are unsolved. */
+    Stage withStubs(Set<String> open) throws IOException {
         Path place = directory.resolve("version" + versions++);
         List<Path> sources = new ArrayList<>();
-        for (String file : later.stream()
+        for (String file : open.stream()
+                .map(exercises::named)
                 .flatMap(each -> exercises.files(each).stream())
                 .distinct()
                 .toList()) {
             sources.add(written(place, file, exercises.text(file, open)));
         }
-        return sources.isEmpty() ? Stage.COMPLETE : new Stage(open, List.of(compiled(task.name(), place, sources)));
+        return sources.isEmpty()
+                ? Stage.COMPLETE
+                : new Stage(Set.copyOf(open), List.of(compiled("the module without " + open, place, sources)));
     }
 
     /** Compiles a stage with another solution of {@code task}. Returns the class directories in search order. */
@@ -145,6 +154,11 @@ final class WrongBodyHarness implements Closeable {
      */
     Set<String> red(List<Path> classes, Collection<String> wanted) throws IOException {
         return red(classes, wanted, List.of());
+    }
+
+    /** Like {@link #red(List, Collection)}, but omits long tests. */
+    Set<String> redInQuickTests(List<Path> classes, Collection<String> wanted) throws IOException {
+        return red(classes, wanted, List.of(LoadedTests.QUICK + "=true"));
     }
 
     /** Runs some methods of the week's final test, and returns those that fail. */

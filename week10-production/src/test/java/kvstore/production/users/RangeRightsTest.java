@@ -1,6 +1,5 @@
 package kvstore.production.users;
 
-import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.stream.Stream;
 import kvstore.KeyRange;
+import kvstore.repeat.TestData;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -82,18 +82,20 @@ class RangeRightsTest {
         assertRejected(reader("\u00ff"), "a", null, "a");
     }
 
-@Test
-void binaryPrefixAllowsExactlyThePrefixesThatExtendIt() {
-List<byte[]> keys = TestData.keys();
-for (byte[] granted : keys) {
-ByteString prefix = ByteString.copyFrom(granted);
-Rights rights = new Rights("user", List.of(prefix), List.of(), false);
-for (byte[] scanned : keys) {
-KeyRange range = KeyRange.prefix(scanned);
-assertThat(rights.mayRead(range)).as(() -> "a scan of " + range.describe() + "; the user " + rights.describe()).isEqualTo(ByteString.copyFrom(scanned).startsWith(prefix));
-}
-}
-}
+    @Test
+    void binaryPrefixAllowsExactlyThePrefixesThatExtendIt() {
+        List<byte[]> keys = TestData.keys();
+        for (byte[] granted : keys) {
+            ByteString prefix = ByteString.copyFrom(granted);
+            Rights rights = new Rights("user", List.of(prefix), List.of(), false);
+            for (byte[] scanned : keys) {
+                KeyRange range = KeyRange.prefix(scanned);
+                assertThat(rights.mayRead(range))
+                        .as(() -> "a scan of " + range.describe() + "; the user " + rights.describe())
+                        .isEqualTo(ByteString.copyFrom(scanned).startsWith(prefix));
+            }
+        }
+    }
 
     private static void assertAllowed(Rights rights, @Nullable String from, @Nullable String to, String reason) {
         assertThat(rights.mayRead(range(from, to)))

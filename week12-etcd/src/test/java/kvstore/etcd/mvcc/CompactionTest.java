@@ -1,9 +1,5 @@
 package kvstore.etcd.mvcc;
 
-import kvstore.etcd.v3.PutRequest;
-import com.google.protobuf.ByteString;
-import java.util.Map;
-import kvstore.repeat.TestData;
 import static kvstore.etcd.testing.Requests.all;
 import static kvstore.etcd.testing.Requests.compact;
 import static kvstore.etcd.testing.Requests.delete;
@@ -14,9 +10,13 @@ import static kvstore.etcd.testing.Requests.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
+import java.util.Map;
 import java.util.stream.IntStream;
 import kvstore.etcd.testing.LocalReplica;
+import kvstore.etcd.v3.PutRequest;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -94,17 +94,21 @@ class CompactionTest {
         assertThat(replica.records()).hasSize(3);
     }
 
-@Test
-void binaryKeysAndEmptyValuesAreKept() throws Exception {
-Map<byte[], byte[]> entries = TestData.entries();
-for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
-replica.apply(PutRequest.newBuilder().setKey(ByteString.copyFrom(entry.getKey())).setValue(ByteString.copyFrom(entry.getValue())));
-}
-replica.apply(put("last", "1"), delete("last"));
-replica.apply(compact(replica.revision()));
+    @Test
+    void binaryKeysAndEmptyValuesAreKept() throws Exception {
+        Map<byte[], byte[]> entries = TestData.entries();
+        for (Map.Entry<byte[], byte[]> entry : entries.entrySet()) {
+            replica.apply(PutRequest.newBuilder()
+                    .setKey(ByteString.copyFrom(entry.getKey()))
+                    .setValue(ByteString.copyFrom(entry.getValue())));
+        }
+        replica.apply(put("last", "1"), delete("last"));
+        replica.apply(compact(replica.revision()));
 
-replica.collectGarbage();
+        replica.collectGarbage();
 
-assertThat(replica.range(all()).getKvsList()).map(pair -> pair.getValue().toByteArray()).containsExactlyElementsOf(entries.values());
-}
+        assertThat(replica.range(all()).getKvsList())
+                .map(pair -> pair.getValue().toByteArray())
+                .containsExactlyElementsOf(entries.values());
+    }
 }

@@ -1,8 +1,5 @@
 package kvstore.etcd.mvcc;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import kvstore.repeat.TestData;
 import static kvstore.etcd.testing.Requests.bytes;
 import static kvstore.etcd.testing.Requests.compare;
 import static kvstore.etcd.testing.Requests.put;
@@ -13,8 +10,11 @@ import java.io.IOException;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.v3.Compare;
 import kvstore.etcd.v3.Compare.CompareTarget;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The comparisons of transactions. */
 class ComparisonTest {
@@ -52,15 +52,16 @@ class ComparisonTest {
         assertThat(holds(compare("p/", CompareTarget.VERSION).setVersion(1))).isTrue();
     }
 
-@ParameterizedTest
-@MethodSource("kvstore.repeat.TestData#collisions")
-void similarValuesAreNotEqual(TestData.Collision values) throws Exception {
-replica.apply(put("a", "").setValue(ByteString.copyFrom(values.first())));
-Compare.Builder compare = compare("a", CompareTarget.VALUE);
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#collisions")
+    void similarValuesAreNotEqual(TestData.Collision values) throws Exception {
+        replica.apply(put("a", "").setValue(ByteString.copyFrom(values.first())));
+        Compare.Builder compare = compare("a", CompareTarget.VALUE);
 
-assertThat(holds(compare.setValue(ByteString.copyFrom(values.first())))).isTrue();
-assertThat(holds(compare.setValue(ByteString.copyFrom(values.second())))).isFalse();
-}
+        assertThat(holds(compare.setValue(ByteString.copyFrom(values.first())))).isTrue();
+        assertThat(holds(compare.setValue(ByteString.copyFrom(values.second()))))
+                .isFalse();
+    }
 
     private boolean holds(Compare.Builder compare) throws IOException {
         return replica.read(Budget.UNLIMITED, keys -> Comparison.holds(keys, compare.build()));

@@ -1,15 +1,15 @@
 package kvstore.etcd.mvcc;
 
-import kvstore.etcd.v3.Event;
-import com.google.protobuf.ByteString;
-import kvstore.repeat.TestData;
 import static kvstore.etcd.testing.Requests.delete;
 import static kvstore.etcd.testing.Requests.describe;
 import static kvstore.etcd.testing.Requests.put;
 import static kvstore.etcd.testing.Requests.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import kvstore.etcd.testing.LocalReplica;
+import kvstore.etcd.v3.Event;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -59,12 +59,15 @@ class HistoryTest {
         assertThat(page.through()).isEqualTo(2);
     }
 
-@Test
-void binaryAndEmptyValuesArePutEvents() throws Exception {
-for (byte[] value : TestData.values()) {
-replica.apply(put("a", "").setValue(ByteString.copyFrom(value)));
-}
+    @Test
+    void binaryAndEmptyValuesArePutEvents() throws Exception {
+        for (byte[] value : TestData.values()) {
+            replica.apply(put("a", "").setValue(ByteString.copyFrom(value)));
+        }
 
-assertThat(replica.events(2)).allMatch(event -> event.getType() == Event.EventType.PUT).map(event -> event.getKv().getValue().toByteArray()).containsExactlyElementsOf(TestData.values());
-}
+        assertThat(replica.events(2))
+                .allMatch(event -> event.getType() == Event.EventType.PUT)
+                .map(event -> event.getKv().getValue().toByteArray())
+                .containsExactlyElementsOf(TestData.values());
+    }
 }

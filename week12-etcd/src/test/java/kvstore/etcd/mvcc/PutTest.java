@@ -1,20 +1,20 @@
 package kvstore.etcd.mvcc;
 
-import kvstore.etcd.v3.PutRequest;
-import com.google.protobuf.ByteString;
-import java.util.Map;
-import kvstore.repeat.TestData;
 import static kvstore.etcd.testing.Requests.bytes;
 import static kvstore.etcd.testing.Requests.delete;
 import static kvstore.etcd.testing.Requests.put;
 import static kvstore.etcd.testing.Requests.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.v1.KeyChange;
 import kvstore.etcd.v1.KeyVersion;
+import kvstore.etcd.v3.PutRequest;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -62,19 +62,20 @@ class PutTest {
         assertThat(change.getPrevious().getModRevision()).isEqualTo(2);
     }
 
-@Test
-void binaryKeysAndEmptyValuesCountTheirVersions() throws Exception {
-for (Map.Entry<byte[], byte[]> entry : TestData.entries().entrySet()) {
-ByteString key = ByteString.copyFrom(entry.getKey());
-PutRequest.Builder put = PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(entry.getValue()));
+    @Test
+    void binaryKeysAndEmptyValuesCountTheirVersions() throws Exception {
+        for (Map.Entry<byte[], byte[]> entry : TestData.entries().entrySet()) {
+            ByteString key = ByteString.copyFrom(entry.getKey());
+            PutRequest.Builder put =
+                    PutRequest.newBuilder().setKey(key).setValue(ByteString.copyFrom(entry.getValue()));
 
-replica.apply(put, put);
+            replica.apply(put, put);
 
-KeyVersion head = replica.read(Budget.UNLIMITED, keys -> keys.head(key));
-assertThat(head.getVersion()).as("version").isEqualTo(2);
-assertThat(head.getCreateRevision()).as("create revision").isEqualTo(head.getModRevision() - 1);
-}
-}
+            KeyVersion head = replica.read(Budget.UNLIMITED, keys -> keys.head(key));
+            assertThat(head.getVersion()).as("version").isEqualTo(2);
+            assertThat(head.getCreateRevision()).as("create revision").isEqualTo(head.getModRevision() - 1);
+        }
+    }
 
     private List<Long> numbersOf(String key) throws IOException {
         KeyVersion head = replica.read(Budget.UNLIMITED, keys -> keys.head(bytes(key)));

@@ -1,8 +1,5 @@
 package kvstore.etcd.mvcc;
 
-import kvstore.etcd.v1.KeyChange;
-import kvstore.etcd.v1.KeyVersion;
-import kvstore.repeat.TestData;
 import static kvstore.etcd.testing.Requests.bytes;
 import static kvstore.etcd.testing.Requests.delete;
 import static kvstore.etcd.testing.Requests.describe;
@@ -14,8 +11,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.etcd.testing.LocalReplica;
+import kvstore.etcd.v1.KeyChange;
+import kvstore.etcd.v1.KeyVersion;
 import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.RangeResponse;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -105,20 +105,28 @@ class RangeTest {
         assertThat(replica.range(get(longest.repeat(4))).getCount()).isZero();
     }
 
-@Test
-void longChainOfVersionsDoesNotOverflowTheStack() throws Exception {
-KeyVersion found = replica.read(Budget.UNLIMITED, keys -> {
-// Builds the chain in memory, because so many log entries would take seconds.
-KeyVersion head = KeyVersion.getDefaultInstance();
-for (int revision = 1; revision <= TestData.LONG_RUN; revision++) {
-KeyVersion next = KeyVersion.newBuilder().setCreateRevision(1).setModRevision(revision).setVersion(revision).build();
-KeyChange change = KeyChange.newBuilder().setKey(bytes("a")).setPrevious(head).setCurrent(next).build();
-keys.records().put(StoredKeys.change(next), change.toByteArray());
-head = next;
-}
-return keys.versionAt(head, 1);
-});
+    @Test
+    void longChainOfVersionsDoesNotOverflowTheStack() throws Exception {
+        KeyVersion found = replica.read(Budget.UNLIMITED, keys -> {
+            // Builds the chain in memory, because so many log entries would take seconds.
+            KeyVersion head = KeyVersion.getDefaultInstance();
+            for (int revision = 1; revision <= TestData.LONG_RUN; revision++) {
+                KeyVersion next = KeyVersion.newBuilder()
+                        .setCreateRevision(1)
+                        .setModRevision(revision)
+                        .setVersion(revision)
+                        .build();
+                KeyChange change = KeyChange.newBuilder()
+                        .setKey(bytes("a"))
+                        .setPrevious(head)
+                        .setCurrent(next)
+                        .build();
+                keys.records().put(StoredKeys.change(next), change.toByteArray());
+                head = next;
+            }
+            return keys.versionAt(head, 1);
+        });
 
-assertThat(found.getModRevision()).isEqualTo(1);
-}
+        assertThat(found.getModRevision()).isEqualTo(1);
+    }
 }

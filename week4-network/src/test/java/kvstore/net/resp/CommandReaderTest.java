@@ -1,6 +1,5 @@
 package kvstore.net.resp;
 
-import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import kvstore.repeat.Setting;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -213,14 +213,16 @@ class CommandReaderTest {
         assertThat(client.commands).containsExactlyElementsOf(expected);
     }
 
-@Test
-void wordsMayContainAnyBytes() {
-List<String> words = TestData.values().stream().map(value -> new String(value, ISO_8859_1)).toList();
+    @Test
+    void wordsMayContainAnyBytes() {
+        List<String> words = TestData.values().stream()
+                .map(value -> new String(value, ISO_8859_1))
+                .toList();
 
-words.forEach(word -> client.sends("*1\r\n$" + word.length() + "\r\n" + word + "\r\n"));
+        words.forEach(word -> client.sends("*1\r\n$" + word.length() + "\r\n" + word + "\r\n"));
 
-assertThat(client.commands).containsExactlyElementsOf(words);
-}
+        assertThat(client.commands).containsExactlyElementsOf(words);
+    }
 
     private static String randomWord(Random random) {
         String alphabet = "\r\n$*1a\0\u00ff";

@@ -1,8 +1,5 @@
 package kvstore.raft.store;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import kvstore.repeat.TestData;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -21,8 +18,11 @@ import kvstore.raft.Command;
 import kvstore.raft.Entry;
 import kvstore.raft.Request;
 import kvstore.raft.Rule;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 class StateMachineTest {
     private final KeyValueStore store = open();
@@ -93,16 +93,16 @@ class StateMachineTest {
         assertThatThrownBy(() -> machine.apply(entry)).isInstanceOf(IOException.class);
     }
 
-@ParameterizedTest
-@MethodSource("kvstore.repeat.TestData#largeOffsets")
-void snapshotRestoresBinaryEntriesAndLargeIndexes(long index) throws IOException {
-WriteBatch batch = new WriteBatch();
-TestData.entries().forEach(batch::put);
-machine.apply(new Entry(index, 1, new Command(new Request("c1", index), StateMachine.change(batch)), null));
-StateMachine other = new StateMachine(open(), rule -> {});
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#largeOffsets")
+    void snapshotRestoresBinaryEntriesAndLargeIndexes(long index) throws IOException {
+        WriteBatch batch = new WriteBatch();
+        TestData.entries().forEach(batch::put);
+        machine.apply(new Entry(index, 1, new Command(new Request("c1", index), StateMachine.change(batch)), null));
+        StateMachine other = new StateMachine(open(), rule -> {});
 
-other.restore(machine.snapshot());
+        other.restore(machine.snapshot());
 
-assertThat(other.snapshot()).isEqualTo(machine.snapshot());
-}
+        assertThat(other.snapshot()).isEqualTo(machine.snapshot());
+    }
 }

@@ -1,9 +1,5 @@
 package kvstore.cluster.state;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import com.google.protobuf.ByteString;
-import kvstore.repeat.TestData;
 import static kvstore.cluster.state.TestStore.absent;
 import static kvstore.cluster.state.TestStore.bytes;
 import static kvstore.cluster.state.TestStore.change;
@@ -15,16 +11,20 @@ import static kvstore.cluster.state.TestStore.version;
 import static kvstore.cluster.state.TestStore.write;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import kvstore.cluster.state.Outcome.Kind;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Write;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The state against which conditions are evaluated, and the outcome of a failed one. Uses no client sessions. */
 class CompareAndSetTest {
@@ -164,18 +164,22 @@ class CompareAndSetTest {
                 .isEqualTo(2);
     }
 
-@ParameterizedTest
-@MethodSource("kvstore.repeat.TestData#collisions")
-void conditionDistinguishesSimilarKeys(TestData.Collision keys) throws IOException {
-assertThat(kinds(0, putIfAbsent(keys.first()), putIfAbsent(keys.second()))).containsExactly(Kind.DONE, Kind.DONE);
-assertThat(kinds(0, putIfAbsent(keys.first()), putIfAbsent(keys.second()))).containsExactly(Kind.REFUSED, Kind.REFUSED);
-}
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#collisions")
+    void conditionDistinguishesSimilarKeys(TestData.Collision keys) throws IOException {
+        assertThat(kinds(0, putIfAbsent(keys.first()), putIfAbsent(keys.second())))
+                .containsExactly(Kind.DONE, Kind.DONE);
+        assertThat(kinds(0, putIfAbsent(keys.first()), putIfAbsent(keys.second())))
+                .containsExactly(Kind.REFUSED, Kind.REFUSED);
+    }
 
-/** Returns a conditional put of an empty value. */
-private static Write putIfAbsent(byte[] key) {
-ByteString bytes = ByteString.copyFrom(key);
-return given(TestStore.write(TestStore.change("", "").setKey(bytes)), TestStore.absent("").setKey(bytes));
-}
+    /** Returns a conditional put of an empty value. */
+    private static Write putIfAbsent(byte[] key) {
+        ByteString bytes = ByteString.copyFrom(key);
+        return given(
+                TestStore.write(TestStore.change("", "").setKey(bytes)),
+                TestStore.absent("").setKey(bytes));
+    }
 
     private List<Kind> kinds(long clockMillis, Write... writes) throws IOException {
         return store.at(clockMillis, writes).outcomes().stream()

@@ -1,7 +1,5 @@
 package kvstore.cluster.state;
 
-import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static kvstore.cluster.state.TestStore.absent;
 import static kvstore.cluster.state.TestStore.delete;
 import static kvstore.cluster.state.TestStore.given;
@@ -19,6 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Retried writes, which reach the log more than once with the same client ID and request number. */
 class DeduplicationTest {
@@ -185,13 +185,13 @@ class DeduplicationTest {
                 .isEqualTo(Outcome.done(1));
     }
 
-@ParameterizedTest
-@MethodSource("kvstore.repeat.TestData#largeOffsets")
-void retryWithALargeRequestNumberIsRecognized(long number) throws IOException {
-store.at(0, request(number, put("a", "old")), put("a", "new"));
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#largeOffsets")
+    void retryWithALargeRequestNumberIsRecognized(long number) throws IOException {
+        store.at(0, request(number, put("a", "old")), put("a", "new"));
 
-assertThat(store.once(0, request(number, put("a", "old")))).isEqualTo(Outcome.done(1));
-}
+        assertThat(store.once(0, request(number, put("a", "old")))).isEqualTo(Outcome.done(1));
+    }
 
     private Write request(long number, Write write) {
         return numbered(client, number, write);

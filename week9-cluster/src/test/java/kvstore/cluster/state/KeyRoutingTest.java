@@ -1,6 +1,5 @@
 package kvstore.cluster.state;
 
-import kvstore.repeat.TestData;
 import static kvstore.cluster.state.TestStore.absent;
 import static kvstore.cluster.state.TestStore.bytes;
 import static kvstore.cluster.state.TestStore.change;
@@ -14,6 +13,7 @@ import java.util.List;
 import kvstore.cluster.divided.SlotMap;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.net.Slots;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.Test;
 
 /** The routing of keys to shards, and each shard's own check of its keys. */
@@ -89,10 +89,10 @@ class KeyRoutingTest {
         assertThat(map.groupOf(KEY)).as("the shard of slot %d", SLOT).isEqualTo(first);
     }
 
-@Test
-void binaryKeyBelongsToTheRangeOfItsSlot() {
-assertThat(TestData.keys()).map(ByteString::copyFrom).allMatch(key -> new SlotRange(Slots.of(key), 1).has(key));
-}
+    @Test
+    void binaryKeyBelongsToTheRangeOfItsSlot() {
+        assertThat(TestData.keys()).map(ByteString::copyFrom).allMatch(key -> new SlotRange(Slots.of(key), 1).has(key));
+    }
 
     private static PlacedGroup shard(int from, int to) {
         return PlacedGroup.newBuilder().setFirstSlot(from).setSlots(to - from).build();
