@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyRangeTest {
     @Test
-    void theFirstBoundIsInTheRangeAndTheSecondIsNot() {
+    void lowerBoundIsInclusiveAndUpperBoundIsExclusive() {
         KeyRange range = KeyRange.of(bytes(2), bytes(4));
 
         assertThat(range.contains(bytes(1, 9))).isFalse();
@@ -20,7 +20,7 @@ class KeyRangeTest {
     }
 
     @Test
-    void bytesAreComparedWithoutSign() {
+    void bytesAreComparedUnsigned() {
         KeyRange range = KeyRange.of(bytes(0x7F), bytes(0xFF));
 
         assertThat(range.contains(bytes(0x80))).isTrue();
@@ -28,7 +28,7 @@ class KeyRangeTest {
     }
 
     @Test
-    void aMissingBoundIsNone() {
+    void missingBoundMeansUnbounded() {
         assertThat(KeyRange.of(null, bytes(2)).contains(bytes(0))).isTrue();
         assertThat(KeyRange.of(bytes(2), null).contains(bytes(255, 255))).isTrue();
         assertThat(KeyRange.of(null, null)).isEqualTo(KeyRange.all());

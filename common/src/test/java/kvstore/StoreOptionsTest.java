@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class StoreOptionsTest {
     @Test
-    void theDefaultsAreThoseOfTheDocumentation() {
+    void defaultsMatchTheDocumentation() {
         StoreOptions options = StoreOptions.defaults();
 
         assertThat(options.durability()).isEqualTo(Durability.SYNC);
@@ -30,7 +30,7 @@ class StoreOptionsTest {
     }
 
     @Test
-    void eachWithChangesOneThingInACopy() {
+    void withMethodsChangeOneOptionInACopy() {
         SimulatedDisk disk = new SimulatedDisk();
         KeyFilter shortKeys = (array, offset, length) -> length < 10;
         StoreOptions options = StoreOptions.defaults()
@@ -53,7 +53,7 @@ class StoreOptionsTest {
 
     @ParameterizedTest
     @ValueSource(longs = {-1, 0, 4095, (1L << 30) + 1, Long.MAX_VALUE})
-    void aMemtableOutOfRangeIsRejected(long bytes) {
+    void memtableSizeOutOfRangeIsRejected(long bytes) {
         assertThatThrownBy(() -> StoreOptions.defaults().withMemtableBytes(bytes))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageEndingWith("memtableBytes=" + bytes);

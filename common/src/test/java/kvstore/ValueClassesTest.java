@@ -25,7 +25,7 @@ class ValueClassesTest {
     }
 
     @Test
-    void statsBeginWithTheTwoMetricsOfTheShell() {
+    void statsBeginWithMemtableSizeAndTableCount() {
         StoreStats stats = StoreStats.of(1024, 2).with("flushes", 3, "flushes");
 
         assertThat(stats.all())
@@ -63,7 +63,7 @@ class ValueClassesTest {
     }
 
     @Test
-    void anUnknownEngineIsRejectedWithTheNamesThereAre() {
+    void unknownEngineErrorListsTheAvailableEngines() {
         assertThatThrownBy(() -> StorageEngine.named("nonsense"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("engine=nonsense");

@@ -13,7 +13,7 @@ class WriteBatchTest {
     private final WriteBatch batch = new WriteBatch();
 
     @Test
-    void operationsAreCountedAndForgotten() {
+    void sizeCountsOperationsUntilCleared() {
         batch.put(new byte[] {1}, new byte[0]).delete(new byte[] {2}).delete(new byte[] {2});
 
         assertThat(batch.size()).isEqualTo(3);
@@ -21,7 +21,7 @@ class WriteBatchTest {
     }
 
     @Test
-    void arraysMayBeReusedAtOnce() {
+    void callerMayReuseItsArraysImmediately() {
         byte[] key = {1};
         byte[] value = {2};
         batch.put(key, value);
@@ -56,7 +56,7 @@ class WriteBatchTest {
 
     @Test
     @LongTest
-    void theWholeBatchHasALimit() {
+    void totalBatchSizeIsLimited() {
         byte[] large = new byte[Limits.MAX_VALUE_BYTES];
         batch.put(new byte[] {1}, large).put(new byte[] {2}, large).put(new byte[] {3}, large);
 

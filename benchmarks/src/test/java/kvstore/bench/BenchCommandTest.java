@@ -95,7 +95,7 @@ class BenchCommandTest {
     }
 
     @Test
-    void aCommandLineIsShownAsItHasToBeTyped() {
+    void commandLineIsShownWithShellQuoting() {
         assertThat(ShellWords.join("run", List.of("--java", "-Xmx1g -Xms1g", "--in", "it's", "")))
                 .isEqualTo("run --java '-Xmx1g -Xms1g' --in 'it'\\''s' ''");
     }

@@ -59,7 +59,7 @@ class LoginFlagsTest {
             [::1],a:1          | [::1]:7401,a:1
             7401               | 7401
             """)
-    void aHostWithoutAPortHasTheUsualOne(String typed, String meant) {
+    void hostWithoutAPortUsesTheDefaultPort(String typed, String meant) {
         assertThat(DefaultPort.addedTo(typed)).isEqualTo(meant);
     }
 

@@ -146,7 +146,7 @@ class ReadAndSaveTest {
     }
 
     @Test
-    void savedSessionHasTheLinesOfFilesThatItRead() throws IOException {
+    void saveIncludesCommandsReadFromFiles() throws IOException {
         Path file = write("in.kv", "PUT a 1\n");
         Path saved = temporary.resolve("saved.kv");
 

@@ -218,7 +218,7 @@ class ServerSecurityTest {
     }
 
     private Path nodeCertificates(String host) throws IOException {
-        return certificates().forNode(List.of(host), CertificateAuthority.USUAL_LIFE);
+        return certificates().forNode(List.of(host), CertificateAuthority.DEFAULT_VALIDITY);
     }
 
     private CertificateDirectories certificates() throws IOException {

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
  */
 final class ReadDescriptors {
     private static final int SHARE_OF_LIMIT = 8;
-    private static final int USUAL_LIMIT = 1024;
+    private static final int DEFAULT_LIMIT = 1024;
     private static final Semaphore FREE = new Semaphore(processLimit() / SHARE_OF_LIMIT);
 
     private ReadDescriptors() {}
@@ -35,9 +35,9 @@ final class ReadDescriptors {
         try {
             Matcher limit = Pattern.compile("Max open files +(\\d{1,9})")
                     .matcher(Files.readString(Path.of("/proc/self/limits")));
-            return limit.find() ? Integer.parseInt(limit.group(1)) : USUAL_LIMIT;
+            return limit.find() ? Integer.parseInt(limit.group(1)) : DEFAULT_LIMIT;
         } catch (IOException noProcFileSystem) {
-            return USUAL_LIMIT;
+            return DEFAULT_LIMIT;
         }
     }
 }

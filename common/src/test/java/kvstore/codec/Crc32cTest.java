@@ -25,7 +25,7 @@ class Crc32cTest {
     }
 
     @Test
-    void itIsShownWithEightDigits() {
+    void checksumIsFormattedAsEightHexDigits() {
         assertThat(Crc32c.toString(0x1A2B)).isEqualTo("0x00001A2B");
         assertThat(Crc32c.toString(-1)).isEqualTo("0xFFFFFFFF");
     }

@@ -14,7 +14,7 @@ class ExpiringValueTest {
     private final Operations operations = new Operations();
 
     @Test
-    void isAMarkADeadlineAndTheValue() {
+    void encodingIsMarkerThenDeadlineThenValue() {
         operations.putExpiring(KEY, VALUE, 0x0102030405060708L);
 
         byte[] stored = stored();
@@ -65,7 +65,7 @@ class ExpiringValueTest {
     }
 
     @Test
-    void aStoredValueIsTakenOverAsItIs() {
+    void putStoredKeepsTheTtlHeader() {
         Operations copy = new Operations();
         operations.putExpiring(KEY, VALUE, -50);
 
@@ -82,7 +82,7 @@ class ExpiringValueTest {
     }
 
     @Test
-    void aClearedBatchExpiresNoMore() {
+    void clearResetsTheExpiringFlag() {
         operations.putExpiring(KEY, VALUE, -50);
         operations.clear();
         operations.put(KEY, VALUE);

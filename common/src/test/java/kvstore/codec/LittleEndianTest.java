@@ -28,7 +28,7 @@ class LittleEndianTest {
     }
 
     @Test
-    void theArraysEndIsRespected() {
+    void accessPastTheArrayEndThrows() {
         assertThatThrownBy(() -> LittleEndian.getInt(new byte[4], 1)).isInstanceOf(IndexOutOfBoundsException.class);
         assertThatThrownBy(() -> LittleEndian.putLong(new byte[8], 1, 0)).isInstanceOf(IndexOutOfBoundsException.class);
     }

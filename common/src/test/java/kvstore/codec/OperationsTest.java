@@ -48,7 +48,7 @@ class OperationsTest {
     }
 
     @Test
-    void clearingForgetsEverything() {
+    void clearRemovesAllOperations() {
         operations.put(bytes("k"), bytes("v"));
 
         operations.clear();
@@ -89,7 +89,7 @@ class OperationsTest {
     }
 
     @Test
-    void zeroedBytesAndEmptyKeysAreNoOperation() {
+    void zeroedBytesAndEmptyKeysAreInvalid() {
         for (byte[] wrong : new byte[][] {{0, 0, 0, 0}, {1, 0, 0}, {2, 0}, {3, 1, 'a'}, {-1, 1, 'a'}}) {
             OperationCursor cursor = new OperationCursor().reset(wrong, 0, wrong.length);
             assertThat(cursor.next()).as(Arrays.toString(wrong)).isFalse();

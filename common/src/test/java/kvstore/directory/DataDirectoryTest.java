@@ -27,7 +27,7 @@ class DataDirectoryTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
     @Test
-    void aNewDirectoryBelongsToItsEngine() throws IOException {
+    void newDirectoryRecordsItsEngine() throws IOException {
         assertThat(DataDirectory.engineOf(PATH, disk)).isEmpty();
 
         open("lsm", disk).close();
@@ -89,7 +89,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aDamagedClockIsFoundWithoutOpeningTheStore() throws IOException {
+    void corruptClockFileIsDetectedWithoutOpeningTheStore() throws IOException {
         open("lsm", disk).close();
         write("CLOCK", "kvstore clock format 1\ntime 1 ahead 0\ncrc32c 0x00000000\n");
 
@@ -99,7 +99,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void theFirstFilesAreMadeBeforeTheDirectoryIsTheEngines() throws IOException {
+    void initialFilesAreCreatedBeforeTheStoreFile() throws IOException {
         disk.createDirectories(PATH);
 
         assertThatThrownBy(() -> DataDirectory.open(PATH, "lsm", disk, directory -> {
@@ -118,7 +118,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aDirectoryWithoutAStoreIsNotVerified() throws IOException {
+    void verifyRejectsADirectoryWithoutAStore() throws IOException {
         disk.createDirectories(PATH);
 
         assertThatThrownBy(() -> DataDirectory.openExisting(PATH, "lsm", disk))
@@ -185,7 +185,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aFileThatCannotBePublishedLeavesNothing() throws IOException {
+    void failedPublishLeavesNoFile() throws IOException {
         try (DataDirectory directory = open("lsm", disk)) {
             for (int k = 1; k <= 4; k++) {
                 disk.inject(Fault.at(k));
@@ -198,7 +198,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void aDirectoryThatWasOpenedIsThereAfterAPowerCut() throws IOException {
+    void openedDirectorySurvivesAPowerCut() throws IOException {
         open("lsm", disk).close();
         int opened = disk.operationCount();
 
@@ -210,7 +210,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void evenIfAnEarlierProcessWasKilledWhileItMadeTheDirectory() throws IOException {
+    void directoryCreatedByAKilledProcessIsDurableAfterOpen() throws IOException {
         open("lsm", disk).close();
         DiskHistory history = disk.history();
 
@@ -226,7 +226,7 @@ class DataDirectoryTest {
     }
 
     @Test
-    void anyPowerCutWhileADirectoryIsMadeIsRecovered() throws IOException {
+    void powerCutDuringCreationIsRecoverable() throws IOException {
         open("lsm", disk).close();
         DiskHistory history = disk.history();
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class FileNamesTest {
     @Test
-    void namesThatAreMadeAreRead() {
+    void generatedNamesAreParsed() {
         assertThat(FileNames.table(12)).isEqualTo("sstable_12.db");
         assertThat(FileNames.tableNumber("sstable_12.db")).hasValue(12);
         assertThat(FileNames.sealedLog(0)).isEqualTo("wal_0.log");
@@ -23,21 +23,21 @@ class FileNamesTest {
                 "wal_00.log", "wal_9999999999999999999.log", "sstable_1.dbx", " sstable_1.db", "wal.log.", "notes.txt",
                 "STORE", "LOCK"
             })
-    void otherNamesAreNotData(String name) {
+    void foreignNamesAreNotDataFiles(String name) {
         assertThat(FileNames.isData(name)).isFalse();
         assertThat(FileNames.isLeftOver(name)).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"wal.log.tmp", "wal_3.log.tmp", "sstable_3.db.tmp", "STORE.tmp"})
-    void unfinishedFilesOfOursAreLeftOvers(String name) {
+    void ownTemporaryFilesAreLeftovers(String name) {
         assertThat(FileNames.isLeftOver(name)).isTrue();
         assertThat(FileNames.isData(name)).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"notes.tmp", "LOCK.tmp", ".tmp", "wal.log.tmp.tmp"})
-    void unfinishedFilesOfOthersAreNot(String name) {
+    void foreignTemporaryFilesAreNotLeftovers(String name) {
         assertThat(FileNames.isLeftOver(name)).isFalse();
     }
 }

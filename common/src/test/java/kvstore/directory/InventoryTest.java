@@ -31,7 +31,7 @@ class InventoryTest {
     }
 
     @Test
-    void isTextThatPeopleCanRead() {
+    void formatIsReadableText() {
         assertThat(new String(INVENTORY.encode(), US_ASCII)).startsWith("""
                 kvstore inventory format 1
                 operation 1234
@@ -48,12 +48,12 @@ class InventoryTest {
     }
 
     @Test
-    void noneAsksForNothing() throws IOException {
+    void missingFileIsAnEmptyInventory() throws IOException {
         assertThat(Inventory.read(disk, DIRECTORY)).isEqualTo(Inventory.EMPTY);
     }
 
     @Test
-    void everyFlippedBitIsDamage() throws IOException {
+    void everyFlippedBitIsDetected() throws IOException {
         byte[] sound = INVENTORY.encode();
         for (int bit = 0; bit < sound.length * Byte.SIZE; bit++) {
             byte[] bytes = sound.clone();
@@ -63,7 +63,7 @@ class InventoryTest {
     }
 
     @Test
-    void everyCutIsDamage() throws IOException {
+    void everyTruncationIsDetected() throws IOException {
         byte[] sound = INVENTORY.encode();
         for (int length = 0; length < sound.length; length++) {
             assertDamaged(Arrays.copyOf(sound, length));
@@ -79,7 +79,7 @@ class InventoryTest {
     }
 
     @Test
-    void aNewerFormatIsRefusedAsSuch() throws IOException {
+    void newerFormatIsReportedAsUnsupported() throws IOException {
         write(checked("kvstore inventory format 2\noperation 1\n"));
 
         assertThatThrownBy(() -> Inventory.read(disk, DIRECTORY))
@@ -88,7 +88,7 @@ class InventoryTest {
     }
 
     @Test
-    void isWrittenOnlyWhenItSaysSomethingNew() throws IOException {
+    void unchangedInventoryIsNotRewritten() throws IOException {
         InventoryFile file = new InventoryFile(directory(), Inventory.EMPTY);
         file.reached(7);
         int before = disk.operationCount();
@@ -99,7 +99,7 @@ class InventoryTest {
     }
 
     @Test
-    void hasEachTableAtOnceWhileItIsShort() throws IOException {
+    void shortInventoryRecordsEachTableImmediately() throws IOException {
         InventoryFile file = new InventoryFile(directory(), Inventory.EMPTY);
         List<TableSeal> tables = tinyTables(30);
 
@@ -125,7 +125,7 @@ class InventoryTest {
     }
 
     @Test
-    void hasALargeTableAtOnceHoweverManyThereAre() throws IOException {
+    void largeTableIsAlwaysRecordedImmediately() throws IOException {
         InventoryFile file = new InventoryFile(directory(), new Inventory(7, tinyTables(10_000)));
 
         file.add(new TableSeal(1 << 20, 3));
@@ -134,7 +134,7 @@ class InventoryTest {
     }
 
     @Test
-    void countsTablesThatACrashHasLeftOut() throws IOException {
+    void nextWriteIncludesTablesUnrecordedBeforeACrash() throws IOException {
         InventoryFile file = new InventoryFile(directory(), Inventory.EMPTY, tinyTables(3));
 
         file.add(tinyTables(1).get(0));

@@ -45,7 +45,7 @@ class OwnershipTest {
 
     @ParameterizedTest
     @ValueSource(strings = {FileNames.STORE, FileNames.LOCK, FileNames.LOG})
-    void nothingIsChangedOnceAFileIsGoneOrAnotherOne(String name) throws IOException {
+    void changesStopOnceAFileIsDeletedOrReplaced(String name) throws IOException {
         disk.delete(PATH.resolve(name));
         requireRefused(PATH.resolve(name));
 
@@ -54,7 +54,7 @@ class OwnershipTest {
     }
 
     @Test
-    void nothingIsChangedOnceStoreWasOverwrittenWhereItIs() throws IOException {
+    void changesStopOnceTheStoreFileIsOverwrittenInPlace() throws IOException {
         try (AppendFile store = disk.openLog(PATH.resolve(FileNames.STORE), disk.size(PATH.resolve(FileNames.STORE)))) {
             append(store, "theirs");
         }
@@ -63,7 +63,7 @@ class OwnershipTest {
     }
 
     @Test
-    void anOwnerMayReplaceStoreItselfAndStillSeesWhenOthersDo() throws IOException {
+    void onlyForeignReplacementOfTheStoreFileEndsOwnership() throws IOException {
         directory.allowExpiringEntries();
         directory.check();
 
@@ -74,7 +74,7 @@ class OwnershipTest {
     }
 
     @Test
-    void aDirectoryThatWasLostStaysLost() throws IOException {
+    void lostOwnershipIsPermanent() throws IOException {
         Path store = PATH.resolve(FileNames.STORE);
         disk.rename(store, PATH.resolve("away"));
         requireRefused(store);
@@ -85,7 +85,7 @@ class OwnershipTest {
     }
 
     @Test
-    void theOwnersChangesAndForeignFilesDoNotCount() throws IOException {
+    void ownChangesAndForeignFilesDoNotEndOwnership() throws IOException {
         directory.rename(FileNames.LOG, FileNames.sealedLog(0));
         directory.publish(FileNames.LOG, file -> append(file, "next"));
         write(disk, "notes.txt", "mine");
@@ -109,7 +109,7 @@ class OwnershipTest {
     }
 
     @Test
-    void otherDirectoriesCanBeWrittenToAfterwards() throws IOException {
+    void lostOwnershipDoesNotAffectOtherDirectories() throws IOException {
         disk.delete(PATH.resolve(FileNames.STORE));
         Path copy = PATH.resolveSibling("copy");
         DataDirectory.requireEmpty(copy, directory.disk());
@@ -134,7 +134,7 @@ class OwnershipTest {
     }
 
     @Test
-    void anOwnerNamedInTheLockMakesTheNextOneRewriteStore() throws IOException {
+    void stalePidInTheLockFileMakesOpenRewriteTheStoreFile() throws IOException {
         directory.close();
         FileIdentity store = disk.identity(PATH.resolve(FileNames.STORE)).orElseThrow();
         DataDirectory.open(PATH, "lsm", disk, ignored -> {}).close();

@@ -35,7 +35,7 @@ class StoreClockTest {
     }
 
     @Test
-    void followsTheClockOfTheMachine() {
+    void followsTheSystemClock() {
         assertThat(clock.now()).isEqualTo(time.wallMillis);
         time.pass(5);
         assertThat(clock.now()).isEqualTo(time.wallMillis);
@@ -55,7 +55,7 @@ class StoreClockTest {
     }
 
     @Test
-    void followsTheMachinesAgainWhenThatIsSetRight() {
+    void followsTheSystemClockAgainOnceItIsCorrected() {
         clock.now();
         time.wallMillis -= 3_600_000;
         time.pass(70);
@@ -66,7 +66,7 @@ class StoreClockTest {
     }
 
     @Test
-    void waitsIfTheMachinesIsCorrectedByLittle() {
+    void pausesIfTheSystemClockIsSetBackSlightly() {
         long before = clock.now();
         time.wallMillis -= 500;
 
@@ -120,7 +120,7 @@ class StoreClockTest {
     }
 
     @Test
-    void isWrittenOnceASecondAtMost() {
+    void clockFileIsWrittenAtMostOncePerSecond() {
         clock.promise(clock.now() - 1);
         int operations = disk.operationCount();
         for (int i = 0; i < 999; i++) {
@@ -169,7 +169,7 @@ class StoreClockTest {
     }
 
     @Test
-    void aNewerFormatIsNoDamage() {
+    void newerFormatIsNotReportedAsCorruption() {
         String lines = "kvstore clock format 2\ntime 1 ahead 0\n";
         String checksum = Crc32c.toString(new Crc32c().of(lines.getBytes(US_ASCII), 0, lines.length()));
 

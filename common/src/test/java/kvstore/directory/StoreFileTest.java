@@ -44,7 +44,7 @@ class StoreFileTest {
     }
 
     @Test
-    void everyCutIsDetected() {
+    void everyTruncationIsDetected() {
         byte[] sound = new StoreFile("map").encode();
         for (int length = 0; length < sound.length; length++) {
             byte[] cut = java.util.Arrays.copyOf(sound, length);
@@ -60,7 +60,7 @@ class StoreFileTest {
     }
 
     @Test
-    void aNewerFormatIsNoDamage() {
+    void newerFormatIsNotReportedAsCorruption() {
         String line = "kvstore lsm format 5\n";
         byte[] bytes = line.getBytes(US_ASCII);
         String text = line + "crc32c " + Crc32c.toString(new Crc32c().of(bytes, 0, bytes.length)) + "\n";

@@ -31,7 +31,7 @@ class FieldTypeTest {
     }
 
     @Test
-    void aNumberThatIsCutOffSaysSo() {
+    void truncatedNumberIsShownAsTruncated() {
         assertThat(FieldType.U64.show(new byte[3], 3)).isEqualTo("3 of 8 bytes");
     }
 

@@ -9,7 +9,7 @@ class FixedLayoutTest {
     private final FixedLayout.Builder layout = FixedLayout.builder().field(0, "magic", FieldType.MAGIC);
 
     @Test
-    void fieldsThatAdjoinAreALayout() {
+    void contiguousFieldsAreAccepted() {
         assertThat(layout.field(4, "kind", FieldType.U8).end(5).byteSize()).isEqualTo(5);
     }
 
@@ -26,12 +26,12 @@ class FixedLayoutTest {
     }
 
     @Test
-    void anEndThatIsNotTheReadersIsRefused() {
+    void wrongTotalLengthIsRejected() {
         assertThatThrownBy(() -> layout.end(8)).isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void fieldsWithoutAWidthHaveNoFixedPlace() {
+    void variableWidthFieldsAreRejected() {
         assertThatThrownBy(() -> layout.field(4, "key", FieldType.TEXT)).isInstanceOf(IllegalArgumentException.class);
     }
 }

@@ -18,7 +18,7 @@ class BackgroundThreadsTest {
 
     @Test
     @DisplayName("a task never waits for another task")
-    void everyTaskHasAThreadForItself() {
+    void eachTaskRunsOnItsOwnThread() {
         CountDownLatch bothAreRunning = new CountDownLatch(2);
 
         CompletableFuture<Boolean> one = CompletableFuture.supplyAsync(() -> meet(bothAreRunning), threads);
@@ -29,7 +29,7 @@ class BackgroundThreadsTest {
 
     @Test
     @DisplayName("the threads neither keep the JVM alive nor retain the application's classes")
-    void threadsHoldOnToNothing() {
+    void threadsAreDaemonsWithoutAContextClassLoader() {
         Thread thread =
                 CompletableFuture.supplyAsync(Thread::currentThread, threads).join();
 
@@ -40,7 +40,7 @@ class BackgroundThreadsTest {
 
     @Test
     @DisplayName("an idle thread terminates")
-    void idleThreadsEnd() throws InterruptedException {
+    void idleThreadsTerminate() throws InterruptedException {
         Thread thread =
                 CompletableFuture.supplyAsync(Thread::currentThread, threads).join();
 

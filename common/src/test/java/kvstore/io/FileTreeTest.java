@@ -10,7 +10,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileTreeTest {
     @Test
-    void deletingLeavesWhatALinkPointsTo(@TempDir Path parent, @TempDir Path elsewhere) throws IOException {
+    void deleteDoesNotFollowSymbolicLinks(@TempDir Path parent, @TempDir Path elsewhere) throws IOException {
         Path kept = Files.writeString(elsewhere.resolve("kept"), "text");
         Path below = Files.createDirectories(parent.resolve("tree/below"));
         Files.writeString(below.resolve("file"), "text");

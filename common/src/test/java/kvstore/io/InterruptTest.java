@@ -56,7 +56,7 @@ class InterruptTest {
     }
 
     @Test
-    void anInterruptedThreadLearnsTheSizeAndKeepsItsFlag() throws IOException {
+    void interruptedThreadReadsTheFileSizeAndKeepsItsFlag() throws IOException {
         Files.write(file, new byte[] {1, 2, 3});
 
         try (ReadFile in = disk.openRead(file)) {
@@ -80,7 +80,7 @@ class InterruptTest {
     }
 
     @Test
-    void anInterruptedThreadForcesADirectoryAndLocks() throws IOException {
+    void interruptedThreadCanFsyncADirectoryAndTakeALock() throws IOException {
         Thread.currentThread().interrupt();
 
         disk.forceDirectory(directory);
@@ -90,7 +90,7 @@ class InterruptTest {
     }
 
     @Test
-    void oneThreadThatIsInterruptedAllTheTimeDoesNotDisturbTheOthers() throws Exception {
+    void interruptingOneThreadDoesNotAffectOthers() throws Exception {
         byte[] content = new byte[10_000];
         Arrays.fill(content, (byte) 7);
         Files.write(file, content);

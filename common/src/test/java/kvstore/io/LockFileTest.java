@@ -30,7 +30,7 @@ class LockFileTest {
     private Path directory;
 
     @Test
-    void aSecondLockInThisProcessFailsWhateverPathLeadsThere() throws IOException {
+    void secondLockInThisProcessFailsThroughAnyPath() throws IOException {
         Path real = Files.createDirectory(directory.resolve("real"));
         Path link = Files.createSymbolicLink(directory.resolve("link"), real);
         Path file = real.resolve("LOCK");
@@ -84,7 +84,7 @@ class LockFileTest {
     }
 
     @Test
-    void anotherProcessHoldsItAndIsNamed() throws Exception {
+    void lockHeldByAnotherProcessReportsItsPid() throws Exception {
         Path file = directory.resolve("LOCK");
         Process holder = holder(file);
         try {
@@ -118,7 +118,7 @@ class LockFileTest {
     }
 
     @Test
-    void aFailedSecondLockInThisProcessLeavesTheFirstAgainstOthers() throws Exception {
+    void failedSecondLockDoesNotReleaseTheFirst() throws Exception {
         Path file = directory.resolve("LOCK");
 
         try (Closeable lock = disk.lock(file)) {
@@ -166,7 +166,7 @@ class LockFileTest {
     }
 
     @Test
-    void aClassLoaderThatDoesNotKnowTheRegisterIsLeftItsLock() throws Exception {
+    void unregisteredLockInThisProcessStaysValid() throws Exception {
         Path file = directory.resolve("LOCK");
 
         try (FileChannel stranger = FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);

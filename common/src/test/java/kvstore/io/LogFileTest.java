@@ -33,7 +33,7 @@ class LogFileTest {
     }
 
     @Test
-    void holdsWhatWasAppendedWhateverTheSizesAndForces() throws IOException {
+    void appendsOfAnySizeAreReadBackAcrossFsyncs() throws IOException {
         long seed = Setting.seed();
         SplittableRandom random = new SplittableRandom(seed);
         ByteArrayOutputStream appended = new ByteArrayOutputStream();
@@ -60,7 +60,7 @@ class LogFileTest {
 
     @Test
     @LongTest
-    void zerosFollowTheEnd() throws IOException {
+    void preallocatedSpaceIsZeroFilled() throws IOException {
         try (LogFile log = new LogFile(path, 0)) {
             appendRecords(log, 3000);
 
@@ -91,7 +91,7 @@ class LogFileTest {
     }
 
     @Test
-    void anInterruptedThreadAppendsAndForcesAllTheSame() throws IOException {
+    void interruptedThreadCanAppendAndFsync() throws IOException {
         try (LogFile log = new LogFile(path, 0)) {
             Thread.currentThread().interrupt();
             appendRecords(log, 9000);

@@ -51,7 +51,7 @@ class MappedMemoryTest {
     }
 
     @Test
-    void aReadOfAMissingPageIsNoticedWhereverItBegins() throws IOException {
+    void readOfAMissingPageIsDetectedAtAnyOffset() throws IOException {
         truncateTo(3 * PAGE);
 
         for (int round = 0; round < UNTIL_COMPILED; round++) {
@@ -82,7 +82,7 @@ class MappedMemoryTest {
     }
 
     @Test
-    void aWriteToAMissingPageIsNoticedWhateverItsLastBytesAre() throws IOException {
+    void writeToAMissingPageIsDetectedForAnyTrailingBytes() throws IOException {
         truncateTo(3 * PAGE);
 
         for (int round = 0; round < UNTIL_COMPILED; round++) {

@@ -55,7 +55,7 @@ class MappedReadFileTest {
     }
 
     @Test
-    void readingPastTheEndIsAnEndOfFile() throws IOException {
+    void readPastTheEndThrowsEofException() throws IOException {
         try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
             assertThatThrownBy(() -> file.read(BYTES - 3, new byte[4], 0, 4))
                     .isInstanceOf(EOFException.class)
@@ -78,7 +78,7 @@ class MappedReadFileTest {
     }
 
     @Test
-    void readsOnWhenTheFileWasRemoved() throws IOException {
+    void deletedFileStaysReadable() throws IOException {
         try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
             Files.delete(path);
             byte[] read = new byte[BYTES];
@@ -89,7 +89,7 @@ class MappedReadFileTest {
     }
 
     @Test
-    void readingAfterCloseIsAnErrorAndNoCrash() throws IOException {
+    void readAfterCloseThrowsInsteadOfCrashing() throws IOException {
         MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency);
         file.close();
         file.close();
@@ -98,7 +98,7 @@ class MappedReadFileTest {
     }
 
     @Test
-    void closingWaitsForReadersAndHarmsNone() throws Exception {
+    void closeWaitsForActiveReaders() throws Exception {
         for (int round = 0; round < 50; round++) {
             MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency);
             Thread reader = new Thread(() -> {
@@ -118,7 +118,7 @@ class MappedReadFileTest {
     }
 
     @Test
-    void aTruncatedFileIsFoundOutWhenItIsRead() throws IOException {
+    void truncationIsDetectedOnRead() throws IOException {
         try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
             truncateTo(10);
 
@@ -141,7 +141,7 @@ class MappedReadFileTest {
     }
 
     @Test
-    void whereThereIsNoPageAnotherFileOfThatNameIsNotReadInstead() throws IOException {
+    void missingPageIsNotReadFromAnotherFileOfTheSameName() throws IOException {
         try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
             truncateTo(0);
             Files.move(path, directory.resolve("renamed"));
@@ -155,7 +155,7 @@ class MappedReadFileTest {
     }
 
     @Test
-    void aPageThatComesBackIsRead() throws IOException {
+    void restoredPageIsReadable() throws IOException {
         try (MappedReadFile file = MappedReadFile.open(path, SEGMENT_BITS, residency)) {
             truncateTo(0);
             assertThatThrownBy(() -> file.read(0, new byte[BYTES], 0, BYTES)).isInstanceOf(IOException.class);

@@ -63,7 +63,7 @@ class RealDiskTest {
     }
 
     @Test
-    void aFileKeepsItsIdentityUnderAnotherNameAndLosesItToAnotherFile() throws IOException {
+    void identitySurvivesARenameButNotAReplacement() throws IOException {
         Path other = directory.resolve("other");
         write("one");
         FileIdentity first = disk.identity(file).orElseThrow();
@@ -95,7 +95,7 @@ class RealDiskTest {
     }
 
     @Test
-    void aFileSystemThatCannotFsyncADirectoryIsNamed() {
+    void unsupportedDirectoryFsyncIsReported() {
         Path processes = Path.of("/proc");
         assumeTrue(Files.exists(processes.resolve("self")));
 
@@ -149,7 +149,7 @@ class RealDiskTest {
     }
 
     @Test
-    void errorsOfAnOpenFileNameIt() throws IOException {
+    void errorsIncludeTheFileName() throws IOException {
         AppendFile out = disk.create(file);
         out.close();
         out.close();
@@ -171,7 +171,7 @@ class RealDiskTest {
     }
 
     @Test
-    void aRenameReplacesTheFileOfThatName() throws IOException {
+    void renameReplacesAnExistingTarget() throws IOException {
         write("old");
         Path other = Files.writeString(directory.resolve("other"), "new");
 
@@ -183,7 +183,7 @@ class RealDiskTest {
     }
 
     @Test
-    void aLinkIsASecondNameAndReplacesNothing() throws IOException {
+    void hardLinkSharesTheFileAndNeverReplacesATarget() throws IOException {
         write("one");
         Path link = directory.resolve("link");
 
@@ -205,7 +205,7 @@ class RealDiskTest {
     }
 
     @Test
-    void directoriesAreForTheirOwnerAlone() throws IOException {
+    void newDirectoriesHaveOwnerOnlyPermissions() throws IOException {
         Path deep = directory.resolve("a/b/c");
 
         disk.createDirectories(deep);
@@ -249,7 +249,7 @@ class RealDiskTest {
     }
 
     @Test
-    void aMissingFileIsNotMadeByOpeningIt() throws IOException {
+    void openDoesNotCreateAMissingFile() throws IOException {
         assertThatThrownBy(() -> disk.openLog(file, 0)).isInstanceOf(NoSuchFileException.class);
         assertThatThrownBy(() -> disk.openRead(file)).isInstanceOf(NoSuchFileException.class);
 
@@ -268,7 +268,7 @@ class RealDiskTest {
     }
 
     @Test
-    void nothingIsBelowAFile() throws IOException {
+    void pathBelowARegularFileDoesNotExist() throws IOException {
         write("one");
 
         assertThat(disk.exists(file.resolve("below"))).isFalse();

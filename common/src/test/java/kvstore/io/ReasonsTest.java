@@ -17,7 +17,7 @@ class ReasonsTest {
     }
 
     @Test
-    void aFailureWithoutAMessageBecomesWords() {
+    void failureWithoutAMessageIsDescribedByItsType() {
         assertThat(Reasons.of(new ClosedChannelException())).isEqualTo("closed channel");
         assertThat(Reasons.of(new IOException("n2 is away", new TimeoutException())))
                 .isEqualTo("n2 is away");

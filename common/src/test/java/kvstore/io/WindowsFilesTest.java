@@ -22,7 +22,7 @@ class WindowsFilesTest {
     private int refusals;
 
     @Test
-    void anOpenFileIsClosedToBeRenamedAndThenForcedByItsNewName() throws IOException {
+    void openFileIsClosedForRenameAndFsyncedUnderItsNewName() throws IOException {
         AppendFile log = windows.releasable(LOG, new NotedFile(LOG));
 
         windows.rename(LOG, OTHER);
@@ -32,7 +32,7 @@ class WindowsFilesTest {
     }
 
     @Test
-    void anOpenFileIsForcedBeforeItIsReplaced() throws IOException {
+    void openFileIsFsyncedBeforeItIsReplaced() throws IOException {
         AppendFile log = windows.releasable(LOG, new NotedFile(LOG));
 
         windows.rename(OTHER, LOG);
@@ -42,7 +42,7 @@ class WindowsFilesTest {
     }
 
     @Test
-    void aFileThatCouldNotBeRenamedIsNotCalledDurable() {
+    void failedRenameIsNotReportedAsDurable() {
         AppendFile log = windows.releasable(LOG, new NotedFile(LOG));
         refusals = Integer.MAX_VALUE;
 
@@ -51,7 +51,7 @@ class WindowsFilesTest {
     }
 
     @Test
-    void aVirusScannerIsWaitedFor() throws IOException {
+    void fileHeldByAVirusScannerIsRetried() throws IOException {
         refusals = 2;
 
         windows.delete(LOG);
@@ -61,13 +61,13 @@ class WindowsFilesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"con", "NUL.txt", "com1", "data.", "data "})
-    void namesThatWindowsDoesNotHaveAreRefused(String name) {
+    void namesInvalidOnWindowsAreRejected(String name) {
         assertThatIOException().isThrownBy(() -> WindowsFiles.checkName(Path.of(name)));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {".", "..", "console", "com10", ".data"})
-    void similarNamesAreTaken(String name) {
+    void namesSimilarToInvalidOnesAreAccepted(String name) {
         assertThatCode(() -> WindowsFiles.checkName(Path.of(name))).doesNotThrowAnyException();
     }
 

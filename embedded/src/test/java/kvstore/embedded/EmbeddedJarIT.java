@@ -55,7 +55,7 @@ class EmbeddedJarIT {
     }
 
     @Test
-    void pomNeedsNothingOfOursAndNamesTheLibraries() throws IOException {
+    void pomDependsOnlyOnThirdPartyLibraries() throws IOException {
         String pom = Files.readString(JAR.resolveSibling(".flattened-pom.xml"));
 
         assertThat(pom).doesNotContain("<parent>");

@@ -59,11 +59,11 @@ class ChaptersTest {
     @ParameterizedTest
     @MethodSource("chapters")
     void sectionsAreThoseOfEveryChapterInTheirOrder(Chapter chapter) {
-        List<String> usual = chapter.page().headings(2).stream()
+        List<String> standard = chapter.page().headings(2).stream()
                 .filter(heading -> Chapter.SECTIONS.contains(heading) || !heading.startsWith(Chapter.DEEPER))
                 .toList();
 
-        assertThat(usual).as("sections of %s", chapter).isEqualTo(Chapter.SECTIONS);
+        assertThat(standard).as("sections of %s", chapter).isEqualTo(Chapter.SECTIONS);
     }
 
     @ParameterizedTest

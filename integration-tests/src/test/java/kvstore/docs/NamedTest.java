@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import kvstore.suite.TestId;
 
 /**
- * A test that a page names, such as {@code `LogWriterTest#operationsGetDenseSequenceNumbers`}.
+ * A test that a page names, such as {@code `LogWriterTest#operationsGetConsecutiveSequenceNumbers`}.
  *
  * @param className without its package
  * @param method empty if the whole class is meant

@@ -148,9 +148,9 @@ final class ChecksumRepair {
     }
 
     /** Computes the checksum of a range, followed by numbers that are not stored in the file. */
-    private int crc(CRC32C crc, int from, int length, long... behind) {
+    private int crc(CRC32C crc, int from, int length, long... trailer) {
         crc.update(bytes.slice(from, length));
-        for (long number : behind) {
+        for (long number : trailer) {
             crc.update(ByteBuffer.allocate(8)
                     .order(ByteOrder.LITTLE_ENDIAN)
                     .putLong(number)

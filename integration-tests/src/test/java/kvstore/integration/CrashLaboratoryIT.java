@@ -38,7 +38,7 @@ class CrashLaboratoryIT {
     private static final int THREADS = 2;
     private static final int STATES_LSM = Sample.of(2_500, 30_000);
     private static final int STATES_OTHERS = Sample.of(2_500, 20_000);
-    private static final SamplingRates EFFORT = Sample.isLarge() ? SamplingRates.USUAL : new SamplingRates(5, 10, 10);
+    private static final SamplingRates EFFORT = Sample.isLarge() ? SamplingRates.DEFAULT : new SamplingRates(5, 10, 10);
 
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
@@ -123,7 +123,7 @@ class CrashLaboratoryIT {
     private static Totals explore(CrashLaboratory laboratory, StorageEngine engine, Scenario scenario, long seed)
             throws IOException {
         Results results = laboratory.explore(
-                Experiment.on(engine, scenario, seed), SamplingRates.USUAL, (moment, of, states) -> {});
+                Experiment.on(engine, scenario, seed), SamplingRates.DEFAULT, (moment, of, states) -> {});
         results.requireNoViolation();
         return results.totals();
     }

@@ -18,7 +18,7 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TableOptions;
 import kvstore.WritesStoppedException;
-import kvstore.lab.BackgroundWork;
+import kvstore.lab.Quiescence;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import org.junit.jupiter.api.AfterEach;
@@ -178,7 +178,7 @@ class DiskFullIT {
         Path copy = temporary.resolve("killed");
         try (KeyValueStore store = open(engine, Durability.OS)) {
             fill(store, 100, acknowledged);
-            BackgroundWork.settle(store);
+            Quiescence.settle(store);
             Directories.copy(directory, copy);
         }
         return copy;

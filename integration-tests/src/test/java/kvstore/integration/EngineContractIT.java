@@ -103,7 +103,7 @@ class EngineContractIT {
 
     @Test
     @DisplayName("P13.1: an empty value differs from a missing key")
-    void anEmptyValueIsAValue() throws IOException {
+    void emptyValueDiffersFromAnAbsentKey() throws IOException {
         store.put(bytes("k"), new byte[0]);
         assertThat(store.get(bytes("k"))).isEmpty();
         store.flush();

@@ -152,7 +152,7 @@ class LocalStoreIT {
 
     @Test
     @DisplayName("P6: a failed flush is reported to waiting callers and to later ones")
-    void aFlushThatFailsEndsTheFutures() throws IOException {
+    void failedFlushCompletesItsFuturesExceptionally() throws IOException {
         LocalStore store = open(options().withDurability(Durability.NONE));
         writeNumbered(store, 1);
         disk.inject(Fault.at(1).onFile(FileNames.temporary(FileNames.table(0))).with(Fault.Effect.NO_SPACE));

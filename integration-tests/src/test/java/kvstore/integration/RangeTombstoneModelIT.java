@@ -30,8 +30,8 @@ import kvstore.io.sim.CrashState;
 import kvstore.io.sim.DiskHistory;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.SimulatedDisk;
-import kvstore.lab.BackgroundWork;
 import kvstore.lab.Entries;
+import kvstore.lab.Quiescence;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -229,7 +229,7 @@ class RangeTombstoneModelIT {
                 }
                 store.flush();
                 commit.durable = Math.min(commit.durable, disk.operationCount());
-                BackgroundWork.settle(store);
+                Quiescence.settle(store);
                 assertThat(Entries.of(store)).isEqualTo(model);
                 if (disk.faultsStruck() > 0) {
                     return; // a later flush would overwrite what the failure has left in the manifest

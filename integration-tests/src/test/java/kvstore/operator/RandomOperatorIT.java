@@ -24,7 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(7_200)
 @LongTest
 class RandomOperatorIT {
-    private static final String A_USUAL_DAY =
+    private static final String TYPICAL_DAY =
             "start 3; kill leader; restart; replace 1 (killed after 500 ms); replace 1";
 
     private static final int LEAST_NODES = 2;
@@ -49,7 +49,7 @@ class RandomOperatorIT {
     @DisplayName(
             "P17.1, P18, P19, P20: a cluster works, or reports the next step, after any sequence of operator commands")
     void aClusterSurvivesItsOperator() throws Exception {
-        new StepRunner(directory, totals).of(Step.parse(Setting.STEPS.text().orElse(A_USUAL_DAY)));
+        new StepRunner(directory, totals).of(Step.parse(Setting.STEPS.text().orElse(TYPICAL_DAY)));
     }
 
     @ParameterizedTest

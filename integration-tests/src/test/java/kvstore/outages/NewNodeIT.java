@@ -107,11 +107,11 @@ class NewNodeIT {
         /** Checks only in the soak test, because other tests share their machine. */
         void check() {
             if (Sample.isEverything()) {
-                long usual = p99(quiet);
+                long baseline = p99(quiet);
                 long then = p99(changing);
-                System.out.println("99 % of writes take up to " + usual / 1_000 + " µs, and " + then / 1_000
+                System.out.println("99 % of writes take up to " + baseline / 1_000 + " µs, and " + then / 1_000
                         + " µs while nodes come and go");
-                assertThat(then).isLessThan(MAX_SLOWER * usual);
+                assertThat(then).isLessThan(MAX_SLOWER * baseline);
             }
         }
 

@@ -95,7 +95,7 @@ class SystemCallOrderIT {
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
     @DisplayName("P1: in mode sync, a write is fsynced before it is acknowledged")
-    void aWriteIsForcedBeforeItIsAcknowledged(StorageEngine engine) throws IOException {
+    void writeIsFsyncedBeforeItIsAcknowledged(StorageEngine engine) throws IOException {
         Recording recording = record(engine);
         Path log = recording.directory().resolve("wal.log");
 

@@ -179,7 +179,7 @@ record SoakExperiment(String name, Trial trial) {
                     new CrashLaboratory(Runtime.getRuntime().availableProcessors());
             for (Scenario scenario : Scenario.all()) {
                 Results results = laboratory.explore(
-                        Experiment.on(engine, scenario, seed), SamplingRates.USUAL, (moment, of, states) -> {});
+                        Experiment.on(engine, scenario, seed), SamplingRates.DEFAULT, (moment, of, states) -> {});
                 if (!results.violations().isEmpty()) {
                     throw new AssertionError(
                             results.describe(results.violations().get(0)));

@@ -45,13 +45,13 @@ record MapRecovery(LogWriter log, InventoryFile inventory, long tornTailBytes) {
             map.publish(reader.nextSequence() - 1);
         }
         boolean mostlyDead = bytes >= rewriteFrom && bytes > 2 * LiveLog.estimateBytes(map);
-        boolean afresh = !marked || mostlyDead;
-        if (afresh) {
+        boolean rewrite = !marked || mostlyDead;
+        if (rewrite) {
             writeAfresh(directory, map, number + 1);
         }
         InventoryFile inventory = new InventoryFile(directory, durable);
         inventory.reached(map.visibleSequence());
-        LogWriter log = afresh
+        LogWriter log = rewrite
                 ? resumeFresh(directory, map, number + 1)
                 : LogWriter.resume(directory, FileNames.LOG, number, map.visibleSequence() + 1, bytes);
         return new MapRecovery(log, inventory, tornTailBytes);

@@ -107,7 +107,7 @@ public final class LogChain {
 
     /** Throws if a later log records that the operations lost in this torn tail were durable. */
     private static void checkTear(Disk disk, List<Path> logs, int torn, LogReader reader) throws IOException {
-        if (claimedBehind(disk, logs, torn) >= reader.nextSequence()) {
+        if (claimedAfter(disk, logs, torn) >= reader.nextSequence()) {
             throw reader.damaged("no whole record");
         }
     }
@@ -124,7 +124,7 @@ public final class LogChain {
             throw new CorruptionException(
                     reader.path(), LogFormat.FIRST_SEQUENCE_OFFSET, expected, "operation " + reader.firstSequence());
         }
-        if (claimedBehind(disk, logs, index - 1) >= before.nextSequence()) {
+        if (claimedAfter(disk, logs, index - 1) >= before.nextSequence()) {
             throw new CorruptionException(
                     earlier, before.lastBytes(), expected + ", which was durable", "the end of the log");
         }
@@ -137,7 +137,7 @@ public final class LogChain {
         return bytes;
     }
 
-    private static long claimedBehind(Disk disk, List<Path> logs, int index) throws IOException {
+    private static long claimedAfter(Disk disk, List<Path> logs, int index) throws IOException {
         long claimed = -1;
         for (Path later : logs.subList(index + 1, logs.size())) {
             try (LogReader reader = LogReader.open(disk, later)) {

@@ -283,11 +283,11 @@ public final class LogReader implements Closeable {
      */
     private boolean continuesBehindMark() throws IOException {
         // exercise week1/mark
-        long behind = position + LogFormat.RECORD_HEADER_BYTES;
-        if (!isSoundHeader(behind)) {
+        long after = position + LogFormat.RECORD_HEADER_BYTES;
+        if (!isSoundHeader(after)) {
             return false;
         }
-        int at = window.at(behind, LogFormat.RECORD_HEADER_BYTES);
+        int at = window.at(after, LogFormat.RECORD_HEADER_BYTES);
         return LittleEndian.getLong(window.bytes(), at + LogFormat.SEQUENCE_OFFSET) == nextSequence;
         // exercise ends
     }

@@ -38,7 +38,7 @@ class LiveLogTest {
     }
 
     @Test
-    void reflectsItsSequenceNumber() throws IOException {
+    void containsTheStateAtTheGivenSequenceNumber() throws IOException {
         live.write(new WriteBatch().put(bytes("a"), bytes("1")).put(bytes("b"), bytes("2")));
         long moment = live.map.pin();
         live.write(
@@ -56,7 +56,7 @@ class LiveLogTest {
     }
 
     @Test
-    void itsNumbersEndAtTheMoment() throws IOException {
+    void lastOperationHasTheGivenSequenceNumber() throws IOException {
         live.write(new WriteBatch().put(bytes("a"), bytes("1")).put(bytes("b"), bytes("2")));
         live.map.pin();
         live.write(new WriteBatch().delete(bytes("b")).put(bytes("c"), bytes("3"))); // a tombstone that is still needed

@@ -65,7 +65,7 @@ class LogRewriteTest {
     }
 
     @Test
-    void aLogThatIsMostlyAliveIsLeftAlone() throws IOException {
+    void mostlyLiveLogIsNotRewritten() throws IOException {
         try (KeyValueStore store = open(disk, Durability.OS)) {
             for (int i = 0; i < 1_000; i++) {
                 write(store, "key" + i, "a value that is long enough to count" + i);
@@ -101,7 +101,7 @@ class LogRewriteTest {
     }
 
     @Test
-    void aSnapshotIsUnmovedByIt() throws Exception {
+    void rewriteDoesNotAffectASnapshot() throws Exception {
         GatedDisk gate = new GatedDisk(disk);
         try (KeyValueStore store = open(gate.gated(), Durability.SYNC)) {
             gate.arm();
@@ -120,7 +120,7 @@ class LogRewriteTest {
     }
 
     @Test
-    void closingWaitsForItAndLosesNothing() throws Exception {
+    void closeWaitsForTheRewriteAndLosesNothing() throws Exception {
         GatedDisk gate = new GatedDisk(disk);
         KeyValueStore store = open(gate.gated(), Durability.SYNC);
         gate.arm();
@@ -145,7 +145,7 @@ class LogRewriteTest {
     }
 
     @Test
-    void aLogThatIsMostlyDeadIsWrittenAfreshWhenItIsOpened() throws IOException {
+    void mostlyObsoleteLogIsRewrittenOnOpen() throws IOException {
         try (KeyValueStore store = open(disk, StoreOptions.defaults().withDurability(Durability.OS))) {
             makeDead(store);
         }
@@ -204,7 +204,7 @@ class LogRewriteTest {
     }
 
     @Test
-    void everyPowerCutLeavesAllThatWasAcknowledged() throws IOException {
+    void acknowledgedWritesSurviveEveryPowerCut() throws IOException {
         List<Integer> countAfter = new ArrayList<>();
         try (KeyValueStore store = open(disk, Durability.SYNC)) {
             countAfter.add(disk.operationCount());
@@ -229,7 +229,7 @@ class LogRewriteTest {
     }
 
     @Test
-    void nothingIsLostByAKillWhileManyWriteAndTheLogIsWrittenAfresh() throws Exception {
+    void killDuringARewriteWithConcurrentWritersLosesNothing() throws Exception {
         int writers = 4;
         AtomicIntegerArray acknowledged = new AtomicIntegerArray(writers);
         AtomicBoolean done = new AtomicBoolean();

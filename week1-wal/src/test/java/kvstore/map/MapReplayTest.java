@@ -43,7 +43,7 @@ class MapReplayTest {
     }
 
     @Test
-    void everyOperationHasTheNumberThatTheLogGaveIt() throws IOException {
+    void operationsKeepTheirLoggedSequenceNumbers() throws IOException {
         append(new WriteBatch().put(bytes("a"), bytes("1")).put(bytes("b"), bytes("2")));
         append(new WriteBatch().put(bytes("c"), bytes("3")));
 
@@ -97,7 +97,7 @@ class MapReplayTest {
     }
 
     @Test
-    void aTornTailIsReturnedAsItIs() throws IOException {
+    void tornTailIsReturnedToTheCaller() throws IOException {
         append(new WriteBatch().put(bytes("a"), bytes("1")));
         log.mark();
         log.close();

@@ -56,7 +56,7 @@ class MapSnapshotTest {
     }
 
     @Test
-    void aSnapshotThatIsClosedWhileItIsReadAnswersNothingRatherThanWrong() {
+    void getThrowsIfTheSnapshotIsClosedConcurrently() {
         put("old");
         MapSnapshot snapshot = snapshot();
         closeInBetween(snapshot);
@@ -65,7 +65,7 @@ class MapSnapshotTest {
     }
 
     @Test
-    void aSnapshotThatIsClosedWhileACursorIsOpenedOpensNoneAndPinsNothing() {
+    void scanThrowsAndPinsNothingIfTheSnapshotIsClosedConcurrently() {
         put("old");
         MapSnapshot snapshot = snapshot();
         closeInBetween(snapshot);

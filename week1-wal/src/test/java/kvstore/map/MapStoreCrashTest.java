@@ -46,7 +46,7 @@ class MapStoreCrashTest {
 
     @ParameterizedTest
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-    void allThatWasAcknowledgedSurvivesAKill(Durability durability) throws IOException {
+    void acknowledgedWritesSurviveAKill(Durability durability) throws IOException {
         TreeMap<String, String> model = new TreeMap<>();
         SimulatedDisk current = disk;
         for (int round = 0; round < 4; round++) {
@@ -62,7 +62,7 @@ class MapStoreCrashTest {
 
     @ParameterizedTest
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
-    void everyPowerCutLeavesAPrefixOfTheWritesAndSyncAllThatWasAcknowledged(Durability durability) throws IOException {
+    void powerCutKeepsAPrefixAndInSyncModeAllAcknowledgedWrites(Durability durability) throws IOException {
         int[] countAfter = new int[7];
         try (KeyValueStore store = open(disk, durability)) {
             countAfter[0] = disk.operationCount();
@@ -90,7 +90,7 @@ class MapStoreCrashTest {
     }
 
     @Test
-    void aGroupCostsOneWriteAndOneForce() throws IOException {
+    void groupCostsOneWriteAndOneFsync() throws IOException {
         try (MapStore store = MapStore.open(DIRECTORY, SMALL.withDisk(disk).withDurability(Durability.SYNC))) {
             int before = disk.operationCount();
 
@@ -118,7 +118,7 @@ class MapStoreCrashTest {
     }
 
     @Test
-    void aWriteIsForcedBeforeItIsAcknowledged() throws IOException {
+    void writeIsFsyncedBeforeItIsAcknowledged() throws IOException {
         KeyValueStore store = open(disk, Durability.SYNC);
 
         put(store, "a", "1");
@@ -130,7 +130,7 @@ class MapStoreCrashTest {
     }
 
     @Test
-    void aWriteIsInTheOperatingSystemsHandsBeforeItIsAcknowledged() throws IOException {
+    void writeReachesTheOperatingSystemBeforeItIsAcknowledged() throws IOException {
         KeyValueStore store = open(disk, Durability.OS);
 
         put(store, "a", "1");
@@ -139,7 +139,7 @@ class MapStoreCrashTest {
     }
 
     @Test
-    void nothingIsSeenThatCouldNotBeWritten() throws IOException {
+    void writeIsNotVisibleIfItsAppendFails() throws IOException {
         KeyValueStore store = open(disk, Durability.SYNC);
         disk.inject(Fault.at(1).on(OperationKind.APPEND).onFile("wal.log").with(Fault.Effect.NO_SPACE));
 
@@ -163,7 +163,7 @@ class MapStoreCrashTest {
 
     @ParameterizedTest
     @EnumSource(names = {"OS", "INTERVAL"})
-    void syncMakesDurableWhatWasAcknowledged(Durability durability) throws IOException {
+    void syncMakesAcknowledgedWritesDurable(Durability durability) throws IOException {
         try (KeyValueStore store = open(disk, durability)) {
             put(store, "key", "value");
             store.sync();
@@ -176,7 +176,7 @@ class MapStoreCrashTest {
 
     @Test
     @DisplayName("P5.1: a torn tail is truncated and counted")
-    void aTornTailIsCutOffAndCounted() throws IOException {
+    void tornTailIsTruncatedAndCounted() throws IOException {
         put(open(disk, Durability.OS), "key", "value");
         SimulatedDisk next = disk.killed();
         append(next, "half of a record!".getBytes(UTF_8));
@@ -191,7 +191,7 @@ class MapStoreCrashTest {
     }
 
     @Test
-    void aDamagedLogIsRefusedAndLeftAsItIs() throws IOException {
+    void corruptLogIsRejectedAndLeftUnchanged() throws IOException {
         try (KeyValueStore store = open(disk, Durability.SYNC)) {
             put(store, "a", "1");
             put(store, "b", "2");
@@ -215,7 +215,7 @@ class MapStoreCrashTest {
     }
 
     @Test
-    void aLogThatIsGoneIsDamageAndNotAnEmptyStore() throws IOException {
+    void missingLogIsCorruptionRatherThanAnEmptyStore() throws IOException {
         open(disk, Durability.SYNC).close();
         disk.delete(LOG);
 
@@ -261,7 +261,7 @@ class MapStoreCrashTest {
     }
 
     @Test
-    void onAFullDiskNothingThatWasAcknowledgedIsLost() throws IOException {
+    void fullDiskLosesNoAcknowledgedWrite() throws IOException {
         try (KeyValueStore store = open(disk, Durability.SYNC)) {
             put(store, "a", "1");
             disk.limitBytes(disk.usedBytes() + 20);
@@ -297,7 +297,7 @@ class MapStoreCrashTest {
     }
 
     @Test
-    void whateverFailsWhileAStoreIsOpenedLeavesItUnlockedAndWhole() throws IOException {
+    void failedOpenLeavesTheStoreUnlockedAndIntact() throws IOException {
         put(open(disk, Durability.SYNC), "a", "1");
 
         for (int at = 1; ; at++) {

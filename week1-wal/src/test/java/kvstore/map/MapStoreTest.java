@@ -98,7 +98,7 @@ class MapStoreTest {
     }
 
     @Test
-    void aRealDiskKeepsItToo(@TempDir Path directory) throws IOException {
+    void writesSurviveReopeningOnARealDisk(@TempDir Path directory) throws IOException {
         MapEngine engine = new MapEngine();
         try (KeyValueStore store = engine.open(directory, MapStoreHarness.SMALL.withDisk(RealDisk.instance()))) {
             put(store, "key", "value");
@@ -135,7 +135,7 @@ class MapStoreTest {
     }
 
     @Test
-    void anEmptyValueIsAValue() throws IOException {
+    void emptyValueDiffersFromAnAbsentKey() throws IOException {
         try (KeyValueStore store = open(disk, Durability.SYNC)) {
             put(store, "key", "");
 
@@ -146,7 +146,7 @@ class MapStoreTest {
     }
 
     @Test
-    void arraysAreTheCallersOnceACallHasReturned() throws IOException {
+    void storeSharesNoArraysWithTheCaller() throws IOException {
         try (KeyValueStore store = open(disk, Durability.SYNC)) {
             byte[] key = bytes("key");
             byte[] value = bytes("value");
@@ -192,7 +192,7 @@ class MapStoreTest {
     }
 
     @Test
-    void aScanShowsWhatWasThereWhenItBegan() throws IOException {
+    void scanDoesNotSeeLaterWrites() throws IOException {
         try (KeyValueStore store = open(disk, Durability.OS)) {
             put(store, "a", "1");
             put(store, "b", "2");
@@ -222,7 +222,7 @@ class MapStoreTest {
     }
 
     @Test
-    void afterCloseEverythingIsRefusedAndClosingAgainDoesNothing() throws IOException {
+    void closedStoreRejectsCallsAndCloseIsIdempotent() throws IOException {
         KeyValueStore store = open(disk, Durability.SYNC);
         put(store, "a", "1");
         Snapshot snapshot = store.snapshot();
@@ -253,7 +253,7 @@ class MapStoreTest {
     }
 
     @Test
-    void aStoreThatWasClosedIsTakenUpAsItIs() throws IOException {
+    void reopeningAClosedStoreLeavesItsLogUnchanged() throws IOException {
         try (KeyValueStore store = open(disk, Durability.SYNC)) {
             put(store, "a", "1");
         }
@@ -265,7 +265,7 @@ class MapStoreTest {
     }
 
     @Test
-    void aCheckpointIsAStoreOfItsOwn() throws IOException {
+    void checkpointIsAnIndependentStore() throws IOException {
         Path copy = Path.of("/copy");
         try (KeyValueStore store = open(disk, Durability.OS)) {
             put(store, "a", "1");
@@ -283,7 +283,7 @@ class MapStoreTest {
     }
 
     @Test
-    void aCheckpointOutlivesAPowerCutThoughTheStoreIsNotForced() throws IOException {
+    void checkpointOfAnUnsyncedStoreSurvivesAPowerCut() throws IOException {
         Path copy = Path.of("/copy");
         try (KeyValueStore store = open(disk, Durability.NONE)) {
             put(store, "a", "1");
@@ -296,7 +296,7 @@ class MapStoreTest {
     }
 
     @Test
-    void aCheckpointIntoADirectoryThatHoldsSomethingIsRefused() throws IOException {
+    void checkpointIntoANonEmptyDirectoryIsRejected() throws IOException {
         try (KeyValueStore store = open(disk, Durability.SYNC)) {
             assertThatThrownBy(() -> store.checkpoint(DIRECTORY))
                     .isInstanceOf(IOException.class)

@@ -59,7 +59,7 @@ class SwitchToNewLogTest {
     }
 
     @Test
-    void theNewLogHoldsWhatIsThereAndEndsInAMark() throws IOException {
+    void newLogHoldsTheLiveEntriesAndEndsWithAMark() throws IOException {
         rewrite();
 
         LogOfMapHarness replayed = new LogOfMapHarness();
@@ -70,7 +70,7 @@ class SwitchToNewLogTest {
     }
 
     @Test
-    void itIsMarkedBeforeItHasTheName() throws IOException {
+    void newLogIsMarkedBeforeItIsRenamed() throws IOException {
         int before = disk.operationCount();
 
         rewrite();
@@ -111,7 +111,7 @@ class SwitchToNewLogTest {
     }
 
     @Test
-    void fromTheRenameOnAFailureStopsAllWrites() {
+    void failureAtOrAfterTheRenameStopsAllWrites() {
         disk.inject(Fault.at(1).on(OperationKind.RENAME).onFile("wal.log").with(Fault.Effect.LATE_ERROR));
 
         assertThatThrownBy(this::rewrite).isInstanceOf(IOException.class);
@@ -156,7 +156,7 @@ class SwitchToNewLogTest {
     }
 
     @Test
-    void afterAFailureNothingIsReplaced() {
+    void failedStoreDoesNotReplaceItsLog() {
         LogWriter before = log;
         latch.fail(new IOException("the disk is on fire"));
 

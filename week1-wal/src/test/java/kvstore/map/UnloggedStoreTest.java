@@ -26,7 +26,7 @@ class UnloggedStoreTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
     @Test
-    void aWriteAsksNothingOfTheDisk() throws IOException {
+    void writeDoesNoDiskIo() throws IOException {
         try (KeyValueStore store = open(disk, Durability.NONE)) {
             int before = disk.operationCount();
 
@@ -40,7 +40,7 @@ class UnloggedStoreTest {
     }
 
     @Test
-    void aWriteIsSeenThoughNothingIsLogged() throws IOException {
+    void unloggedWriteIsVisible() throws IOException {
         KeyValueStore store = open(disk, Durability.NONE);
         int before = disk.operationCount();
 
@@ -51,7 +51,7 @@ class UnloggedStoreTest {
     }
 
     @Test
-    void aFlushMakesDurableWhatWasWritten() throws IOException {
+    void flushMakesEarlierWritesDurable() throws IOException {
         try (KeyValueStore store = open(disk, Durability.NONE)) {
             put(store, "a", "1");
             put(store, "b", "2");
@@ -66,7 +66,7 @@ class UnloggedStoreTest {
     }
 
     @Test
-    void aSyncMakesItDurableToo() throws IOException {
+    void syncMakesEarlierWritesDurable() throws IOException {
         try (KeyValueStore store = open(disk, Durability.NONE)) {
             put(store, "a", "1");
             store.sync();
@@ -76,7 +76,7 @@ class UnloggedStoreTest {
     }
 
     @Test
-    void aFlushWithNothingNewAsksNothingOfTheDisk() throws IOException {
+    void flushWithoutNewWritesDoesNoDiskIo() throws IOException {
         try (KeyValueStore store = open(disk, Durability.NONE)) {
             put(store, "a", "1");
             store.flush();
@@ -89,7 +89,7 @@ class UnloggedStoreTest {
     }
 
     @Test
-    void closingMakesDurableWhatWasWritten() throws IOException {
+    void closeMakesEarlierWritesDurable() throws IOException {
         try (KeyValueStore store = open(disk, Durability.NONE)) {
             put(store, "a", "1");
         }
@@ -101,7 +101,7 @@ class UnloggedStoreTest {
     }
 
     @Test
-    void aPowerCutDuringAFlushLeavesAllOfItOrNothing() throws IOException {
+    void flushIsAtomicUnderAPowerCut() throws IOException {
         try (KeyValueStore store = open(disk, Durability.NONE)) {
             put(store, "a", "1");
             store.flush();
@@ -121,7 +121,7 @@ class UnloggedStoreTest {
     }
 
     @Test
-    void aFlushThatFailsStopsWritesAndKeepsWhatWasFlushedBefore() throws IOException {
+    void failedFlushStopsWritesAndKeepsEarlierFlushes() throws IOException {
         KeyValueStore store = open(disk, Durability.NONE);
         put(store, "a", "1");
         store.flush();

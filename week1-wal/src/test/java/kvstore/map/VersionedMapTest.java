@@ -45,7 +45,7 @@ class VersionedMapTest {
     }
 
     @Test
-    void untilAnotherValueIsPublishedTheOneBeforeIsSeen() {
+    void oldValueIsVisibleUntilTheNewOneIsPublished() {
         put("a", "1");
 
         apply(new WriteBatch().put(bytes("a"), bytes("2")));
@@ -82,7 +82,7 @@ class VersionedMapTest {
     }
 
     @Test
-    void aDeletedKeyLeavesNothingBehind() {
+    void deletedKeyRetainsNoVersion() {
         put("a", "1");
         write(new WriteBatch().delete(bytes("a")));
 
@@ -91,7 +91,7 @@ class VersionedMapTest {
     }
 
     @Test
-    void theDeletionOfAnAbsentKeyLeavesNothingBehind() {
+    void deletingAnAbsentKeyRetainsNoVersion() {
         write(new WriteBatch().delete(bytes("a")));
 
         assertThat(map.chains(KeyRange.all(), false)).isEmpty();
@@ -110,7 +110,7 @@ class VersionedMapTest {
     }
 
     @Test
-    void aMomentKeepsOneVersionOfAKeyHoweverOftenItIsOverwritten() {
+    void pinnedSequenceRetainsOneVersionOfAnOverwrittenKey() {
         put("a", "1");
         map.pin();
         for (int i = 2; i <= 100; i++) {
@@ -121,7 +121,7 @@ class VersionedMapTest {
     }
 
     @Test
-    void everyMomentKeepsItsOwnVersionAndNothingStaysInBetween() {
+    void versionsBetweenPinnedSequencesAreDropped() {
         put("a", "1");
         map.pin();
         put("a", "2");
@@ -134,7 +134,7 @@ class VersionedMapTest {
     }
 
     @Test
-    void aVersionThatTwoMomentsSeeStaysUntilBothAreUnpinned() {
+    void versionVisibleAtTwoSequencesStaysUntilBothAreUnpinned() {
         put("a", "1");
         long older = map.pin();
         put("b", "1");
@@ -193,7 +193,7 @@ class VersionedMapTest {
     }
 
     @Test
-    void aMomentThatIsPinnedTwiceIsKeptUntilItIsUnpinnedTwice() {
+    void pinsAreReferenceCounted() {
         put("a", "1");
         long moment = map.pin();
         map.pinAgain(moment);
@@ -205,7 +205,7 @@ class VersionedMapTest {
     }
 
     @Test
-    void aKeyThatIsDeletedAndPutAgainIsNotSeenByAMomentInBetween() {
+    void keyIsAbsentAtASequenceBetweenItsDeleteAndItsNextPut() {
         put("a", "1");
         write(new WriteBatch().delete(bytes("a")));
         long moment = map.pin();
@@ -304,7 +304,7 @@ class VersionedMapTest {
     }
 
     @Test
-    void aGetWhileAWriterOverwritesAlwaysFindsAValueAndNeverAnOlderOne() throws Exception {
+    void getDuringOverwritesNeverReturnsNullOrAnOlderValue() throws Exception {
         AtomicBoolean done = new AtomicBoolean();
         ExecutorService pool = Executors.newSingleThreadExecutor();
         put("a", "0");

@@ -19,7 +19,7 @@ class AdaptiveYieldTest {
     }
 
     @Test
-    void othersRunFirstAsLongAsTheirTurnsAreShort() {
+    void keepsYieldingWhileYieldsAreFast() {
         turn = 20 * MICROSECOND;
 
         for (int i = 0; i < 1000; i++) {

@@ -38,7 +38,7 @@ class CommitterTest {
     }
 
     @Test
-    void writerArrivingDuringACommitFollows() throws Exception {
+    void writerArrivingDuringACommitBecomesAFollower() throws Exception {
         harness.leader("a");
 
         harness.arrival("b");
@@ -104,7 +104,7 @@ class CommitterTest {
     }
 
     @Test
-    void aWriteThatComesWhileAGroupIsCommittedWaitsForTheNextOne() throws Exception {
+    void writeArrivingDuringACommitJoinsTheNextGroup() throws Exception {
         CommitterHarness.Call a = harness.leader("a");
         harness.follower("b");
         harness.let().awaitGroup();
@@ -257,7 +257,7 @@ class CommitterTest {
     }
 
     @Test
-    void anActionRunsAloneAndInItsTurn() throws Exception {
+    void actionRunsExclusivelyInQueueOrder() throws Exception {
         harness.leader("a");
         harness.follower("b");
         CommitterHarness.Call action = harness.waitingAction("action");
@@ -341,7 +341,7 @@ class CommitterTest {
     }
 
     @Test
-    void anInterruptedThreadThatComesToLeadKeepsItsFlag() throws Exception {
+    void interruptedWriterThatBecomesLeaderKeepsItsFlag() throws Exception {
         harness.leader("a");
         CommitterHarness.Call b = harness.follower("b").interrupt().wake();
 
@@ -363,7 +363,7 @@ class CommitterTest {
     }
 
     @Test
-    void groupsEndAtOneMebibyte() throws Exception {
+    void groupSizeIsLimitedToOneMebibyte() throws Exception {
         Operations large = LogHarness.operations("large=" + "v".repeat(600 << 10));
         harness.leader("a");
         harness.follower("b");
@@ -407,7 +407,7 @@ class CommitterTest {
     }
 
     @Test
-    void manyThreadsCommitEveryBatchOnceAndEachThreadsInItsOrder() throws Exception {
+    void concurrentBatchesCommitExactlyOnceInPerThreadOrder() throws Exception {
         int threads = 8;
         int each = 500;
         List<Operations> committed = new ArrayList<>();

@@ -13,13 +13,13 @@ class FailureLatchTest {
     private final FailureLatch latch = new FailureLatch();
 
     @Test
-    void withoutAFailureNothingIsStopped() {
+    void checkPassesWithoutAFailure() {
         assertThatCode(latch::check).doesNotThrowAnyException();
         assertThat(latch.failed()).isFalse();
     }
 
     @Test
-    void theFirstFailureIsRememberedAndNoOther() {
+    void onlyTheFirstFailureIsKept() {
         IOException first = new IOException("the first", new IOException("its cause"));
 
         latch.fail(first);
@@ -33,7 +33,7 @@ class FailureLatchTest {
     }
 
     @Test
-    void everyCheckHasAnExceptionOfItsOwn() {
+    void eachCheckThrowsANewException() {
         latch.fail(new IOException("no"));
 
         Throwable one = catchThrowable(latch::check);

@@ -27,7 +27,7 @@ class FirstLogTest {
     }
 
     @Test
-    void everyPowerCutWhileAStoreIsBegunLeavesADirectoryThatOpens() throws IOException {
+    void directoryOpensAfterAnyPowerCutDuringCreation() throws IOException {
         open(disk).close();
 
         for (int count = 0; count <= disk.operationCount(); count++) {
@@ -42,7 +42,7 @@ class FirstLogTest {
     }
 
     @Test
-    void anEmptyFirstLogWithoutAStoreFileIsWhatACrashLeft() throws IOException {
+    void emptyFirstLogWithoutAStoreFileIsACrashLeftover() throws IOException {
         open(disk).close();
         disk.delete(DIRECTORY.resolve(FileNames.STORE));
 
@@ -66,7 +66,7 @@ class FirstLogTest {
     }
 
     @Test
-    void aTableWithoutAStoreFileIsReportedToo() throws IOException {
+    void tableWithoutAStoreFileIsReported() throws IOException {
         new LogImage(new byte[10]).putOn(disk, DIRECTORY.resolve(FileNames.table(0)));
 
         assertThatThrownBy(() -> open(disk)).isInstanceOf(CorruptionException.class);

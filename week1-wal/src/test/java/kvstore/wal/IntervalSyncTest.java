@@ -36,7 +36,7 @@ class IntervalSyncTest {
     }
 
     @Test
-    void aForceThatFailsStopsAllWrites() {
+    void failedFsyncStopsAllWrites() {
         AtomicReference<Thread> background = new AtomicReference<>();
 
         begin(latch, () -> {
@@ -49,7 +49,7 @@ class IntervalSyncTest {
     }
 
     @Test
-    void anErrorStopsAllWritesToo() {
+    void errorDuringFsyncStopsAllWrites() {
         AtomicReference<Thread> background = new AtomicReference<>();
 
         begin(latch, () -> {
@@ -62,7 +62,7 @@ class IntervalSyncTest {
     }
 
     @Test
-    void afterAFailureNothingIsForcedAnyMore() {
+    void noFsyncFollowsAFailure() {
         latch.fail(new IOException("the disk is on fire"));
         AtomicInteger forces = new AtomicInteger();
         AtomicInteger otherForces = new AtomicInteger();

@@ -33,7 +33,7 @@ class LogChainTest {
     }
 
     @Test
-    void logsThatContinueOneAnotherAreReplayedAsOne() throws IOException {
+    void consecutiveLogsAreReplayedInOrder() throws IOException {
         add(log(0, 1, 0).batch("a=1", "b=2"));
         add(log(1, 3, 0).batch("c=3"));
         add(log(2, 4, 0).batch("-a").mark());
@@ -50,7 +50,7 @@ class LogChainTest {
     }
 
     @Test
-    void logsWithoutRecordsAreLinksOfTheChainToo() throws IOException {
+    void emptyLogsDoNotBreakTheChain() throws IOException {
         add(log(0, 1, 0).batch("a=1"));
         add(log(1, 2, 0));
         add(log(2, 2, 0).batch("b=2"));
@@ -68,7 +68,7 @@ class LogChainTest {
 
     @Test
     @DisplayName("P5.1: the torn tail of the last log is truncated and counted")
-    void theTornTailOfTheLastLogIsCutOffAndCounted() throws IOException {
+    void tornTailOfTheLastLogIsTruncatedAndCounted() throws IOException {
         LogImage whole = log(1, 2, 0).batch("b=2").image();
         add(log(0, 1, 0).batch("a=1"));
         add(whole.cutAt(whole.length() - 3));
@@ -102,7 +102,7 @@ class LogChainTest {
     }
 
     @Test
-    void aLogThatLacksItsEndAtARecordsBoundaryIsAHoleToo() throws IOException {
+    void logTruncatedAtARecordBoundaryIsAHole() throws IOException {
         LogHarness first = log(0, 1, 0).batch("a=1");
         add(first.image());
         add(log(1, 3, 0).batch("c=3"));
@@ -112,7 +112,7 @@ class LogChainTest {
     }
 
     @Test
-    void aTornTailOfAnEarlierLogInWhichNoOperationIsMissingIsNoHole() throws IOException {
+    void tornTailOfAnEarlierLogIsNotAHoleIfNoOperationIsMissing() throws IOException {
         LogImage unfinishedMark = log(0, 1, 0).batch("a=1").mark().image();
         add(unfinishedMark.cutAt(unfinishedMark.length() - 1));
         add(log(1, 2, 1).batch("b=2"));
@@ -122,7 +122,7 @@ class LogChainTest {
     }
 
     @Test
-    void aTornTailThatALaterLogsHeaderCallsDurableIsDamage() throws IOException {
+    void tornTailMarkedDurableByALaterLogHeaderIsCorruption() throws IOException {
         LogHarness first = log(0, 1, 0).batch("a=1");
         int second = first.length();
         LogImage whole = first.batch("b=2").image();
@@ -136,7 +136,7 @@ class LogChainTest {
     }
 
     @Test
-    void aTornTailThatALaterLogsRecordCallsDurableIsDamage() throws IOException {
+    void tornTailMarkedDurableByALaterLogRecordIsCorruption() throws IOException {
         LogHarness first = log(0, 1, 0).batch("a=1");
         LogImage whole = first.batch("b=2").image();
         add(whole.cutAt(whole.length() - 1));
@@ -148,7 +148,7 @@ class LogChainTest {
     }
 
     @Test
-    void aMissingEndThatALaterLogCallsDurableIsDamage() throws IOException {
+    void missingTailMarkedDurableByALaterLogIsCorruption() throws IOException {
         LogHarness first = log(0, 1, 0).batch("a=1");
         add(first);
         add(log(1, 3, 2).batch("c=3"));
@@ -172,7 +172,7 @@ class LogChainTest {
     }
 
     @Test
-    void aLaterLogThatCannotBeReadIsNotTakenForAnEnd() throws IOException {
+    void unreadableLaterLogIsAnErrorRatherThanTheEndOfTheChain() throws IOException {
         add(log(0, 1, 0).batch("a=1"));
         add(log(1, 2, 0).batch("b=2").image().flipped(9, 0));
 
@@ -182,7 +182,7 @@ class LogChainTest {
     }
 
     @Test
-    void thereMustBeALog() {
+    void chainWithoutLogsIsRejected() {
         assertThatThrownBy(this::replay).isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 class LogFieldsTest {
     @Test
-    void damagedMarkIsInTheVerdictThoughNothingIsMissing() throws IOException {
+    void corruptMarkIsReportedEvenIfNoOperationIsMissing() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1");
         int mark = log.length();
         LogImage image = log.mark().batch("b=2").mark().image();

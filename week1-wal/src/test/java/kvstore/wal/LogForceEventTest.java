@@ -16,7 +16,7 @@ class LogForceEventTest {
     Path directory;
 
     @Test
-    void aRecordingHasEveryForceWithWhatItMadeDurable() throws IOException {
+    void everyFsyncIsRecordedWithItsStats() throws IOException {
         LogHarness log = LogHarness.begin();
         try (Recording recording = new Recording()) {
             recording.start();

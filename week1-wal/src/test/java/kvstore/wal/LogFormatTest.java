@@ -111,7 +111,7 @@ class LogFormatTest {
     }
 
     @Test
-    void theWorkedExampleOfThePageIsThatLog() throws IOException {
+    void documentedExampleMatchesThePinnedLog() throws IOException {
         String page = Files.readString(PAGE);
         String example = page.substring(page.indexOf("## Worked example"), page.indexOf("$ head -c"));
         StringBuilder hex = new StringBuilder();
@@ -126,13 +126,13 @@ class LogFormatTest {
     }
 
     @Test
-    void theLengthsAreThoseOfThePage() {
+    void lengthsMatchTheSpec() {
         assertThat(LogFormat.FILE_HEADER_BYTES).isEqualTo(36);
         assertThat(LogFormat.RECORD_HEADER_BYTES).isEqualTo(32);
     }
 
     @RepeatedTest(20)
-    void aReaderWrittenFromThePageAloneReadsEveryLog() throws IOException {
+    void readerBasedOnTheSpecReadsWrittenLogs() throws IOException {
         long seed = Setting.seed();
         Random random = new Random(seed);
         long first = 1L + random.nextInt(1_000_000);

@@ -57,7 +57,7 @@ class LogInspectorTest {
     }
 
     @Test
-    void aDamagedMarkIsShownAsOne() throws IOException {
+    void corruptMarkIsShownAsCorrupt() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1");
         int mark = log.length();
 
@@ -78,7 +78,7 @@ class LogInspectorTest {
     }
 
     @Test
-    void longValuesAreShortenedAndControlCharactersHarmless() throws IOException {
+    void longValuesAreShortenedAndControlCharactersEscaped() throws IOException {
         describe(LogHarness.begin()
                 .batch("long=" + "v".repeat(100), "bell=\u0007", "key\n=1")
                 .image());

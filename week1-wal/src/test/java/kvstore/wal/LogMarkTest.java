@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** Tests marks: a log that ends in a mark needs no recovery, and losing a mark loses no data. */
 class LogMarkTest {
     @Test
-    void aMarkCallsAllBeforeItDurable() throws IOException {
+    void markDeclaresAllEarlierOperationsDurable() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1", "b=2");
         int mark = log.length();
 
@@ -26,7 +26,7 @@ class LogMarkTest {
     }
 
     @Test
-    void aSecondMarkIsNotWrittenUntilThereIsSomethingToSay() throws IOException {
+    void markIsNotRepeatedWithoutNewOperations() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1").mark();
         int length = log.length();
 
@@ -43,7 +43,7 @@ class LogMarkTest {
     }
 
     @Test
-    void aMarkIsWrittenOnlyAfterAForceOfWhatItCallsDurable() throws IOException {
+    void markIsWrittenOnlyAfterEarlierRecordsAreFsynced() throws IOException {
         LogHarness log = LogHarness.begin();
         log.writer.append(LogHarness.operations("a=1"));
         log.disk.inject(Fault.at(1).on(OperationKind.FORCE).onFile(FileNames.LOG));
@@ -69,7 +69,7 @@ class LogMarkTest {
     }
 
     @Test
-    void aHoleOfAMarksLengthInWhichAnOperationIsMissingIsDamage() throws IOException {
+    void markSizedHoleWithAMissingOperationIsCorruption() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1");
         int hole = log.length();
         LogImage image = log.batch("b=2").batch("c=3").mark().image();
@@ -83,10 +83,10 @@ class LogMarkTest {
     void lostMarkIsSkippedOnlyIfTheNextOperationFollows() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1");
         int mark = log.length();
-        int behind = log.mark().length();
-        LogImage laterOne = log.batch("b=2").image().withLong(LogHarness.NUMBER, behind, LogFormat.SEQUENCE_OFFSET, 3);
+        int holeEnd = log.mark().length();
+        LogImage laterOne = log.batch("b=2").image().withLong(LogHarness.NUMBER, holeEnd, LogFormat.SEQUENCE_OFFSET, 3);
 
-        LogImage.Reading reading = laterOne.zeroed(mark, behind).read();
+        LogImage.Reading reading = laterOne.zeroed(mark, holeEnd).read();
 
         assertThat(reading.damagedMarks()).isEmpty();
         assertThat(reading.tornTail().offset()).isEqualTo(mark);

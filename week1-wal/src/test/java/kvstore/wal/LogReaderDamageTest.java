@@ -54,7 +54,7 @@ class LogReaderDamageTest {
     }
 
     @Test
-    void damageIsReportedWhereTheRecordBegins() throws IOException {
+    void corruptionIsReportedAtTheRecordOffset() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1");
         int second = log.length();
         LogImage image = log.batch("b=2").mark().image();
@@ -68,7 +68,7 @@ class LogReaderDamageTest {
     }
 
     @Test
-    void aClosedLogIsNeverReadAsMoreThanWasWritten() throws IOException {
+    void closedLogNeverYieldsUnwrittenOperations() throws IOException {
         LogImage image = closedLog().image();
 
         for (int length = LogFormat.FILE_HEADER_BYTES; length < image.length(); length++) {
@@ -92,7 +92,7 @@ class LogReaderDamageTest {
     }
 
     @Test
-    void aRecordThatWasTakenOutOfTheMiddleIsMissed() throws IOException {
+    void recordRemovedFromTheMiddleEndsTheLogThere() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1");
         int from = log.length();
         int to = log.batch("b=2").length();
@@ -134,7 +134,7 @@ class LogReaderDamageTest {
 
     @ParameterizedTest
     @ValueSource(ints = {Integer.MAX_VALUE, Integer.MIN_VALUE, -1, Limits.MAX_BATCH_BYTES + 1})
-    void aLengthThatNoBatchHasIsRefusedBeforeAnythingIsAllocated(int length) throws IOException {
+    void impossibleLengthIsRejectedBeforeAllocation(int length) throws IOException {
         LogImage image = LogHarness.begin().batch("a=1").image();
         LogImage changed =
                 image.withInt(LogHarness.NUMBER, LogFormat.FILE_HEADER_BYTES, LogFormat.PAYLOAD_LENGTH_OFFSET, length);
@@ -145,7 +145,7 @@ class LogReaderDamageTest {
     }
 
     @Test
-    void aLengthBeyondTheFileIsNotBelieved() throws IOException {
+    void lengthPastTheEndOfTheFileIsRejected() throws IOException {
         LogImage image = LogHarness.begin().batch("a=1").image();
         LogImage changed = image.withInt(
                 LogHarness.NUMBER,
@@ -169,7 +169,7 @@ class LogReaderDamageTest {
     }
 
     @Test
-    void aCountThatIsNotThePayloadsIsRefused() throws IOException {
+    void operationCountThatContradictsThePayloadIsRejected() throws IOException {
         LogImage image = LogHarness.begin().batch("a=1").image();
         LogImage changed = image.withInt(LogHarness.NUMBER, LogFormat.FILE_HEADER_BYTES, LogFormat.COUNT_OFFSET, 2);
 
@@ -189,7 +189,7 @@ class LogReaderDamageTest {
     }
 
     @Test
-    void aRecordThatCallsItselfDurableIsRefused() throws IOException {
+    void recordThatMarksItselfDurableIsRejected() throws IOException {
         LogImage image = LogHarness.begin().batch("a=1").image();
         LogImage changed =
                 image.withLong(LogHarness.NUMBER, LogFormat.FILE_HEADER_BYTES, LogFormat.SYNCED_TO_OFFSET, 1);
@@ -209,7 +209,7 @@ class LogReaderDamageTest {
     }
 
     @Test
-    void aForeignFileIsNoLog() throws IOException {
+    void foreignFileIsRejected() throws IOException {
         LogImage foreign = new LogImage(
                 "This is a letter, and it is long enough.".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
         SimulatedDisk disk = foreign.onDisk(LogHarness.LOG);
@@ -221,7 +221,7 @@ class LogReaderDamageTest {
     }
 
     @Test
-    void anEmptyFileIsNoLog() throws IOException {
+    void emptyFileIsRejected() throws IOException {
         SimulatedDisk disk = new LogImage(new byte[0]).onDisk(LogHarness.LOG);
 
         assertThat(LogReader.recognises(disk, LogHarness.LOG)).isFalse();

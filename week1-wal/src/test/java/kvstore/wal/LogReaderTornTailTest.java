@@ -15,7 +15,7 @@ class LogReaderTornTailTest {
     private static final int LAST_RECORD_BYTES = LogFormat.RECORD_HEADER_BYTES + 14;
 
     @Test
-    void aWholeLogEndsBetweenTwoRecords() throws IOException {
+    void intactLogEndsAtARecordBoundary() throws IOException {
         LogImage.Reading reading = LogHarness.begin()
                 .batch("a=1", "-b")
                 .force()
@@ -29,7 +29,7 @@ class LogReaderTornTailTest {
     }
 
     @Test
-    void aLogWithoutRecordsIsWhole() throws IOException {
+    void logWithoutRecordsIsIntact() throws IOException {
         LogImage.Reading reading = LogHarness.begin().image().read();
 
         assertThat(reading.operations()).isEmpty();
@@ -56,7 +56,7 @@ class LogReaderTornTailTest {
     }
 
     @Test
-    void aTornTailSaysWhatIsWrongWithIt() throws IOException {
+    void tornTailReportsItsCause() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1").force();
         int durable = log.length();
         LogImage image = log.batch("b=2").image();
@@ -97,10 +97,10 @@ class LogReaderTornTailTest {
         LogHarness log = LogHarness.begin().batch("a=1").force();
         int hole = log.length();
         log.batch("b=2");
-        int behind = log.length();
+        int holeEnd = log.length();
         log.batch("c=3").batch("d=4");
 
-        LogImage.Reading reading = log.image().zeroed(hole, behind).read();
+        LogImage.Reading reading = log.image().zeroed(hole, holeEnd).read();
 
         assertThat(reading.operations()).containsExactly("1:a=1");
         assertThat(reading.tornTail().offset()).isEqualTo(hole);
@@ -112,10 +112,10 @@ class LogReaderTornTailTest {
         LogHarness log = LogHarness.begin().batch("a=1");
         int hole = log.length();
         log.batch("b=2");
-        int behind = log.length();
+        int holeEnd = log.length();
         log.batch("c=3").force().batch("d=4");
 
-        LogImage image = log.image().zeroed(hole, behind);
+        LogImage image = log.image().zeroed(hole, holeEnd);
 
         assertThatThrownBy(image::read)
                 .isInstanceOfSatisfying(
@@ -141,7 +141,7 @@ class LogReaderTornTailTest {
     }
 
     @Test
-    void everyCutAtALengthLeavesAPrefixOfTheBatchesAndNeverHalfOfOne() throws IOException {
+    void everyTruncationLeavesAPrefixOfWholeBatches() throws IOException {
         LogHarness log = LogHarness.begin();
         int[] ends = new int[4];
         ends[0] = log.length();
@@ -165,7 +165,7 @@ class LogReaderTornTailTest {
     }
 
     @Test
-    void atItsEndAReaderStays() throws IOException {
+    void exhaustedReaderStaysAtTheEnd() throws IOException {
         LogImage image = LogHarness.begin().batch("a=1").image();
         LogImage torn = image.cutAt(image.length() - 1);
 
@@ -190,7 +190,7 @@ class LogReaderTornTailTest {
     }
 
     @Test
-    void aDamagedPayloadIsDamageIfThatVeryOperationIsCalledDurableLater() throws IOException {
+    void badPayloadIsCorruptionIfALaterRecordMarksItDurable() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1").force();
         int second = log.length();
         LogImage image = log.batch("b=2").image();
@@ -201,7 +201,7 @@ class LogReaderTornTailTest {
     }
 
     @Test
-    void aHeaderThatTheFileEndsWithIsAWitnessToo() throws IOException {
+    void headerAtTheEndOfTheFileCanProveDurability() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1").force();
         int second = log.length();
         LogImage image = log.batch("b=2").image().cutAt(second + LogFormat.RECORD_HEADER_BYTES);
@@ -210,7 +210,7 @@ class LogReaderTornTailTest {
     }
 
     @Test
-    void witnessWithoutAValidChecksumIsIgnored() throws IOException {
+    void headerWithABadChecksumDoesNotProveDurability() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1").force();
         int second = log.length();
         LogImage image = log.batch("b=2").image();
@@ -234,7 +234,7 @@ class LogReaderTornTailTest {
 
     /** The window replaces its array after a record of more than 1 MiB. */
     @Test
-    void witnessAfterALargeCorruptRecordIsFound() throws IOException {
+    void proofOfDurabilityIsFoundAfterALargeCorruptRecord() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=" + "x".repeat(1100 << 10)).force();
         int second = log.length();
         LogImage image = log.batch("b=2").image();

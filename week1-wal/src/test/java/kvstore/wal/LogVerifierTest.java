@@ -22,7 +22,7 @@ class LogVerifierTest {
     }
 
     @Test
-    void aTornTailIsNoDamageButWorthANote() throws IOException {
+    void tornTailPassesWithANote() throws IOException {
         LogImage image = LogHarness.begin().batch("a=1").image();
 
         FileReport report = verify(image.cutAt(image.length() - 1));
@@ -33,7 +33,7 @@ class LogVerifierTest {
     }
 
     @Test
-    void aDamagedMarkIsWorthANote() throws IOException {
+    void corruptMarkPassesWithANote() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1");
         int mark = log.length();
 
@@ -57,7 +57,7 @@ class LogVerifierTest {
     }
 
     @Test
-    void aMissingLogIsDamage() throws IOException {
+    void missingLogIsCorruption() throws IOException {
         FileReport report = LogVerifier.verify(new SimulatedDisk(), LogHarness.LOG);
 
         assertThat(report.damage())

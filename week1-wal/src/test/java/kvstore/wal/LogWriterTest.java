@@ -19,7 +19,7 @@ class LogWriterTest {
     private static final int PUT_OVERHEAD_BYTES = 1 + 1 + 1 + 3;
 
     @Test
-    void operationsGetDenseSequenceNumbers() throws IOException {
+    void operationsGetConsecutiveSequenceNumbers() throws IOException {
         LogHarness log = LogHarness.begin();
 
         assertThat(log.writer.append(LogHarness.operations("a=1", "b=2"))).isEqualTo(1);
@@ -55,7 +55,7 @@ class LogWriterTest {
 
     @ParameterizedTest
     @ValueSource(ints = {-1, 0, 1, 5 * BUFFER_BYTES})
-    void batchesOfEverySizeAroundTheBuffersAreReadBack(int bytesMoreThanTheBuffer) throws IOException {
+    void batchesAroundTheBufferSizeAreReadBack(int bytesMoreThanTheBuffer) throws IOException {
         int payload = BUFFER_BYTES - LogFormat.RECORD_HEADER_BYTES + bytesMoreThanTheBuffer;
         String value = "v".repeat(payload - PUT_OVERHEAD_BYTES);
         LogHarness log = LogHarness.begin();
@@ -87,7 +87,7 @@ class LogWriterTest {
     }
 
     @Test
-    void aForceThatHasNothingToDoAsksNothingOfTheDisk() throws IOException {
+    void fsyncWithoutNewDataDoesNoDiskIo() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1").force();
         int before = log.disk.operationCount();
 
@@ -107,7 +107,7 @@ class LogWriterTest {
     }
 
     @Test
-    void aForceThatFailedIsNotTriedAgain() throws IOException {
+    void failedFsyncIsNotRetried() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1");
         log.disk.inject(Fault.at(1).on(OperationKind.FORCE));
         assertThatThrownBy(log::force).isInstanceOf(IOException.class);
@@ -123,7 +123,7 @@ class LogWriterTest {
     }
 
     @Test
-    void aForceOfAClosedLogDoesNothing() throws IOException {
+    void fsyncOfAClosedLogDoesNothing() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1");
         log.writer.close();
         int before = log.disk.operationCount();
@@ -134,7 +134,7 @@ class LogWriterTest {
     }
 
     @Test
-    void aMarkedLogIsWrittenOn() throws IOException {
+    void appendsResumeAfterAMark() throws IOException {
         LogHarness log = LogHarness.begin().batch("a=1").mark().resumedAfterKill(2);
 
         log.batch("b=2");

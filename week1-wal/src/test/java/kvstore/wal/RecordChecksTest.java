@@ -57,7 +57,7 @@ class RecordChecksTest {
 
     @ParameterizedTest
     @MethodSource("bytesOfTheHeader")
-    void aHeaderIsNotBelievedWithAnyOfItsBytesChanged(int offset) throws IOException {
+    void headerWithAnyChangedByteIsRejected(int offset) throws IOException {
         LogImage image = believed();
 
         assertThat(firstOf(image.flipped(offset, 0))).isEqualTo(Outcome.NOT_BELIEVED);
@@ -65,7 +65,7 @@ class RecordChecksTest {
 
     @ParameterizedTest
     @MethodSource("bytesOfThePayload")
-    void aPayloadIsNotBelievedWithAnyOfItsBytesChanged(int offset) throws IOException {
+    void payloadWithAnyChangedByteIsRejected(int offset) throws IOException {
         LogImage image = believed();
 
         assertThat(firstOf(image.flipped(offset, 0))).isEqualTo(Outcome.NOT_BELIEVED);
@@ -73,7 +73,7 @@ class RecordChecksTest {
 
     @ParameterizedTest
     @MethodSource("bytesOfThePayload")
-    void aLengthIsNotBelievedWhenTheFileEndsBefore(int end) throws IOException {
+    void lengthPastTheEndOfTheFileIsRejected(int end) throws IOException {
         LogImage image = believed();
 
         assertThat(firstOf(image.cutAt(end))).isEqualTo(Outcome.NOT_BELIEVED);
@@ -95,7 +95,7 @@ class RecordChecksTest {
     /** Trusting such a length would read bytes outside the record, or overflow the buffer. */
     @ParameterizedTest
     @ValueSource(ints = {100, 1 << 20, Limits.MAX_BATCH_BYTES})
-    void aLengthFarBeyondTheEndIsNotBelievedThoughItsChecksumIsRight(int length) throws IOException {
+    void hugeLengthIsRejectedDespiteAValidChecksum(int length) throws IOException {
         LogImage image = believed();
 
         assertThat(firstOf(image.withInt(LogHarness.NUMBER, RECORD, LogFormat.PAYLOAD_LENGTH_OFFSET, length)))

@@ -87,7 +87,7 @@ class RecordHeaderTest {
     }
 
     @Test
-    void thePayloadsChecksumIsOverThePayloadAlone() throws IOException {
+    void payloadChecksumCoversOnlyThePayload() throws IOException {
         LogHarness log = begin();
         Operations operations = LogHarness.operations("a=1");
         byte[] amongOthers = new byte[100];

@@ -33,7 +33,7 @@ class IsolationTest {
     }
 
     @Test
-    void productAllowsNoAnomaly() throws IOException {
+    void storeTransactionsAllowNoAnomaly() throws IOException {
         for (Schedule schedule : Schedule.values()) {
             try (KeyValueStore store = Stores.with()) {
                 assertThat(schedule.occursIn(store)).as(schedule.label()).isFalse();

@@ -126,7 +126,7 @@ public final class LsmStore implements LocalStore {
     }
 
     private void beginWork() {
-        tables.beginWork(new TableLayer.Above() {
+        tables.beginWork(new TableLayer.StoreCallbacks() {
             @Override
             public void publish(TableSet merged) {
                 view.replace(current -> current.withTables(merged));

@@ -75,10 +75,10 @@ public interface TableLayer extends Closeable {
     void recovered(long lastOperation) throws IOException;
 
     /** Starts the layer's background work, if it has any. */
-    default void beginWork(Above above) {}
+    default void beginWork(StoreCallbacks callbacks) {}
 
     /** Callbacks into the store for background work. */
-    interface Above {
+    interface StoreCallbacks {
         /** Publishes to readers a table set whose contents are equivalent to the previous set's. */
         void publish(TableSet merged);
 

@@ -306,7 +306,7 @@ final class WritePath {
         flusher.wake();
     }
 
-    /** See {@link TableLayer.Above#flushBeyond}. */
+    /** See {@link TableLayer.StoreCallbacks#flushBeyond}. */
     void flushBeyond(long bytes) throws IOException {
         ReadView current = view.peek();
         long averageEntryBytes =

@@ -168,7 +168,7 @@ final class ExpressLane {
      * Returns the next indexed node, or 0. For an index from {@link #placeBefore}, its key is not less than the search
      * key.
      */
-    int nodeBehind(int place) {
+    int nodeAfter(int place) {
         return place + 1 < size ? starts[place + 1] : 0;
     }
 
@@ -177,12 +177,12 @@ final class ExpressLane {
      * happens with ascending keys, such as timestamps or counters, which are all inserted at one position. With two
      * interleaved ascending sequences and 200,000 keys, a put took 29 µs without this check and 2.5 µs with it.
      */
-    boolean crowdedBehind(int place, Nodes nodes) {
+    boolean crowdedAfter(int place, Nodes nodes) {
         if (size == 0) {
             return false;
         }
         int node = node(place, nodes);
-        int end = nodeBehind(place);
+        int end = nodeAfter(place);
         for (int passed = 0; passed <= MAX_BETWEEN; passed++) {
             node = nodes.next(node, level);
             if (node == end) {

@@ -9,7 +9,7 @@ import kvstore.sorted.RangeTombstones;
  * exposed in place. Nodes are never removed, so concurrent inserts do not invalidate a cursor.
  */
 abstract class MemtableCursor extends EntryCursor {
-    private static final int USUAL_KEY_BYTES = 32;
+    private static final int TYPICAL_KEY_BYTES = 32;
 
     final SkipList list;
 
@@ -21,7 +21,7 @@ abstract class MemtableCursor extends EntryCursor {
     /** The current node; 0 at the end. */
     private int node;
 
-    private byte[] key = new byte[USUAL_KEY_BYTES];
+    private byte[] key = new byte[TYPICAL_KEY_BYTES];
 
     MemtableCursor(SkipList list, ByteArena values, long sequence) {
         this.list = list;

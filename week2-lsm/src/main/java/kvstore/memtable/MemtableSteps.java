@@ -37,12 +37,12 @@ final class MemtableSteps {
         Nodes nodes = list.nodes();
         ExpressLane lane = express;
         int place = lane.placeBefore(key, 0, key.length, nodes);
-        if (lane.crowdedBehind(place, nodes)) {
+        if (lane.crowdedAfter(place, nodes)) {
             lane = ExpressLane.EMPTY;
             place = -1;
         }
         int node = lane.node(place, nodes);
-        int stop = lane.nodeBehind(place);
+        int stop = lane.nodeAfter(place);
         int steps = 0;
         for (int level = lane.levelsBelow() - 1; level >= 0; level--) {
             for (int next = nodes.next(node, level); next != stop && next != 0; next = nodes.next(node, level)) {

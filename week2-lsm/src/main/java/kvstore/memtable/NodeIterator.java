@@ -54,7 +54,7 @@ final class NodeIterator {
         this.versions = list.versions();
         this.values = values;
         this.lane = lane;
-        this.place = first == lane.nodeBehind(place) ? place + 1 : place;
+        this.place = first == lane.nodeAfter(place) ? place + 1 : place;
         this.node = first;
         this.border = first;
     }
@@ -80,7 +80,7 @@ final class NodeIterator {
             fetch(goAlong(stretches));
         }
         place += stretches;
-        border = lane.nodeBehind(place - 1);
+        border = lane.nodeAfter(place - 1);
         ahead = Math.min(2 * ahead, MAX_AHEAD);
     }
 
@@ -104,7 +104,7 @@ final class NodeIterator {
         for (int step = 0; step < MAX_BETWEEN; step++) {
             for (int i = 0; i < stretches; i++) {
                 int at = reached[i];
-                boolean more = at != lane.nodeBehind(place + i);
+                boolean more = at != lane.nodeAfter(place + i);
                 int next = nodes.next(more ? at : head, 0);
                 found[count] = at;
                 count += more ? 1 : 0;

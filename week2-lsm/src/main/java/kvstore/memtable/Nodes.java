@@ -29,7 +29,7 @@ final class Nodes {
     private static final int KEY = 1;
 
     /** Offset from a node's address to its value address, for a 16-byte key. */
-    private static final int USUAL_WORDS = 9;
+    private static final int TYPICAL_WORDS = 9;
 
     private static final int HEIGHT_BITS = 5;
 
@@ -86,7 +86,7 @@ final class Nodes {
     int fetch(int node) {
         int[] chunk = arena.chunk(node);
         int at = IntArena.index(chunk, node);
-        return chunk[at - 1] + chunk[Math.min(at + USUAL_WORDS, chunk.length - 1)];
+        return chunk[at - 1] + chunk[Math.min(at + TYPICAL_WORDS, chunk.length - 1)];
     }
 
     /** Uses a plain write, because no other thread reads this link until the node is linked at that level. */

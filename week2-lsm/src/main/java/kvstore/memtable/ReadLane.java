@@ -45,17 +45,17 @@ final class ReadLane {
 
     /** Returns the lane that a read should use now. */
     ExpressLane get() {
-        ExpressLane usual = list.lane();
-        if (usual.length() >= LEAST_LENGTH && wins(usual.length())) {
-            look(usual);
+        ExpressLane listLane = list.lane();
+        if (listLane.length() >= LEAST_LENGTH && wins(listLane.length())) {
+            look(listLane);
         }
         Made last = made;
-        return last.usual == usual ? last.lane : usual;
+        return last.listLane == listLane ? last.lane : listLane;
     }
 
     long memoryBytes() {
         Made last = made;
-        return last.lane == last.usual ? 0 : last.lane.memoryBytes();
+        return last.lane == last.listLane ? 0 : last.lane.memoryBytes();
     }
 
     /** Decides whether to sample this read, with a probability of about 16 divided by the number of keys. */
@@ -64,9 +64,9 @@ final class ReadLane {
         return (ThreadLocalRandom.current().nextInt() & (lots - 1)) == 0;
     }
 
-    private void look(ExpressLane usual) {
+    private void look(ExpressLane listLane) {
         Made last = made;
-        if (last.usual != usual) {
+        if (last.listLane != listLane) {
             made = NONE;
         }
         long writes = list.inserts();
@@ -87,19 +87,19 @@ final class ReadLane {
      */
     void make() {
         long writes = list.inserts();
-        ExpressLane usual = list.lane();
+        ExpressLane listLane = list.lane();
         try {
-            int[] found = new int[5 * usual.length() + 1];
+            int[] found = new int[5 * listLane.length() + 1];
             int count = 0;
-            NodeIterator iterator = list.iterateFrom(null, values, usual);
+            NodeIterator iterator = list.iterateFrom(null, values, listLane);
             for (int node = iterator.next(); node != 0; node = iterator.next()) {
                 found = count == found.length ? Arrays.copyOf(found, 2 * count) : found;
                 found[count++] = node;
             }
             int[] all = Arrays.copyOf(found, count);
-            made = new Made(ExpressLane.ofAll(all, addresses(all), list.nodes()), usual, writes);
+            made = new Made(ExpressLane.ofAll(all, addresses(all), list.nodes()), listLane, writes);
         } catch (OutOfMemoryError e) {
-            made = new Made(usual, usual, writes); // not retried until there have been more writes
+            made = new Made(listLane, listLane, writes); // not retried until there have been more writes
         } finally {
             making.set(false);
         }
@@ -120,14 +120,14 @@ final class ReadLane {
         final ExpressLane lane;
 
         /** The list's own lane at build time. */
-        final ExpressLane usual;
+        final ExpressLane listLane;
 
         /** The write count at build time. */
         final long writes;
 
-        Made(ExpressLane lane, ExpressLane usual, long writes) {
+        Made(ExpressLane lane, ExpressLane listLane, long writes) {
             this.lane = lane;
-            this.usual = usual;
+            this.listLane = listLane;
             this.writes = writes;
         }
     }

@@ -105,13 +105,13 @@ final class SkipList {
      * and index once, for both the comparison and the next link.
      */
     private int ceiling(byte[] key, ExpressLane express, int place) {
-        if (express.crowdedBehind(place, nodes)) {
+        if (express.crowdedAfter(place, nodes)) {
             return ceiling(key, ExpressLane.EMPTY, -1);
         }
         int start = express.node(place, nodes);
         int[] chunk = arena.chunk(start);
         int at = IntArena.index(chunk, start);
-        int stop = express.nodeBehind(place);
+        int stop = express.nodeAfter(place);
         for (int level = express.levelsBelow() - 1; level >= 0; level--) {
             int next = Nodes.next(chunk, at, level);
             // The node that ended the search at the level above often recurs; do not compare it again.
@@ -195,11 +195,11 @@ final class SkipList {
             return seek(splice, key, keyOffset, keyLength);
         }
         int place = express.placeBefore(key, keyOffset, keyLength, nodes);
-        if (express.crowdedBehind(place, nodes)) {
+        if (express.crowdedAfter(place, nodes)) {
             return seek(splice, key, keyOffset, keyLength);
         }
         int start = express.node(place, nodes);
-        int stop = express.nodeBehind(place);
+        int stop = express.nodeAfter(place);
         splice.levels = express.levelsBelow();
         return search(splice, express.levelsBelow(), start, stop, key, keyOffset, keyLength);
     }

@@ -159,9 +159,9 @@ public final class SsTableInspector {
     private String line(RawEntries entries) {
         String value = entries.isTombstone() ? "tombstone" : "value of " + entries.valueLength() + " bytes";
         int firstChunk = (int) (entries.position() / SsTableFormat.CHUNK_BYTES);
-        int behindLastChunk = (int) SsTableFormat.chunks(entries.nextPosition());
+        int afterLastChunk = (int) SsTableFormat.chunks(entries.nextPosition());
         int damaged = damagedChunks.nextSetBit(firstChunk);
         return "offset " + entries.position() + ": " + Printable.abbreviated(entries.key()) + ", " + value
-                + (damaged >= 0 && damaged < behindLastChunk ? " (in a damaged chunk)" : "");
+                + (damaged >= 0 && damaged < afterLastChunk ? " (in a damaged chunk)" : "");
     }
 }

@@ -148,7 +148,7 @@ class FlushCrashTest {
     }
 
     @Test
-    void aLogThatWasJustSealedBecomesATableAndANewOneBegins() throws IOException {
+    void recoveryFlushesASealedLogAndStartsANewOne() throws IOException {
         leaveASealedLogAlone();
 
         assertThat(foundIn(disk)).containsExactly("apple", "fig", "kiwi");
@@ -170,7 +170,7 @@ class FlushCrashTest {
     }
 
     @Test
-    void aRecoveryThatFailsLeavesNothingOpenAndTheNextOneFindsAll() throws IOException {
+    void failedRecoveryClosesItsFilesAndLosesNothing() throws IOException {
         leaveASealedLogAlone();
         disk.inject(Fault.at(1).onFile(FileNames.temporary(FileNames.table(0))).with(Fault.Effect.NO_SPACE));
 

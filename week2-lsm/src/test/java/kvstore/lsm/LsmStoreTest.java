@@ -77,7 +77,7 @@ class LsmStoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void closingBesideWritersLosesNothingThatWasAcknowledged(Durability durability) throws Exception {
+    void closeDuringWritesLosesNoAcknowledgedWrite(Durability durability) throws Exception {
         StoreOptions options = StoreOptions.defaults().withDurability(durability);
         int[] acknowledged = new int[4];
 
@@ -141,7 +141,7 @@ class LsmStoreTest {
     }
 
     @Test
-    void verifyMissesATableThatIsGone() throws IOException {
+    void verifyReportsAMissingTable() throws IOException {
         try (KeyValueStore store = StorageEngine.named("lsm").open(directory, StoreOptions.defaults())) {
             store.put("a".getBytes(UTF_8), "1".getBytes(UTF_8));
             store.flush();

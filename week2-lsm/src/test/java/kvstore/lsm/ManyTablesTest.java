@@ -29,7 +29,7 @@ class ManyTablesTest {
 
     @Test
     @DisplayName("P1: tables that the inventory does not list yet survive a crash")
-    void tablesThatTheInventoryLacksAreFound() throws Exception {
+    void tablesNotYetInTheInventoryAreFound() throws Exception {
         SimulatedDisk killed = killedWithTables();
         assertThat(Inventory.read(killed, DIRECTORY).tables()).hasSizeBetween(1, TABLES - 1);
 
@@ -43,7 +43,7 @@ class ManyTablesTest {
 
     @Test
     @DisplayName("P5.2: the loss of the newest table is detected, although the inventory does not list it")
-    void theNewestTableIsMissed() throws Exception {
+    void missingNewestTableIsCorruption() throws Exception {
         SimulatedDisk killed = killedWithTables();
 
         killed.delete(DIRECTORY.resolve(FileNames.table(TABLES - 1)));
@@ -52,7 +52,7 @@ class ManyTablesTest {
     }
 
     @Test
-    void aThousandTablesAreWorthAnUpgrade() throws IOException {
+    void upgradeIsAdvisedAtAThousandTables() throws IOException {
         makeStore(999);
 
         try (KeyValueStore store = open(disk)) {

@@ -15,7 +15,7 @@ class MemtableRebuilderTest {
     @ParameterizedTest
     @ValueSource(ints = {1, MemtableRebuilder.FEW, 3 * MemtableRebuilder.FEW})
     @LongTest
-    void eachLogBecomesAMemtableOfItsOwnEntries(int entries) {
+    void eachLogIsRebuiltIntoItsOwnMemtable(int entries) {
         MemtableRebuilder linking = MemtableRebuilder.begin(List.of(loader("old", entries), loader("new", entries)));
 
         for (int log = 0; log < 2; log++) {
@@ -29,7 +29,7 @@ class MemtableRebuilderTest {
     }
 
     @Test
-    void anInterruptIsKeptForTheCaller() {
+    void interruptFlagIsPreserved() {
         Thread.currentThread().interrupt();
 
         Memtable memtable = MemtableRebuilder.begin(List.of(loader("1", 3 * MemtableRebuilder.FEW)))

@@ -140,7 +140,7 @@ class StoreListenerTest {
     }
 
     @Test
-    void forcedPartOfTheLogFollowsWhenItIsForced() throws IOException {
+    void syncedPartOfTheLogAdvancesOnFsync() throws IOException {
         try (KeyValueStore store = open(options)) {
             put(store, 1);
             LogPart written = store.picture().log();
@@ -156,7 +156,7 @@ class StoreListenerTest {
     }
 
     @Test
-    void longKeyIsCutAndWhatCannotBePrintedIsEscaped() throws IOException {
+    void longKeyIsShortenedAndUnprintableBytesAreEscaped() throws IOException {
         try (KeyValueStore store = open(options)) {
             store.put(new byte[] {27, '[', 'H'}, new byte[0]);
             store.put("z".repeat(1000).getBytes(UTF_8), new byte[0]);
@@ -170,7 +170,7 @@ class StoreListenerTest {
     }
 
     @Test
-    void listenerMayHoldAFlushWhileTheStoreIsUsed() throws IOException {
+    void storeStaysUsableWhileAListenerBlocksAFlush() throws IOException {
         CountDownLatch go = new CountDownLatch(1);
         try (KeyValueStore store = open(options.withListener(event -> holdAtFlush(event, go)))) {
             put(store, 1);

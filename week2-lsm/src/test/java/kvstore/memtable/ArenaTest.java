@@ -58,7 +58,7 @@ class ArenaTest {
     }
 
     @Test
-    void chunksDoubleUpToAFullOneAndStayThereTheLargeOnesWithTheirHeaders() {
+    void chunkSizesDoubleUpToTheMaximum() {
         for (int i = 0; i < 16 * 4096; i++) {
             arena.allocate(256);
         }
@@ -73,7 +73,7 @@ class ArenaTest {
     }
 
     @Test
-    void aChunkBeginsWhereTheOneBeforeItEndsOrAtTheNextMultipleOfAFullOne() {
+    void chunkStartsAtTheNextAlignedAddress() {
         for (int i = 0; i < 16 * 4096; i++) {
             arena.allocate(256);
         }
@@ -86,7 +86,7 @@ class ArenaTest {
     }
 
     @Test
-    void aPieceMayFillAFullChunkButNotItsHeader() {
+    void fullChunkCapacityExcludesTheArrayHeader() {
         arena.allocate(Arena.FULL_CHUNK_BYTES - Arena.HEADER_BYTES);
         arena.allocate(Arena.FULL_CHUNK_BYTES - Arena.HEADER_BYTES + 1);
 
@@ -97,13 +97,13 @@ class ArenaTest {
     }
 
     @Test
-    void nothingIsHeldBeforeTheFirstPiece() {
+    void newArenaHoldsNoMemory() {
         assertThat(arena.memoryBytes()).isZero();
         assertThat(arena.usedBytes()).isZero();
     }
 
     @Test
-    void piecesLieSideBySide() {
+    void allocationsAreContiguous() {
         int first = arena.allocate(3);
         int second = arena.allocate(5);
 
@@ -112,7 +112,7 @@ class ArenaTest {
     }
 
     @Test
-    void theRestOfAChunkThatIsTooShortCountsAsUsed() {
+    void skippedRemainderOfAChunkCountsAsUsed() {
         arena.allocate(500);
         arena.allocate(100);
 
@@ -121,7 +121,7 @@ class ArenaTest {
     }
 
     @Test
-    void chunksTooSmallForAPieceAreNeverMade() {
+    void chunkSizesTooSmallForAnAllocationAreSkipped() {
         arena.allocate(5000);
 
         assertThat(arena.sizes).containsExactly(8192);
@@ -130,7 +130,7 @@ class ArenaTest {
     }
 
     @Test
-    void aLargePieceHasAChunkOfItsOwnAndTheOpenOneStaysOpen() {
+    void largeAllocationGetsItsOwnChunkAndKeepsTheCurrentOneOpen() {
         int before = arena.allocate(10);
         int large = arena.allocate(Arena.FULL_CHUNK_BYTES + 1);
         int after = arena.allocate(10);
@@ -157,7 +157,7 @@ class ArenaTest {
 
     /** Worst case: each allocation uses the address space of two chunks. */
     @Test
-    void twoGibOfPiecesJustAboveAChunkFit() {
+    void twoGibOfAllocationsJustOverTheChunkSizeFit() {
         int piece = Arena.FULL_CHUNK_BYTES + 1;
         for (long held = 0; held + piece < 1L << 31; held += piece) {
             arena.allocate(piece);
@@ -167,7 +167,7 @@ class ArenaTest {
     }
 
     @Test
-    void whenTheAddressesAreUsedUpPiecesAreRefusedAndNothingChanges() {
+    void allocationFailsWithoutSideEffectsWhenAddressesRunOut() {
         arena.allocate(Integer.MAX_VALUE);
         arena.allocate(Integer.MAX_VALUE - Arena.FULL_CHUNK_BYTES);
         long held = arena.memoryBytes();
@@ -181,7 +181,7 @@ class ArenaTest {
     }
 
     @Test
-    void everyPieceOfIntsKeepsWhatIsWrittenToIt() {
+    void intAllocationsKeepTheirContents() {
         IntArena ints = new IntArena();
         List<Integer> addresses = new ArrayList<>();
         for (int i = 0; i < 300_000; i++) {
@@ -196,7 +196,7 @@ class ArenaTest {
     }
 
     @Test
-    void intsComeInPiecesOfAChunkAtMost() {
+    void intAllocationIsLimitedToOneChunk() {
         IntArena ints = new IntArena();
 
         assertThatThrownBy(() -> ints.allocate((Arena.FULL_CHUNK_BYTES - Arena.HEADER_BYTES) / 4 + 1))
@@ -206,7 +206,7 @@ class ArenaTest {
 
     @Test
     @LongTest
-    void piecesForManyThreadsNeverOverlap() throws Exception {
+    void concurrentAllocationsNeverOverlap() throws Exception {
         IntArena ints = new IntArena();
         CountDownLatch start = new CountDownLatch(1);
         List<FutureTask<List<Integer>>> tasks = new ArrayList<>();

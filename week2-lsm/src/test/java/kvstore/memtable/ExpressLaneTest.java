@@ -23,7 +23,7 @@ class ExpressLaneTest {
     enum Shape {
         DIFFERENT_FROM_THE_FIRST_BYTE(i -> Integer.toHexString(Integer.reverse(i))),
         WITH_A_LONG_BEGINNING_IN_COMMON(i -> "https://example.org/user/" + i),
-        ALIKE_IN_EIGHT_BYTES_BEHIND_DIFFERENT_ONES(i -> (i % 3) + "-has-much-in-common-" + i),
+        EIGHT_EQUAL_BYTES_AFTER_DIFFERENT_ONES(i -> (i % 3) + "-has-much-in-common-" + i),
         DIFFERENT_IN_ZEROS_AT_THE_END_ALONE(i -> "k" + "\0".repeat(i % 200)),
         SHORT(i -> String.valueOf((char) (i % 256)));
 
@@ -41,7 +41,7 @@ class ExpressLaneTest {
 
     @ParameterizedTest
     @EnumSource
-    void leadsToTheLastOfItsNodesBeforeAKey(Shape shape) {
+    void findsItsLastNodeBeforeAKey(Shape shape) {
         fill(shape);
         ExpressLane lane = ExpressLane.EMPTY.renewed(nodes);
         TreeMap<String, Integer> places = new TreeMap<>();
@@ -75,7 +75,7 @@ class ExpressLaneTest {
     }
 
     @Test
-    void aListThatGrowsHasNewLanesMade() {
+    void laneIsRebuiltAsTheListGrows() {
         fill(Shape.DIFFERENT_FROM_THE_FIRST_BYTE);
 
         int fresh = ExpressLane.EMPTY.renewed(nodes).length();
@@ -84,20 +84,20 @@ class ExpressLaneTest {
     }
 
     @Test
-    void isPassedByWhereManyNodesCameInSince() {
+    void gapWithManyNewNodesIsReportedAsCrowded() {
         fill(Shape.DIFFERENT_FROM_THE_FIRST_BYTE);
         ExpressLane lane = ExpressLane.EMPTY.renewed(nodes);
         int last = lane.length() - 1;
-        assertThat(lane.crowdedBehind(last, nodes)).isFalse();
+        assertThat(lane.crowdedAfter(last, nodes)).isFalse();
 
         fill(Shape.WITH_A_LONG_BEGINNING_IN_COMMON); // these keys sort after all others
 
-        assertThat(lane.crowdedBehind(last, nodes)).isTrue();
-        assertThat(lane.crowdedBehind(last / 2, nodes)).isFalse();
+        assertThat(lane.crowdedAfter(last, nodes)).isTrue();
+        assertThat(lane.crowdedAfter(last / 2, nodes)).isFalse();
     }
 
     @Test
-    void aLaneThatIsRenewedIsOneThatIsMadeAfresh() {
+    void renewedLaneEqualsOneBuiltFromScratch() {
         fill(Shape.SHORT);
         ExpressLane old = ExpressLane.EMPTY.renewed(nodes);
         fill(Shape.WITH_A_LONG_BEGINNING_IN_COMMON);

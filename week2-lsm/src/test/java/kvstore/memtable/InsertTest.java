@@ -37,7 +37,7 @@ class InsertTest {
     }
 
     @Test
-    void aKeyThatAnotherPutInMeanwhileGetsNoSecondNode() {
+    void concurrentlyInsertedKeyGetsNoSecondNode() {
         list.seek(splice, key(5), 0, 3);
         insertNow(4, HEIGHT);
         insertNow(5, HEIGHT);
@@ -51,7 +51,7 @@ class InsertTest {
     }
 
     @Test
-    void retryPassesEverySmallerKey() {
+    void retrySkipsEverySmallerKey() {
         byte[] padded = {9, 0, 0, 5, 9};
         list.seek(splice, padded, 1, 3);
         for (int number : new int[] {2, 3, 4, 6}) {
@@ -83,7 +83,7 @@ class InsertTest {
      * Otherwise a node could stay linked on an upper level but not on the one below: the lowest level decides the race.
      */
     @Test
-    void nothingIsLinkedAboveBeforeItIsLinkedBelow() {
+    void levelsAreLinkedBottomUp() {
         list.seek(splice, key(5), 0, 3);
         insertNow(5, 1);
 
@@ -129,7 +129,7 @@ class InsertTest {
             }
 
             assertThat(reader.get())
-                    .as("nodes behind which the list seemed to end")
+                    .as("nodes after which the list seemed to end")
                     .isZero();
         } finally {
             threads.shutdownNow();

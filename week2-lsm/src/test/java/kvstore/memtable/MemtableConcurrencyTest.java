@@ -39,7 +39,7 @@ class MemtableConcurrencyTest {
     }
 
     @Test
-    void disjointKeysInTurnsAreAllThere() throws Exception {
+    void concurrentInsertsOfInterleavedKeysAreAllKept() throws Exception {
         runWriters(writer -> {
             for (int i = writer; i < KEYS; i += WRITERS) {
                 put(i + 1, key(i), i);
@@ -51,7 +51,7 @@ class MemtableConcurrencyTest {
 
     @Test
     @LongTest
-    void disjointKeysInStretchesOfTheirOwnAreAllThere() throws Exception {
+    void concurrentInsertsOfDisjointRangesAreAllKept() throws Exception {
         runWriters(writer -> {
             for (int i = writer * KEYS / WRITERS; i < (writer + 1) * KEYS / WRITERS; i++) {
                 put(i + 1, key(i), i);
@@ -63,7 +63,7 @@ class MemtableConcurrencyTest {
 
     /** Every writer writes every key, odd writers in reverse, to cause contention on both nodes and version chains. */
     @Test
-    void versionsOfTheSameKeysFromAllWritersAreAllThere() throws Exception {
+    void concurrentVersionsOfTheSameKeysAreAllKept() throws Exception {
         int keys = KEYS / 10;
         runWriters(writer -> {
             for (int i = 0; i < keys; i++) {
@@ -100,7 +100,7 @@ class MemtableConcurrencyTest {
 
     @Test
     @LongTest
-    void readersSeeAStillViewWhileWritersWork() throws Exception {
+    void readersSeeAStableViewDuringWrites() throws Exception {
         int before = 2000;
         for (int i = 0; i < before; i++) {
             put(i, key(i * (KEYS / before)), i);
@@ -128,7 +128,7 @@ class MemtableConcurrencyTest {
     /** With a single writer, a read sees every write published before the read began. */
     @Test
     @LongTest
-    void aReaderNeverMissesWhatWasPublished() throws Exception {
+    void readerSeesEveryPublishedWrite() throws Exception {
         AtomicLong published = new AtomicLong(-1);
         Future<Long> reader = threads.submit(() -> {
             long checked = 0;

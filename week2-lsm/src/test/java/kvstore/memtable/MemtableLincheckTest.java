@@ -53,17 +53,17 @@ class MemtableLincheckTest {
     }
 
     @Test
-    void threadsThatMeetByChanceAgreeOnOneOrder() {
+    void isLinearizableUnderStress() {
         stress(SCENARIOS).executionGenerator(SeededScenarios.class).check(MemtableCalls.class);
     }
 
     @Test
-    void threadsThatAreSwitchedAtEveryStepAgreeOnOneOrder() {
+    void isLinearizableUnderModelChecking() {
         everySwitch(SCENARIOS).executionGenerator(SeededScenarios.class).check(MemtableCalls.class);
     }
 
     @Test
-    void aPutInTwoStepsIsFoundByChance() throws NoSuchMethodException {
+    void stressTestDetectsANonAtomicPut() throws NoSuchMethodException {
         StressOptions small =
                 stress(MAX_SCENARIOS).addCustomScenario(putBesideGet()).minimizeFailedScenario(false);
 
@@ -73,7 +73,7 @@ class MemtableLincheckTest {
     }
 
     @Test
-    void aPutInTwoStepsIsFoundBySwitching() throws NoSuchMethodException {
+    void modelCheckingDetectsANonAtomicPut() throws NoSuchMethodException {
         ModelCheckingOptions small = everySwitch(MAX_SCENARIOS)
                 .actorsBefore(0)
                 .actorsPerThread(2)
@@ -87,7 +87,7 @@ class MemtableLincheckTest {
     }
 
     @Test
-    void aPutInTwoStepsIsRightForOneThread() {
+    void nonAtomicPutPassesWithOneThread() {
         stress(5).invocationsPerIteration(10).threads(1).check(PutInTwoSteps.class);
     }
 

@@ -23,7 +23,7 @@ class MemtableLoaderTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 10, 20, 100, 5_000, 50_000})
     @LongTest
-    void holdsWhatInsertsWouldHaveMade(int operations) throws Exception {
+    void loadedMemtableEqualsOneBuiltByInserts(int operations) throws Exception {
         byte[][] beginnings = {
             {}, "a".getBytes(UTF_8), "a long beginning that many keys have".getBytes(UTF_8), new byte[40]
         };
@@ -40,7 +40,7 @@ class MemtableLoaderTest {
     }
 
     @Test
-    void keepsAllVersionsOfAKeyThatWasWrittenAgainAndAgain() throws Exception {
+    void keepsAllVersionsOfAnOverwrittenKey() throws Exception {
         for (int i = 1; i <= 2_000; i++) {
             apply(i, "the same key".getBytes(UTF_8), i % 5 == 0);
         }
@@ -49,7 +49,7 @@ class MemtableLoaderTest {
     }
 
     @Test
-    void takesInsertsAfterwards() throws Exception {
+    void loadedMemtableAcceptsInserts() throws Exception {
         for (int i = 1; i <= 1_000; i++) {
             apply(i, Integer.toString(i * 7919 % 1_000).getBytes(UTF_8), false);
         }

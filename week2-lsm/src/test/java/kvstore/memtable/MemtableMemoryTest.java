@@ -23,7 +23,7 @@ class MemtableMemoryTest {
     }
 
     @Test
-    void aPutAndADeleteOfAShortKeyMakeIt1024() {
+    void onePutAndOneDeleteAllocate1024Bytes() {
         harness.put(1, "user:1", "{\"name\":\"Alice\",\"age\":30}");
         harness.delete(2, "user:1");
 
@@ -61,7 +61,7 @@ class MemtableMemoryTest {
     }
 
     @Test
-    void aValueOfTheLargestSizeTakesLittleMoreThanItself() {
+    void maximumSizeValueHasLittleOverhead() {
         byte[] value = new byte[Limits.MAX_VALUE_BYTES];
         Arrays.fill(value, (byte) 7);
         value[value.length - 1] = 8;
@@ -74,7 +74,7 @@ class MemtableMemoryTest {
     }
 
     @Test
-    void anEntryTakesAboutThirtyBytesBesideItsKeyAndValue() {
+    void overheadPerEntryIsAboutThirtyBytes() {
         byte[] value = new byte[100];
         for (int i = 0; i < 50_000; i++) {
             harness.put(i, String.format("%016d", i).getBytes(UTF_8), value);

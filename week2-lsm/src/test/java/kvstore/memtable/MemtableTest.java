@@ -35,7 +35,7 @@ class MemtableTest {
     }
 
     @Test
-    void getAnswersWithTheNewestVersionUpToTheSequenceNumber() {
+    void getReturnsTheNewestVersionUpToTheSequenceNumber() {
         harness.put(10, "a", "ten");
         harness.put(20, "a", "twenty");
         harness.delete(30, "a");
@@ -61,7 +61,7 @@ class MemtableTest {
     }
 
     @Test
-    void sequenceNumbersMayLieAnyDistanceApart() {
+    void sequenceNumbersMayHaveGapsOfAnySize() {
         harness.put(0, "a", "first");
         harness.put(1L << 32, "a", "second");
         harness.put((1L << 55) + 0xFFFF_FFFFL, "a", "third");
@@ -72,7 +72,7 @@ class MemtableTest {
     }
 
     @Test
-    void anEmptyValueIsNoTombstone() throws Exception {
+    void emptyValueIsNotATombstone() throws Exception {
         harness.put(1, "a", "");
 
         assertThat(memtable.get(bytes("a"), NOW)).isEmpty();
@@ -81,7 +81,7 @@ class MemtableTest {
     }
 
     @Test
-    void aGetHandsOutAnArrayOfItsOwn() {
+    void getReturnsACopy() {
         harness.put(1, "a", "value");
 
         Arrays.fill(memtable.get(bytes("a"), NOW), (byte) 0);
@@ -90,7 +90,7 @@ class MemtableTest {
     }
 
     @Test
-    void keysAndValuesMayBePartsOfArraysThatAreUsedAgain() {
+    void keysAndValuesAreCopiedFromArraySlices() {
         byte[] array = bytes("--key:value--");
         memtable.put(1, array, 2, 3, array, 6, 5);
         memtable.delete(2, array, 0, 2);
@@ -147,7 +147,7 @@ class MemtableTest {
     }
 
     @Test
-    void keysThatDifferOnlyInZerosAtTheirEndAreDifferentKeys() throws Exception {
+    void trailingZerosMakeKeysDistinct() throws Exception {
         for (int length = 9; length >= 1; length--) {
             byte[] key = new byte[length];
             key[0] = 'a';

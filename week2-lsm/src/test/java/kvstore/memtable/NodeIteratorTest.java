@@ -24,7 +24,7 @@ class NodeIteratorTest {
     }
 
     @Test
-    void showsEveryNodeInOrder() {
+    void visitsEveryNodeInOrder() {
         assertThat(walk(list.iterateFrom(null, values, list.lane()))).isEqualTo(linked(null));
     }
 
@@ -64,7 +64,7 @@ class NodeIteratorTest {
     }
 
     @Test
-    void showsASmallListWithoutALane() {
+    void iteratesOverASmallListWithoutALane() {
         SkipList small = new SkipList(new IntArena(), 7);
         small.insert(1, key(1, ""), 0, 6, Versions.TOMBSTONE);
         small.insert(2, key(2, ""), 0, 6, Versions.TOMBSTONE);

@@ -29,7 +29,7 @@ class ReadLaneTest {
     }
 
     @Test
-    void isTheListsOwnAsLongAsKeysComeIn() {
+    void usesTheLaneOfTheListWhileInsertsContinue() {
         for (int i = KEYS; i < 2 * KEYS; i++) {
             insert(2 * i);
             assertThat(lane.get()).isSameAs(list.lane());
@@ -49,7 +49,7 @@ class ReadLaneTest {
     }
 
     @Test
-    void leadsToEveryKeyAndToNoOther() {
+    void findsExactlyTheExistingKeys() {
         lane.make();
 
         for (int i = 0; i < KEYS; i++) {
@@ -59,7 +59,7 @@ class ReadLaneTest {
     }
 
     @Test
-    void keysThatCameInSinceAreFoundAndPassed() {
+    void getsAndScansFindKeysNewerThanTheLane() {
         lane.make();
         ExpressLane old = lane.get();
         for (int i = 101; i < 2 * KEYS; i += 100) {
@@ -85,7 +85,7 @@ class ReadLaneTest {
 
     @Test
     @LongTest
-    void aLaneThatWasMadeAtAnyTimeHidesNothing() {
+    void staleLaneHidesNoKey() {
         long seed = Setting.seed();
         Random random = new Random(seed);
         TreeSet<Integer> keys = new TreeSet<>(walk(null, list.lane()));
@@ -107,7 +107,7 @@ class ReadLaneTest {
     }
 
     @Test
-    void isGivenUpWhenTheListHasOutgrownItsOwn() {
+    void isDiscardedWhenTheListOutgrowsIt() {
         lane.make();
 
         for (int i = 0; i < KEYS; i++) {

@@ -76,7 +76,7 @@ class SearchTest {
     }
 
     @Test
-    void aListWithoutNodesLeadsFromItsHeadToNothing() {
+    void searchOfAnEmptyListEndsAtTheHead() {
         SkipList empty = new SkipList(new IntArena(), 3);
 
         assertThat(empty.seek(splice, key(1), 0, 5)).isZero();

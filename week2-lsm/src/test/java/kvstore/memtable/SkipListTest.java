@@ -40,7 +40,7 @@ class SkipListTest {
     }
 
     @Test
-    void theCheckFindsANodeThatIsMissingInALowerList() {
+    void checkDetectsANodeMissingFromALowerLevel() {
         int tall = nodes.next(nodes.head(), 3);
         int before = nodes.head();
         while (nodes.next(before, 0) != tall) {
@@ -52,7 +52,7 @@ class SkipListTest {
     }
 
     @Test
-    void theCheckFindsANodeThatIsMissingInTheListsOfItsTower() {
+    void checkDetectsANodeNotLinkedAtItsFullHeight() {
         int tall = nodes.next(nodes.head(), 1);
         nodes.setNext(nodes.head(), 1, nodes.next(tall, 1));
 
@@ -60,7 +60,7 @@ class SkipListTest {
     }
 
     @Test
-    void aStepBackLeadsToEveryNodeInTurn() {
+    void backwardStepsVisitEveryNode() {
         Splice splice = new Splice();
         list.seekEnd(splice);
 
@@ -81,7 +81,7 @@ class SkipListTest {
     }
 
     @Test
-    void oneTowerInFourLeavesTheGroundAndHalfOfThoseEachNextLevel() {
+    void quarterOfTowersReachTheSecondLevelAndHalfEachFurtherLevel() {
         SplittableRandom random = new SplittableRandom(1);
         int[] reached = new int[Nodes.MAX_HEIGHT + 1];
         int towers = 1 << 16;

@@ -20,21 +20,21 @@ class VersionsTest {
     private final int link = arena.allocate(Versions.SIZE);
 
     @Test
-    void theNewestComesFirstInWhateverOrderTheyArrive() {
+    void versionsAreNewestFirstForAnyInsertionOrder() {
         insertAll(4, 2, 8, 6, 10, 1);
 
         assertThat(numbers()).containsExactly(10L, 8L, 6L, 4L, 2L, 1L);
     }
 
     @Test
-    void numbersBeyondTheRangeOfAnIntAreInOrder() {
+    void sequenceNumbersBeyondTheIntRangeStayOrdered() {
         insertAll(1L << 31, 1L << 33, 1, (1L << 32) + 7, 1L << 32);
 
         assertThat(numbers()).containsExactly(1L << 33, (1L << 32) + 7, 1L << 32, 1L << 31, 1L);
     }
 
     @Test
-    void eachNumberIsAnsweredWithTheNewestVersionUpToIt() {
+    void lookupReturnsTheNewestVersionUpToTheSequenceNumber() {
         insertAll(2, 4, 6);
 
         assertThat(newest(7)).isEqualTo(6);
@@ -45,13 +45,13 @@ class VersionsTest {
     }
 
     @Test
-    void aKeyWithoutVersionsHasNone() {
+    void lookupWithoutVersionsFindsNothing() {
         assertThat(versions.newest(link, Long.MAX_VALUE)).isZero();
     }
 
     @Test
     @LongTest
-    void noneIsLostWhereThreadsInsertAtOnce() throws Exception {
+    void concurrentInsertsLoseNoVersion() throws Exception {
         int writers = 2;
         int each = 10_000;
         CyclicBarrier start = new CyclicBarrier(writers);

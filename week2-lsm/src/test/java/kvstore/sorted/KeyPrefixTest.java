@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class KeyPrefixTest {
     @Test
-    void whereNumbersDifferTheyAreOrderedAsTheBytesAre() {
+    void unequalPrefixesAreOrderedLikeTheirKeys() {
         long seed = Setting.seed();
         SplittableRandom random = new SplittableRandom(seed);
         for (int i = 0; i < 10_000; i++) {
@@ -25,7 +25,7 @@ class KeyPrefixTest {
     }
 
     @Test
-    void bytesThatAreMissingCountAsZeros() {
+    void shortKeyIsPaddedWithZeros() {
         assertThat(KeyPrefix.of(new byte[] {1, 2}, 0, 2)).isEqualTo(0x0102_0000_0000_0000L);
         assertThat(KeyPrefix.of(new byte[] {1, 2}, 2, -6)).isZero();
     }

@@ -29,7 +29,7 @@ class MergingCursorTest {
     }
 
     @Test
-    void descendsOverSourcesThatDescend() throws IOException {
+    void mergesDescendingSources() throws IOException {
         List<ListCursor> sources =
                 List.of(new ListCursor("c deleted", "b=new"), new ListCursor("d=old", "c=old", "b=old", "a=old"));
 
@@ -47,7 +47,7 @@ class MergingCursorTest {
     }
 
     @Test
-    void passesOverTombstonesWhenAskedForLiveEntries() throws IOException {
+    void liveCursorSkipsTombstones() throws IOException {
         MergingCursor cursor = MergingCursor.ascending(
                 List.of(new ListCursor("a deleted", "b=1", "c deleted"), new ListCursor("a=0", "c=0")));
 
@@ -58,13 +58,13 @@ class MergingCursorTest {
     }
 
     @Test
-    void withoutSourcesThereIsNothing() throws IOException {
+    void mergeOfNoSourcesIsEmpty() throws IOException {
         assertThat(MergingCursor.ascending(List.of()).next()).isFalse();
     }
 
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20})
-    void mergesLikeAMap(long seed) throws IOException {
+    void mergeMatchesTheModel(long seed) throws IOException {
         Random random = new Random(seed);
         for (int round = 0; round < ROUNDS; round++) {
             List<List<String>> newestFirst = randomSources(random);

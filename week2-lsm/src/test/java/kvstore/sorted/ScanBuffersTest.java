@@ -26,7 +26,7 @@ class ScanBuffersTest {
     }
 
     @Test
-    void arrayThatIsTooSmallStaysForOthers() {
+    void tooSmallArrayStaysInThePool() {
         byte[] small = ScanBuffers.take(1);
         ScanBuffers.putBack(small);
 
@@ -35,7 +35,7 @@ class ScanBuffersTest {
     }
 
     @Test
-    void manySmallArraysLeaveAPlaceForALargeOne() {
+    void largeArrayIsPooledDespiteManySmallOnes() {
         List<byte[]> small = new ArrayList<>();
         for (int i = 0; i < MORE_THAN_ARE_KEPT; i++) {
             small.add(ScanBuffers.take(1));

@@ -7,12 +7,12 @@ import org.junit.jupiter.api.Test;
 
 class TableStepsTest {
     @Test
-    void aSearchAmongNothingTakesNoStep() {
+    void searchOfAnEmptyRangeTakesNoStep() {
         assertThat(TableSteps.binarySearch(4, 4, 4)).isZero();
     }
 
     @Test
-    void stepsAreThoseOfTheSearchThatEndsThere() {
+    void stepCountMatchesARealBinarySearch() {
         int[] numbers = {10, 20, 30, 40, 50, 60, 70};
         for (int sought = 5; sought <= 75; sought += 5) {
             int[] looked = {0};
@@ -22,7 +22,7 @@ class TableStepsTest {
     }
 
     @Test
-    void aLongKeyIsCutShortForPeople() {
+    void longKeyIsShortenedForDisplay() {
         byte[] key = new byte[100];
         Arrays.fill(key, (byte) 'k');
 

@@ -43,21 +43,21 @@ class ChunkChecksumsTest {
      */
     @ParameterizedTest
     @ValueSource(ints = {0, 10, CHUNK, BUFFER - 1, BUFFER})
-    void whatFitsIntoTheBufferIsWrittenOnceWithTheChecksumOfEachChunk(int length) throws IOException {
+    void dataWithinTheBufferSizeIsWrittenOnceWithChunkChecksums(int length) throws IOException {
         write(length);
 
         assertChecksums(length);
     }
 
     @Test
-    void whatIsLongerIsWrittenWithTheChecksumOfEachChunk() throws IOException {
+    void dataLargerThanTheBufferIsWrittenWithChunkChecksums() throws IOException {
         write(LENGTH);
 
         assertChecksums(LENGTH);
     }
 
     @Test
-    void chunksAreReadFromAnywhereToAnywhereInAnArray() throws IOException {
+    void anyChunkCanBeReadToAnyArrayOffset() throws IOException {
         write(LENGTH);
         try (ChecksummedFile chunks = ChecksummedFile.open(Tables.DISK, file)) {
             assertThat(read(chunks, 0, LENGTH)).isEqualTo(bytes);
@@ -68,7 +68,7 @@ class ChunkChecksumsTest {
     }
 
     @Test
-    void aChangedByteIsFoundInWhateverChunkItIs() throws IOException {
+    void changedByteIsDetectedInEveryChunk() throws IOException {
         write(LENGTH);
         byte[] written = Files.readAllBytes(file);
         for (int i = 0; i < CHUNKS; i++) {
@@ -88,7 +88,7 @@ class ChunkChecksumsTest {
     }
 
     @Test
-    void bytesThatCouldNotBeReadAreNotCalledDamage() throws IOException {
+    void readErrorIsNotReportedAsCorruption() throws IOException {
         write(LENGTH);
         try (ChecksummedFile chunks = ChecksummedFile.open(zerosAndAnErrorLater(), file)) {
             assertThatThrownBy(() -> read(chunks, 0, CHUNK))

@@ -39,7 +39,7 @@ class DataEntryTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 3, 4, 8, 9, 12, 13, 15})
-    void ofAPartOfAnEntryAsksForMoreUntilItKnowsAll(int available) {
+    void partialEntryReturnsTheNumberOfBytesNeeded(int available) {
         int asked = entry.parse(BLOCK, 0, available, BLOCK.length);
         assertThat(asked).isGreaterThan(available);
         while (asked < 16) {
@@ -63,14 +63,14 @@ class DataEntryTest {
                 "01000000 61 01000004 61",
                 "01000000 61 0100"
             })
-    void refusesALengthThatCannotBe(String hex) {
+    void rejectsAnInvalidLength(String hex) {
         byte[] bytes = bytes(hex);
 
         assertThat(entry.parse(bytes, 0, bytes.length, bytes.length)).isEqualTo(DataEntry.MALFORMED);
     }
 
     @Test
-    void refusesAValueThatIsLargerThanAnyMayBe() {
+    void rejectsAValueOverTheSizeLimit() {
         byte[] largest = bytes("01000000 61 00000004");
         byte[] larger = bytes("01000000 61 01000004");
 

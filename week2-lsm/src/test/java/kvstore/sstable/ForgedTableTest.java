@@ -52,7 +52,7 @@ class ForgedTableTest {
         "67, -1, 63, an offset of 13 to 28",
         "79, 26, 79, an offset of 27 to 27",
     })
-    void openingRefuses(int field, int value, long offset, String expected) throws IOException {
+    void openRejectsForgedMetadata(int field, int value, long offset, String expected) throws IOException {
         Path file = forged(bytes -> bytes.putInt(field, value));
 
         assertThatThrownBy(() -> SsTable.open(Tables.DISK, file))
@@ -71,7 +71,7 @@ class ForgedTableTest {
         "9, -2, 9, 'a value length of 0 to 26, or a tombstone'",
         "9, 2147483647, 9, 'a value length of 0 to 26, or a tombstone'",
     })
-    void readingRefusesTheFirstEntry(int field, int value, long offset, String expected) throws IOException {
+    void readRejectsAForgedFirstEntry(int field, int value, long offset, String expected) throws IOException {
         Path file = forged(bytes -> bytes.putInt(field, value));
 
         try (SsTable table = SsTable.open(Tables.DISK, file)) {

@@ -66,7 +66,7 @@ final class IndependentTable {
         covered.put(file.slice(indexEnd, blockEnd - indexEnd));
         covered.put(file.slice(file.capacity() - 16, 16)).flip();
         require(file.getInt() == crc(covered), "block checksum");
-        require(file.remaining() == 16, "the footer behind the checksum block");
+        require(file.remaining() == 16, "the footer after the checksum block");
     }
 
     private byte[] take(int length) {

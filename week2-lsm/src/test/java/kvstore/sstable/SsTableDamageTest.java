@@ -68,7 +68,7 @@ class SsTableDamageTest {
     }
 
     @Test
-    void everyShorterFileIsRefused() throws IOException {
+    void everyTruncationIsRejected() throws IOException {
         for (int length : Sample.oneIn(7, sound.length)) {
             Files.write(file, Arrays.copyOf(sound, length));
 
@@ -79,7 +79,7 @@ class SsTableDamageTest {
     }
 
     @Test
-    void everyFileThatLostItsBeginningIsRefused() throws IOException {
+    void fileWithoutItsFirstBytesIsRejected() throws IOException {
         for (int lost = 1; lost < sound.length; lost += Sample.of(7, 1)) {
             Files.write(file, Arrays.copyOfRange(sound, lost, sound.length));
 
@@ -121,7 +121,7 @@ class SsTableDamageTest {
     }
 
     @Test
-    void aDamagedChunkIsNamed() throws IOException {
+    void errorIdentifiesTheCorruptChunk() throws IOException {
         useTableOfSeveralChunks();
         byte[] damaged = sound.clone();
         damaged[4096 + 17] ^= 1;
@@ -137,7 +137,7 @@ class SsTableDamageTest {
     }
 
     @Test
-    void afterDamageTheRestOfTheTableIsStillRead() throws IOException {
+    void restOfACorruptTableStaysReadable() throws IOException {
         useTableOfSeveralChunks();
         byte[] damaged = sound.clone();
         damaged[4096 + 17] ^= 1;

@@ -60,7 +60,7 @@ class SsTableInspectorTest {
 
     @Test
     @LongTest
-    void getsToAnEndWhateverBitIsFlipped() throws IOException {
+    void terminatesForEveryFlippedBit() throws IOException {
         Path file = Tables.write(directory.resolve("table"), SsTableFormatTest.exampleModel());
         byte[] sound = Files.readAllBytes(file);
         for (int bit = 0; bit < sound.length * 8; bit++) {
@@ -73,7 +73,7 @@ class SsTableInspectorTest {
     }
 
     @Test
-    void getsToAnEndWhereverTheFileIsCut() throws IOException {
+    void terminatesForEveryTruncation() throws IOException {
         Path file = Tables.write(directory.resolve("table"), SsTableFormatTest.exampleModel());
         byte[] sound = Files.readAllBytes(file);
         for (int length = 0; length < sound.length; length++) {
@@ -104,7 +104,7 @@ class SsTableInspectorTest {
     }
 
     @Test
-    void bytesThatAreNoTextOrRuleATerminalAreEscaped() {
+    void binaryAndControlBytesAreEscaped() {
         assertThat(Printable.abbreviated(Tables.bytes("grün 日本 🚀"))).isEqualTo("grün 日本 🚀");
         assertThat(Printable.abbreviated(new byte[] {'a', 0, 0x1B, '[', 'm', (byte) 0xFF}))
                 .isEqualTo("a\\x00\\x1B[m\\xFF");
@@ -116,7 +116,7 @@ class SsTableInspectorTest {
     }
 
     @Test
-    void longKeysAreCut() {
+    void longKeysAreShortened() {
         assertThat(Printable.abbreviated(Tables.bytes("k".repeat(300)))).isEqualTo("k".repeat(256) + "... (300 bytes)");
     }
 

@@ -80,7 +80,7 @@ class SsTableTest {
 
     @ParameterizedTest
     @ValueSource(ints = {4086, 4087, 4088, 4089, 4090, 8183, 8184, 8185, 2040, 2039, 1023, 1015, 64 << 10})
-    void entriesThatEndAtOrAroundAChunksEndAreFound(int entryBytes) throws IOException {
+    void entriesEndingNearAChunkBoundaryAreFound(int entryBytes) throws IOException {
         NavigableMap<byte[], Optional<byte[]>> model = Tables.model();
         Random random = new Random(entryBytes);
         for (int i = 0; i < 40; i++) {
@@ -100,7 +100,7 @@ class SsTableTest {
     }
 
     @Test
-    void keysOfTheMostLengthAreFound() throws IOException {
+    void maximumLengthKeysAreFound() throws IOException {
         NavigableMap<byte[], Optional<byte[]>> model = Tables.model();
         for (int i = 0; i < 12; i++) {
             byte[] key = new byte[64 << 10];
@@ -123,7 +123,7 @@ class SsTableTest {
 
     @Test
     @LongTest
-    void aValueOfTheMostLengthIsFound() throws IOException {
+    void maximumLengthValueIsFound() throws IOException {
         byte[] value = new byte[64 << 20];
         new Random(1).nextBytes(value);
         NavigableMap<byte[], Optional<byte[]>> model = Tables.model();
@@ -148,7 +148,7 @@ class SsTableTest {
     }
 
     @Test
-    void aTableWithoutEntriesIsATable() throws IOException {
+    void emptyTableIsValid() throws IOException {
         try (SsTable table = open(Tables.model())) {
             assertThat(table.entries()).isZero();
             assertThat(table.sizeBytes()).isEqualTo(24);
@@ -170,7 +170,7 @@ class SsTableTest {
     }
 
     @Test
-    void everyAnswerIsAnArrayOfItsOwn() throws IOException {
+    void readsReturnCopies() throws IOException {
         try (SsTable table = open(SsTableFormatTest.exampleModel())) {
             byte[] first = table.get(Tables.bytes("apple"));
             assertThat(first).isNotNull();
@@ -194,7 +194,7 @@ class SsTableTest {
     }
 
     @Test
-    void aClosedTableIsNotRead() throws IOException {
+    void closedTableRejectsReads() throws IOException {
         SsTable table = open(SsTableFormatTest.exampleModel());
         table.close();
         table.close();

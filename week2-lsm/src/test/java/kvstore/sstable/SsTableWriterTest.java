@@ -33,7 +33,7 @@ class SsTableWriterTest {
     }
 
     @Test
-    void takesPartsOfArraysAndCopiesThem() throws IOException {
+    void copiesKeysAndValuesFromArraySlices() throws IOException {
         SsTableWriter writer = new SsTableWriter(file);
         byte[] shared = Tables.bytes("akeyvaluex");
         writer.add(shared, 1, 3, shared, 4, 5);
@@ -104,7 +104,7 @@ class SsTableWriterTest {
     }
 
     @Test
-    void refusesMoreEntriesThanCanBeCounted() throws IOException {
+    void rejectsEntryCountOverflow() throws IOException {
         SsTableWriter writer = new SsTableWriter(file, 2);
         add(writer, "a");
         add(writer, "b");
@@ -143,7 +143,7 @@ class SsTableWriterTest {
     }
 
     @Test
-    void refusesEverythingAfterATombstoneThatCouldNotBeWritten() throws IOException {
+    void rejectsAllCallsAfterAFailedTombstoneWrite() throws IOException {
         SsTableWriter writer = new SsTableWriter(file);
         add(writer, "a");
         byte[] key = new byte[64 << 10];

@@ -91,7 +91,7 @@ final class LevelTables implements TableLayer {
      */
     private boolean recovered;
 
-    private volatile @Nullable Above above;
+    private volatile @Nullable StoreCallbacks callbacks;
 
     /** Opens the tables listed in the manifest, without modifying anything on disk. */
     LevelTables(DataDirectory directory, StoreOptions options) throws IOException {
@@ -298,8 +298,8 @@ final class LevelTables implements TableLayer {
     }
 
     @Override
-    public void beginWork(Above store) {
-        above = store;
+    public void beginWork(StoreCallbacks store) {
+        callbacks = store;
         if (compacting) {
             compactor.start();
         } else {
@@ -308,7 +308,7 @@ final class LevelTables implements TableLayer {
     }
 
     private void publish(TableSet merged) {
-        Above store = above;
+        StoreCallbacks store = callbacks;
         if (store != null) {
             store.publish(merged);
         }
@@ -318,7 +318,7 @@ final class LevelTables implements TableLayer {
      * Flushes a sufficiently large memtable while the store is idle. A table is faster to read and speeds up recovery.
      */
     void flushWhenIdle() throws IOException {
-        Above store = above;
+        StoreCallbacks store = callbacks;
         if (store != null) {
             store.flushBeyond(memtableBytes / WORTH_A_FLUSH);
         }
@@ -329,7 +329,7 @@ final class LevelTables implements TableLayer {
      * reclaimed only after a flush.
      */
     void flushDeletions() throws IOException {
-        Above store = above;
+        StoreCallbacks store = callbacks;
         if (store != null) {
             store.flushBeyond(Math.max(memtableBytes, MIN_SHADOWED_BYTES));
         }
@@ -426,7 +426,7 @@ final class LevelTables implements TableLayer {
 
     /** Returns the time against which merges evaluate expiry. */
     ReadTime now() {
-        return Objects.requireNonNull(above, "merges begin after the store").now();
+        return Objects.requireNonNull(callbacks, "merges begin after the store").now();
     }
 
     LevelCounters counters() {

@@ -41,16 +41,16 @@ final class SortedLevel {
     }
 
     private void tell(Trace trace, int table) {
-        boolean behind = table == tables.length;
+        boolean pastTheEnd = table == tables.length;
         trace.onLevel(level);
         trace.at(Place.Kind.LEVEL, "level " + level);
         trace.note(Action.INDEX)
                 .count(Figure.TABLES, tables.length)
-                .count(Figure.TABLES_SKIPPED, behind ? tables.length : tables.length - 1)
+                .count(Figure.TABLES_SKIPPED, pastTheEnd ? tables.length : tables.length - 1)
                 .count(Figure.STEPS, TableSteps.binarySearch(0, tables.length, table))
                 .as(
-                        behind ? Outcome.SKIPPED : Outcome.PASSED,
-                        behind
+                        pastTheEnd ? Outcome.SKIPPED : Outcome.PASSED,
+                        pastTheEnd
                                 ? "the key is after the last key of all tables, "
                                         + TableSteps.shown(largestKeys[table - 1])
                                 : "the only table that can have the key: " + tables[table].name());

@@ -10,4 +10,4 @@ import kvstore.compaction.Levels;
  * @param levels the tables after the step
  * @param idle whether the step ran in the idle phase, after all puts and the compactions that they required
  */
-public record Step(long writes, String what, Levels levels, Amplification figures, boolean idle) {}
+public record Step(long writes, String what, Levels levels, Amplification amplification, boolean idle) {}

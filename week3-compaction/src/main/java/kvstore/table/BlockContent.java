@@ -122,7 +122,7 @@ final class BlockContent {
                 throw new CorruptionException(
                         path,
                         offset + startsAt(start, restarts, i) - start,
-                        "the place of a restart behind the one before",
+                        "the place of a restart after the one before",
                         "key " + Integer.toUnsignedString(nextKey) + ", value " + Integer.toUnsignedString(nextValue));
             }
             key = nextKey;

@@ -110,7 +110,7 @@ public final class BlockTableVerifier {
         boolean right = table.index().compareSeparator(block, first) <= 0
                 && (block == 0 || table.index().compareSeparator(block, lastKey) > 0);
         long indexOffset = table.file().footer().indexOffset();
-        require(right, indexOffset, "a separator before block " + block + " and behind the one before", first);
+        require(right, indexOffset, "a separator before block " + block + " and after the one before", first);
     }
 
     /** Checks that each restart point is an entry with a complete key, and that its head matches that key. */

@@ -105,7 +105,7 @@ final class IndexSection {
                     fileOffset + at,
                     "the end of the index, after " + promised + " blocks of " + dataEnd + " bytes",
                     blocks + " blocks of " + (blockOffset + storedBytes) + " bytes, and " + (bytes.length - at)
-                            + " bytes of index behind them");
+                            + " bytes of index after them");
         }
     }
 
@@ -148,7 +148,7 @@ final class IndexSection {
                     path,
                     fileOffset + at,
                     first ? "an empty separator, since it is the first" : "a separator above the one before",
-                    Printable.of(bytes, at, suffix) + " behind " + shared + " bytes of "
+                    Printable.of(bytes, at, suffix) + " after " + shared + " bytes of "
                             + Printable.of(separator, 0, separatorLength));
         }
     }

@@ -32,7 +32,7 @@ class CompactionPickersTest {
     @ParameterizedTest
     @MethodSource("pickersAndSeeds")
     @LongTest
-    void compactionIsNotSeenByReaders(CompactionPicker picker, long seed) {
+    void compactionPreservesTheVisibleContents(CompactionPicker picker, long seed) {
         ModelStore store = new ModelStore(picker);
         Random random = new Random(seed);
         int keys = 50 << random.nextInt(7);
@@ -124,7 +124,7 @@ class CompactionPickersTest {
     @ParameterizedTest
     @MethodSource("pickersAndSeeds")
     @LongTest
-    void storeOfTheOtherStrategyIsTakenOver(CompactionPicker picker, long seed) {
+    void compactsTablesLaidOutByTheOtherStrategy(CompactionPicker picker, long seed) {
         ModelStore store = new ModelStore(picker);
         Random random = new Random(seed);
         boolean leveled = picker instanceof LeveledPicker;

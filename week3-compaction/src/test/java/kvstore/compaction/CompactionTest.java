@@ -124,7 +124,7 @@ class CompactionTest {
     }
 
     @Test
-    void tombstonesThatCanGoAreNotMoved() {
+    void tableWithDroppableTombstonesIsNotMoved() {
         TableInfo tombstones = table(7, 1, 50, 60, 8);
 
         assertThat(down(Levels.of(List.of(tombstones)), List.of(tombstones), 2).isTrivialMove())
@@ -135,7 +135,7 @@ class CompactionTest {
     }
 
     @Test
-    void tombstonesThatHideNothingAreNotMovedWhateverElseThereIs() {
+    void droppableTombstonesPreventAMoveDespiteOtherTables() {
         TableInfo tombstones = table(7, 1, 50, 60, 8);
 
         assertThat(down(Levels.of(List.of(tombstones, table(1, 3, 0, 9))), List.of(tombstones), 2)

@@ -19,13 +19,13 @@ class LevelTargetsTest {
     }
 
     @Test
-    void levelZeroIsDueFromFourTablesOn() {
+    void levelZeroIsDueAtFourTables() {
         assertThat(mostOverdue(tables(0, 3))).isEqualTo(LAST);
         assertThat(mostOverdue(tables(0, 4))).isZero();
     }
 
     @Test
-    void levelZeroIsNotDueBeforeItHasATenthOfWhatItIsMergedWith() {
+    void levelZeroIsNotDueBelowATenthOfItsOutputLevel() {
         List<TableInfo> tables = tables(LAST, 12);
         for (int age = 1; age <= 5; age++) {
             tables.add(run(age, 220));
@@ -52,7 +52,7 @@ class LevelTargetsTest {
     }
 
     @Test
-    void ofTwoThatAreDueTheOneThatIsLargerByMoreTimesIsFirst() {
+    void levelWithTheHighestSizeToTargetRatioIsFirst() {
         List<TableInfo> tables = tables(LAST, 200);
         tables.addAll(tables(LAST - 1, 30)); // 1.5 times its target size
 

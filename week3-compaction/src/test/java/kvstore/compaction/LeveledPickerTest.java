@@ -32,7 +32,7 @@ class LeveledPickerTest {
     }
 
     @Test
-    void theTableThatMeetsLessBelowIsTaken() {
+    void picksTheTableWithTheLeastOverlap() {
         TableInfo meetsTwo = Tables.table(1, 1, 0, 10);
         TableInfo meetsOne = Tables.table(2, 1, 20, 30);
         Levels levels = Levels.of(List.of(
@@ -42,7 +42,7 @@ class LeveledPickerTest {
     }
 
     @Test
-    void itIsBytesBelowThatCountAndNotTables() {
+    void overlapIsMeasuredInBytesRatherThanTables() {
         TableInfo meetsOneLarge = Tables.table(1, 1, 0, 10);
         TableInfo meetsTwoSmall = Tables.table(2, 1, 20, 30);
         Levels levels = Levels.of(List.of(
@@ -85,7 +85,7 @@ class LeveledPickerTest {
     }
 
     @Test
-    void itIsBytesBelowForEachByteOfTheTable() {
+    void overlapIsRelativeToTheTableSize() {
         TableInfo small = Tables.table(1, 1, 0, 10);
         TableInfo large = sized(Tables.table(2, 1, 20, 30), 10_000);
         Levels levels = Levels.of(List.of(
@@ -95,7 +95,7 @@ class LeveledPickerTest {
     }
 
     @Test
-    void newTablesOfLevelZeroStayWhereTheyAreUntilThereAreFour() {
+    void levelZeroIsNotCompactedBelowFourTables() {
         for (int key = 0; key < 3 * MEMTABLE_ENTRIES; key++) {
             put(key % MEMTABLE_ENTRIES);
         }
@@ -113,7 +113,7 @@ class LeveledPickerTest {
     }
 
     @Test
-    void theyAreMergedFirstThoughAnOlderAndLargerOneMakesLevelZeroDue() {
+    void smallLevelZeroTablesAreMergedBeforeAnOlderLargeOne() {
         Levels levels = Levels.of(List.of(
                 sized(Tables.table(1, 6, 0, 99), 12_000),
                 run(14, 20),
@@ -134,7 +134,7 @@ class LeveledPickerTest {
 
     /** A merge into the next level never completes, because it takes longer than the store stays open. */
     @Test
-    void aStoreThatIsOnlyOpenForAMomentAtATimeKeepsFewTables() {
+    void manyShortSessionsLeaveFewTables() {
         int keys = 5_000;
         long aMoment = keys * (long) ModelStore.ENTRY_BYTES / 2;
         LeveledPicker large = new LeveledPicker(Settings.forMemtable(1_000L * ModelStore.ENTRY_BYTES));
@@ -198,7 +198,7 @@ class LeveledPickerTest {
     @ParameterizedTest
     @ValueSource(ints = {10, 100})
     @LongTest
-    void writingAtRandomIsNotRewrittenTooOften(int memtables) {
+    void randomWritesHaveBoundedWriteAmplification(int memtables) {
         int keys = memtables * MEMTABLE_ENTRIES;
         Random random = new Random(SEED);
         for (int i = 0; i < 10 * keys; i++) {
@@ -209,7 +209,7 @@ class LeveledPickerTest {
     }
 
     @Test
-    void levelsAreAtMostAsLargeAsTheyShouldBeWhenNothingIsDue() {
+    void idleLevelsAreWithinTheirTargetSizes() {
         Random random = new Random(SEED);
         for (int i = 0; i < 100 * MEMTABLE_ENTRIES; i++) {
             put(random.nextInt(60 * MEMTABLE_ENTRIES));
@@ -221,7 +221,7 @@ class LeveledPickerTest {
     }
 
     @Test
-    void debtGrowsWithEveryFlushThatIsNotFollowedUp() {
+    void debtGrowsWithEveryUncompactedFlush() {
         Random random = new Random(SEED);
         for (int i = 0; i < 40 * MEMTABLE_ENTRIES; i++) {
             put(random.nextInt(40 * MEMTABLE_ENTRIES));

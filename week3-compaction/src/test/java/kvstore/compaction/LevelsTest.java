@@ -44,7 +44,7 @@ class LevelsTest {
     }
 
     @Test
-    void numberIsNotGivenTwice() {
+    void duplicateTableNumberIsRejected() {
         List<TableInfo> tables = List.of(table(1, 0, 0, 5), table(1, 1, 0, 5));
 
         assertThatThrownBy(() -> Levels.of(tables)).isInstanceOf(IllegalArgumentException.class);

@@ -21,7 +21,7 @@ class OutputCutTest {
     }
 
     @Test
-    void tableOfHalfTheSizeEndsWhereOneBelowDoes() {
+    void halfFullTableEndsAtATableBoundaryOfTheLevelBelow() {
         OutputCut cut = new OutputCut(100, 9000, List.of(table(1, 2, 0, 5), table(2, 2, 6, 8)));
 
         assertThat(before(cut, 5, 60)).isFalse();
@@ -31,7 +31,7 @@ class OutputCutTest {
     }
 
     @Test
-    void tableThatHasNotBegunDoesNotEnd() {
+    void emptyTableIsNeverCut() {
         OutputCut cut = new OutputCut(100, 0, List.of(table(1, 2, 0, 5)));
 
         assertThat(before(cut, 7, 0)).isFalse();

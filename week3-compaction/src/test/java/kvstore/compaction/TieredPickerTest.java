@@ -50,12 +50,12 @@ class TieredPickerTest {
     }
 
     @Test
-    void everythingIsMergedWhenOldVersionsMayTakeAsMuchAsTheRest() {
+    void allRunsAreMergedWhenSpaceAmplificationMayReachTwo() {
         assertThat(picked(runs(1, 20, 400, 400))).containsExactly(1L, 20L, 400L, 400L);
     }
 
     @Test
-    void thereAreNeverMoreRunsThanTheMost() {
+    void runCountNeverExceedsTheMaximum() {
         Levels levels = runs(1, 3, 9, 27, 81, 243, 729, 2187, 6561, 19683, 59049, 177147, 531441);
 
         assertThat(picked(levels)).containsExactly(1L, 3L);
@@ -63,7 +63,7 @@ class TieredPickerTest {
     }
 
     @Test
-    void levelsOfTheOtherStrategyAreTheOldestRun() {
+    void levelsLeftByLeveledCompactionCountAsTheOldestRun() {
         Levels levels = Levels.of(
                 List.of(table(9, 0, 0, 9), table(8, 0, 0, 9), table(7, 0, 0, 9), table(3, 1, 0, 9), table(2, 2, 0, 4)));
 

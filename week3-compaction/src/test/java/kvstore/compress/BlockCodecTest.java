@@ -54,7 +54,7 @@ class BlockCodecTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void aBlockThatRepeatsItselfBecomesSmaller(Compression compression) throws Exception {
+    void repetitiveBlockShrinks(Compression compression) throws Exception {
         BlockCodec codec = BlockCodec.of(compression);
 
         assertThat(compressed(codec, new byte[4096])).hasSizeLessThan(64);
@@ -62,14 +62,14 @@ class BlockCodecTest {
 
     @ParameterizedTest
     @CsvSource({"NONE, 0", "LZ4, 1", "ZSTD, 2"})
-    void filesKnowACodecByANumberThatStays(Compression compression, byte id) {
+    void codecIdsAreStable(Compression compression, byte id) {
         assertThat(BlockCodec.of(compression).id()).isEqualTo(id);
         assertThat(BlockCodec.of(compression).compression()).isEqualTo(compression);
         assertThat(BlockCodec.withId(id)).isSameAs(BlockCodec.of(compression));
     }
 
     @Test
-    void anIdThatIsNotKnownIsNoCodec() {
+    void unknownIdHasNoCodec() {
         for (int id = 3; id < 256; id++) {
             assertThat(BlockCodec.withId((byte) id)).as("id %d", id).isNull();
         }
@@ -77,7 +77,7 @@ class BlockCodecTest {
 
     @ParameterizedTest
     @EnumSource
-    void aLengthThatIsNotThatOfTheBlockIsRefused(Compression compression) throws Exception {
+    void wrongUncompressedLengthIsRejected(Compression compression) throws Exception {
         BlockCodec codec = BlockCodec.of(compression);
         byte[] block = anyBlock(new SplittableRandom(3), 4096);
         byte[] compressed = compressed(codec, block);
@@ -91,7 +91,7 @@ class BlockCodecTest {
 
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-    void aBlockCutShortIsRefused(Compression compression) throws Exception {
+    void truncatedBlockIsRejected(Compression compression) throws Exception {
         BlockCodec codec = BlockCodec.of(compression);
         byte[] compressed = compressed(codec, anyBlock(new SplittableRandom(4), 1000));
 
@@ -106,7 +106,7 @@ class BlockCodecTest {
     @ParameterizedTest
     @EnumSource
     @LongTest
-    void damageNeverReachesBeyondTheBlock(Compression compression) throws Exception {
+    void corruptInputNeverWritesOutsideTheBlock(Compression compression) throws Exception {
         BlockCodec codec = BlockCodec.of(compression);
         long seed = Setting.seed();
         SplittableRandom random = new SplittableRandom(seed);
@@ -130,7 +130,7 @@ class BlockCodecTest {
 
     @ParameterizedTest
     @EnumSource
-    void threadsDoNotDisturbEachOther(Compression compression) throws Exception {
+    void codecIsThreadSafe(Compression compression) throws Exception {
         BlockCodec codec = BlockCodec.of(compression);
         ExecutorService threads = Executors.newFixedThreadPool(8);
         try {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BloomFilterTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5, 10, 15, 20, 32})
-    void everyKeyThatWasAddedMayBeThere(int bitsPerKey) throws Exception {
+    void hasNoFalseNegatives(int bitsPerKey) throws Exception {
         long seed = Setting.seed();
         SplittableRandom random = new SplittableRandom(seed);
         for (int round = 0; round < 8; round++) {
@@ -55,7 +55,7 @@ class BloomFilterTest {
 
     @ParameterizedTest
     @CsvSource({"5, 3", "10, 7", "15, 10", "20, 14", "1, 1", "32, 22"})
-    void hasTheNumberOfProbesThatLetsTheFewestThrough(int bitsPerKey, int probes) throws Exception {
+    void probeCountMinimizesFalsePositives(int bitsPerKey, int probes) throws Exception {
         BloomFilterBuilder builder = new BloomFilterBuilder(bitsPerKey);
 
         assertThat(BloomFilter.of(builder.build()).probes()).isEqualTo(probes);
@@ -63,7 +63,7 @@ class BloomFilterTest {
 
     @ParameterizedTest
     @CsvSource({"1000, 10", "1025, 10", "999_999, 7", "3, 32"})
-    void takesTheBitsThatWereAskedForAndNotThePowerOfTwoBeyondThem(int keys, int bitsPerKey) {
+    void sizeIsNotRoundedUpToAPowerOfTwo(int keys, int bitsPerKey) {
         BloomFilterBuilder builder = new BloomFilterBuilder(bitsPerKey);
         for (int i = 0; i < keys; i++) {
             builder.add(i);
@@ -76,7 +76,7 @@ class BloomFilterTest {
     @ParameterizedTest
     @ValueSource(longs = {BloomFilterBuilder.MAX_HASHES + 10, 10L * BloomFilterBuilder.MAX_HASHES})
     @LongTest
-    void soManyKeysThatTheirHashesWouldBeTooManyAreAllThere(long maxKeys) throws Exception {
+    void hasNoFalseNegativesWhenTheHashBufferOverflows(long maxKeys) throws Exception {
         int keys = BloomFilterBuilder.MAX_HASHES + 5;
         SplittableRandom hashes = new SplittableRandom(1);
         BloomFilterBuilder builder = new BloomFilterBuilder(10, maxKeys);
@@ -113,7 +113,7 @@ class BloomFilterTest {
     }
 
     @Test
-    void moreKeysThanWereSpokenOfAreRefused() {
+    void moreKeysThanDeclaredAreRejected() {
         BloomFilterBuilder builder = new BloomFilterBuilder(10, 1);
         builder.add(7);
 
@@ -121,7 +121,7 @@ class BloomFilterTest {
     }
 
     @Test
-    void anEmptyFilterHasNothing() throws Exception {
+    void emptyFilterRulesOutEveryKey() throws Exception {
         BloomFilter filter = BloomFilter.of(new BloomFilterBuilder(10).build());
 
         assertThat(filter.mayContain(new byte[] {1})).isFalse();
@@ -144,7 +144,7 @@ class BloomFilterTest {
     }
 
     @Test
-    void bytesThatAreNoFilterAreRefused() {
+    void invalidEncodingIsRejected() {
         assertThatThrownBy(() -> BloomFilter.of(new byte[0])).isInstanceOf(DataFormatException.class);
         assertThatThrownBy(() -> BloomFilter.of(new byte[] {7})).isInstanceOf(DataFormatException.class);
         assertThatThrownBy(() -> BloomFilter.of(new byte[] {1, 2, 0})).isInstanceOf(DataFormatException.class);
@@ -154,7 +154,7 @@ class BloomFilterTest {
     }
 
     @Test
-    void theBytesOfAFilterAreThoseOfTheFormat() {
+    void encodingMatchesTheSpec() {
         BloomFilterBuilder builder = new BloomFilterBuilder(10);
         for (String key : new String[] {"apple", "banana", "cherry"}) {
             builder.add(key.getBytes(UTF_8), 0, key.length());

@@ -34,7 +34,7 @@ class KeyHashTest {
         "256, 139c96a974ad43cb",
         "1024, 804dd1e6f38e5361"
     })
-    void isTheFunctionThatFiltersInFilesWereMadeWith(int length, String expected) {
+    void hashValuesAreStable(int length, String expected) {
         byte[] key = new byte[length];
         for (int i = 0; i < length; i++) {
             key[i] = (byte) i;
@@ -57,7 +57,7 @@ class KeyHashTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 5, 8, 12, 16, 17, 31, 48, 49, 95, 96, 97, 1000})
-    void everyBitOfTheKeyCounts(int length) {
+    void everyKeyBitAffectsTheHash(int length) {
         byte[] key = new byte[length];
         Set<Long> hashes = new HashSet<>();
         hashes.add(KeyHash.hash(key, 0, length));
@@ -72,7 +72,7 @@ class KeyHashTest {
     }
 
     @Test
-    void theUpperHalfOfAProductIsThatOfNumbersWithoutASign() {
+    void highHalfOfAProductIsUnsigned() {
         SplittableRandom random = new SplittableRandom(1);
         for (int i = 0; i < 10_000; i++) {
             long a = random.nextLong();

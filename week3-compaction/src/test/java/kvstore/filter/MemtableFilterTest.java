@@ -14,7 +14,7 @@ class MemtableFilterTest {
     private static final int KEYS = 20_000;
 
     @Test
-    void noKeyThatThreadsAddedSideBySideIsRuledOut() throws InterruptedException {
+    void concurrentAddsCauseNoFalseNegatives() throws InterruptedException {
         MemtableFilter filter = new MemtableFilter(1 << 16); // small, so threads contend for its words
         List<Thread> threads = new ArrayList<>();
         for (int t = 0; t < THREADS; t++) {
@@ -43,7 +43,7 @@ class MemtableFilterTest {
     }
 
     @Test
-    void aMemtableFindsWhatWasPutAndDeletedThroughItsFilter() {
+    void filteredMemtableFindsValuesAndTombstones() {
         Memtable memtable = new Memtable(new MemtableFilter(4096));
         for (int i = 0; i < 1000; i++) {
             memtable.put(i + 1, key(i), 0, key(i).length, key(i), 0, key(i).length);

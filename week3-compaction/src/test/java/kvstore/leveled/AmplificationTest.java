@@ -24,11 +24,11 @@ class AmplificationTest {
     private final StoreOptions options = StoreOptions.defaults().withDisk(new SimulatedDisk());
 
     @Test
-    void aStoreWithoutTablesHasWrittenNothingTwice() throws IOException {
+    void storeWithoutTablesHasNoAmplification() throws IOException {
         try (KeyValueStore store = open()) {
-            assertThat(figure(store, "write_amplification")).isEqualTo(100);
-            assertThat(figure(store, "space_amplification")).isEqualTo(100);
-            assertThat(figure(store, "read_amplification")).isZero();
+            assertThat(stat(store, "write_amplification")).isEqualTo(100);
+            assertThat(stat(store, "space_amplification")).isEqualTo(100);
+            assertThat(stat(store, "read_amplification")).isZero();
         }
     }
 
@@ -36,25 +36,25 @@ class AmplificationTest {
     void eachTableOfLevelZeroIsARunOfItsOwn() {
         StoreStats stats = stats(table(9, 0, 100), table(8, 0, 100));
 
-        assertThat(figure(stats, "write_amplification")).isEqualTo(100);
-        assertThat(figure(stats, "space_amplification")).isEqualTo(200);
-        assertThat(figure(stats, "read_amplification")).isEqualTo(2);
+        assertThat(stat(stats, "write_amplification")).isEqualTo(100);
+        assertThat(stat(stats, "space_amplification")).isEqualTo(200);
+        assertThat(stat(stats, "read_amplification")).isEqualTo(2);
     }
 
     @Test
-    void aMergeOfTwoTablesThatHaveTheSameKeysWritesHalfAsMuchAsTheirFlushes() throws IOException {
+    void mergingTwoTablesWithEqualKeysWritesHalfTheFlushedBytes() throws IOException {
         try (KeyValueStore store = open()) {
             flush(store, 2);
             store.compact(KeyRange.all());
 
-            assertThat(figure(store, "write_amplification")).isEqualTo(150);
-            assertThat(figure(store, "space_amplification")).isEqualTo(100);
-            assertThat(figure(store, "read_amplification")).isEqualTo(1);
+            assertThat(stat(store, "write_amplification")).isEqualTo(150);
+            assertThat(stat(store, "space_amplification")).isEqualTo(100);
+            assertThat(stat(store, "read_amplification")).isEqualTo(1);
         }
     }
 
     @Test
-    void aDeeperLevelIsOneRunOfAsManyTablesAsItHas() {
+    void deeperLevelCountsAsOneRun() {
         StoreStats stats = stats(
                 table(9, 0, 300),
                 table(8, 0, 100),
@@ -63,15 +63,15 @@ class AmplificationTest {
                 table(3, 5, 200),
                 table(4, 6, 500));
 
-        assertThat(figure(stats, "space_amplification")).isEqualTo(250); // 1500 bytes stored for 600 live
-        assertThat(figure(stats, "read_amplification")).isEqualTo(4);
+        assertThat(stat(stats, "space_amplification")).isEqualTo(250); // 1500 bytes stored for 600 live
+        assertThat(stat(stats, "read_amplification")).isEqualTo(4);
     }
 
     @Test
     void theLargestRunMayBeOnAnyLevel() {
-        assertThat(figure(stats(table(9, 0, 800), table(8, 0, 100), table(4, 6, 100)), "space_amplification"))
+        assertThat(stat(stats(table(9, 0, 800), table(8, 0, 100), table(4, 6, 100)), "space_amplification"))
                 .isEqualTo(125);
-        assertThat(figure(stats(table(9, 0, 100), table(8, 0, 100), table(4, 6, 800)), "space_amplification"))
+        assertThat(stat(stats(table(9, 0, 100), table(8, 0, 100), table(4, 6, 800)), "space_amplification"))
                 .isEqualTo(125);
     }
 
@@ -79,7 +79,7 @@ class AmplificationTest {
     void theLargestRunMayBeAnyTableOfLevelZero() {
         StoreStats stats = stats(table(9, 0, 100), table(8, 0, 800), table(7, 0, 100));
 
-        assertThat(figure(stats, "space_amplification")).isEqualTo(125);
+        assertThat(stat(stats, "space_amplification")).isEqualTo(125);
     }
 
     @Test
@@ -89,7 +89,7 @@ class AmplificationTest {
         counters.written(5, 300);
         counters.written(6, 200);
 
-        assertThat(figure(stats(counters), "write_amplification")).isEqualTo(225);
+        assertThat(stat(stats(counters), "write_amplification")).isEqualTo(225);
     }
 
     private static StoreStats stats(TableInfo... tables) {
@@ -122,11 +122,11 @@ class AmplificationTest {
         }
     }
 
-    private static double figure(KeyValueStore store, String name) {
-        return figure(store.stats(), name);
+    private static double stat(KeyValueStore store, String name) {
+        return stat(store.stats(), name);
     }
 
-    private static double figure(StoreStats stats, String name) {
+    private static double stat(StoreStats stats, String name) {
         return stats.value(name).orElseThrow();
     }
 }

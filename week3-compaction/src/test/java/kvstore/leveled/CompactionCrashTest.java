@@ -58,7 +58,7 @@ class CompactionCrashTest {
 
     @Test
     @DisplayName("P6: a compaction that lacks disk space is aborted; its files are deleted, and writes continue")
-    void aFullDiskEndsTheCompactionAndNothingElse() throws IOException {
+    void fullDiskAbortsOnlyTheCompaction() throws IOException {
         try (KeyValueStore store = open(disk, CompactionStrategy.LEVELED)) {
             fill(store, 3);
             while (store.stats().value("background_work").orElse(0) != 0) {

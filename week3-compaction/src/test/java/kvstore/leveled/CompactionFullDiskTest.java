@@ -47,7 +47,7 @@ class CompactionFullDiskTest {
     @EnumSource
     @DisplayName(
             "P6, P7: a full disk at any step aborts the compaction, which is counted and cleaned up; writes continue")
-    void aDiskThatFillsUpInACompactionEndsItAndNothingElse(CompactionStrategy strategy) throws IOException {
+    void diskFillingUpMidwayAbortsOnlyTheCompaction(CompactionStrategy strategy) throws IOException {
         long room = 0;
         while (room < MAX_BYTES && !compactionFitsInto(room, strategy)) {
             room += STEP_BYTES;

@@ -63,7 +63,7 @@ class CompactionTroubleTest {
     }
 
     @Test
-    void whereNothingIsMergedAnyMoreWritersDoNotWaitForIt(@TempDir Path directory) throws IOException {
+    void writersAreNotStalledAfterCompactionHasStopped(@TempDir Path directory) throws IOException {
         try (KeyValueStore store = open(directory, StoreOptions.defaults().disk())) {
             flush(store, "0");
             damage(directory.resolve(FileNames.table(0)));
@@ -135,7 +135,7 @@ class CompactionTroubleTest {
     }
 
     @Test
-    void anEditThatFailsAgainAndAgainIsMadeWhenTheDiskLetsIt() throws IOException {
+    void failingEditIsRetriedUntilTheDiskRecovers() throws IOException {
         try (KeyValueStore store = open(DIRECTORY, disk)) {
             flush(store, "0");
             flush(store, "1");
@@ -162,7 +162,8 @@ class CompactionTroubleTest {
     }
 
     @Test
-    void aManualCompactionEndsThoughOthersWrite() throws IOException, InterruptedException, ExecutionException {
+    void manualCompactionFinishesDespiteConcurrentWrites()
+            throws IOException, InterruptedException, ExecutionException {
         AtomicBoolean enough = new AtomicBoolean();
         try (KeyValueStore store = open(DIRECTORY, disk)) {
             CompletableFuture<Void> writer = CompletableFuture.runAsync(() -> {

@@ -48,7 +48,7 @@ class KeyFilterTest {
     @ParameterizedTest
     @EnumSource
     @LongTest
-    void keptKeysAreExactWhateverTheFilterGivesUpMeanwhile(CompactionStrategy strategy) throws IOException {
+    void keptKeysMatchTheModelAsTheFilterGetsStricter(CompactionStrategy strategy) throws IOException {
         long seed = Setting.seed();
         Random random = new Random(seed);
 
@@ -107,7 +107,7 @@ class KeyFilterTest {
     }
 
     @Test
-    void theTombstoneOfAKeyThatIsNotKeptVanishesToo() throws IOException {
+    void tombstoneOfAFilteredKeyIsDropped() throws IOException {
         try (KeyValueStore store = open(disk, CompactionStrategy.LEVELED)) {
             fill(store);
             store.compact(KeyRange.all());
@@ -122,7 +122,7 @@ class KeyFilterTest {
     }
 
     @Test
-    void snapshotsAndCursorsStillReadWhatTheyHad() throws IOException {
+    void openSnapshotsAndCursorsStillSeeFilteredKeys() throws IOException {
         try (KeyValueStore store = open(disk, CompactionStrategy.LEVELED)) {
             fill(store);
             store.flush();
@@ -141,7 +141,7 @@ class KeyFilterTest {
 
     @Test
     @LongTest
-    void aPowerCutWhileKeysVanishLosesNoOtherKey() throws IOException {
+    void powerCutDuringFilteringLosesNoKeptKey() throws IOException {
         int begin;
         try (KeyValueStore store = open(disk, CompactionStrategy.LEVELED)) {
             fill(store);
@@ -166,7 +166,7 @@ class KeyFilterTest {
     }
 
     @Test
-    void aFilterThatFailsEndsTheMergeAndChangesNothing() throws IOException {
+    void failingFilterAbortsTheCompactionAndChangesNothing() throws IOException {
         KeyFilter broken = (array, offset, length) -> {
             throw new IllegalStateException("the filter is broken");
         };
@@ -185,7 +185,7 @@ class KeyFilterTest {
     }
 
     @Test
-    void withoutAFilterWhatIsCompactIsNotWrittenAgain() throws IOException {
+    void compactedTablesAreNotRewrittenWithoutAFilter() throws IOException {
         try (KeyValueStore store = open(disk, CompactionStrategy.LEVELED, KeyFilter.ALL)) {
             fill(store);
             store.compact(KeyRange.all());

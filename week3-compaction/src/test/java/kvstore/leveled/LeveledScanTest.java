@@ -59,7 +59,7 @@ class LeveledScanTest {
     @CsvSource({"LEVELED,1", "TIERED,3"})
     @DisplayName("a descending scan of any range through the memtable and all levels matches a sorted map")
     @LongTest
-    void scansBackwardAnswerLikeASortedMap(CompactionStrategy strategy, long seed) throws IOException {
+    void reverseScansMatchTheModel(CompactionStrategy strategy, long seed) throws IOException {
         Random random = new Random(seed);
         try (KeyValueStore store = open(strategy)) {
             fillAllLevels(store, random);

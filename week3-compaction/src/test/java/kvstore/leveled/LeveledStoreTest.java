@@ -43,7 +43,7 @@ class LeveledStoreTest {
 
     @ParameterizedTest
     @EnumSource
-    void whateverIsMergedTheContentsAreThoseOfTheModel(CompactionStrategy strategy) throws IOException {
+    void contentsMatchTheModelAcrossCompactions(CompactionStrategy strategy) throws IOException {
         TreeMap<String, String> model = new TreeMap<>();
         long seed = Setting.seed();
         Random random = new Random(seed);
@@ -86,7 +86,7 @@ class LeveledStoreTest {
     @ParameterizedTest
     @EnumSource
     @LongTest
-    void everyCompressionGivesBackWhatWasWritten(Compression compression) throws IOException {
+    void dataRoundTripsWithEveryCompression(Compression compression) throws IOException {
         StoreOptions options = SMALL.withTables(TableOptions.DEFAULTS.withCompression(compression));
         TreeMap<String, String> model = new TreeMap<>();
         try (KeyValueStore store = open(options)) {
@@ -101,7 +101,7 @@ class LeveledStoreTest {
     }
 
     @Test
-    void aManualCompactionLeavesNothingOfWhatWasDeleted() throws IOException {
+    void manualCompactionRemovesAllDeletedData() throws IOException {
         try (KeyValueStore store = open(SMALL)) {
             for (int i = 0; i < 3000; i++) {
                 put(store, "key" + i, "value" + i);
@@ -132,7 +132,7 @@ class LeveledStoreTest {
     }
 
     @Test
-    void aSnapshotKeepsWhatCompactionReplaces() throws IOException {
+    void snapshotRetainsTablesReplacedByCompaction() throws IOException {
         try (KeyValueStore store = open(SMALL)) {
             for (int i = 0; i < 2000; i++) {
                 put(store, "key" + i, "old");
@@ -150,7 +150,7 @@ class LeveledStoreTest {
     }
 
     @Test
-    void aSnapshotThatOutlivesItsStoreRemovesNoFileOfTheNextOne() throws IOException {
+    void snapshotOfAClosedStoreDeletesNoFileOfTheReopenedStore() throws IOException {
         Snapshot snapshot;
         try (KeyValueStore store = open(SMALL)) {
             put(store, "key", "value");

@@ -21,7 +21,7 @@ class ManifestStateTest {
             .withLastOperation(99);
 
     @Test
-    void theChangesOfAStateBringItBack() {
+    void stateRoundTripsThroughItsChanges() {
         WriteBatch all = STATE.changesSince(ManifestState.EMPTY);
 
         assertThat(ManifestState.EMPTY.after(cursor(all))).contains(STATE);
@@ -106,7 +106,7 @@ class ManifestStateTest {
     }
 
     @Test
-    void changesThatAreCutOffGiveNoState() {
+    void truncatedChangesYieldNoState() {
         WriteBatch changes =
                 new WriteBatch().put(bytes("next-log"), bytes("6")).put(bytes("last-operation"), bytes("7"));
         byte[] operations = WriteBatchInternal.operations(changes).array();

@@ -64,7 +64,7 @@ class ManifestTest {
     }
 
     @Test
-    void aTableThatWasRemovedIsForgottenAndOneThatMovedIsOnItsNewLevel() throws IOException {
+    void removalsAndMovesOfTablesArePersisted() throws IOException {
         try (Manifest manifest = Manifest.open(directory)) {
             manifest.change(manifest.state().with(List.of(entry(0, 0), entry(1, 0)), List.of()));
             manifest.change(manifest.state().with(List.of(entry(1, 4)), List.of(0L, 1L)));
@@ -74,7 +74,7 @@ class ManifestTest {
     }
 
     @Test
-    void afterAnyPowerCutTheManifestIsThatOfAChangeThatWasBegunOrTheOneBefore() throws IOException {
+    void changeIsAtomicUnderAnyPowerCut() throws IOException {
         long seed = Setting.seed();
         Random random = new Random(seed);
         TreeMap<Integer, ManifestState> durableAt = new TreeMap<>();
@@ -115,7 +115,7 @@ class ManifestTest {
     }
 
     @Test
-    void aChangeIsAppendedToTheFileAndTheRestStaysAsItIs() throws IOException {
+    void changeIsAppendedWithoutARewrite() throws IOException {
         try (Manifest manifest = Manifest.open(directory)) {
             manifest.change(manifest.state().withNextLog(1));
             byte[] before = fileBytes();
@@ -198,7 +198,7 @@ class ManifestTest {
 
     @ParameterizedTest
     @EnumSource(names = {"IO_ERROR", "RUNTIME_EXCEPTION", "OUT_OF_MEMORY"})
-    void afterAFailureOfWhateverKindAllIsInTheNextFile(Fault.Effect effect) throws IOException {
+    void fullStateIsRewrittenAfterAnyKindOfFailure(Fault.Effect effect) throws IOException {
         try (Manifest manifest = Manifest.open(directory)) {
             manifest.change(manifest.state().withNextLog(1));
             byte[] before = fileBytes();
@@ -216,7 +216,7 @@ class ManifestTest {
     }
 
     @Test
-    void onceItIsHealedChangesAreAppendedAgain() throws IOException {
+    void appendsResumeAfterARepair() throws IOException {
         try (Manifest manifest = Manifest.open(directory)) {
             disk.inject(Fault.at(1).on(OperationKind.FORCE));
             assertThatThrownBy(() -> manifest.change(manifest.state().withNextLog(1)))
@@ -245,7 +245,7 @@ class ManifestTest {
     }
 
     @Test
-    void untilAFailedChangeIsHealedACrashLeavesTheStateBeforeOrAfterIt() throws IOException {
+    void crashAfterAFailedChangeLeavesTheOldOrTheNewState() throws IOException {
         try (Manifest manifest = Manifest.open(directory)) {
             manifest.change(manifest.state().withNextLog(1));
             ManifestState before = manifest.state();
@@ -270,7 +270,7 @@ class ManifestTest {
     }
 
     @Test
-    void aRecordThatIsNoEditIsDamage() throws IOException {
+    void recordThatIsNotAnEditIsCorruption() throws IOException {
         DataDirectory.publish(DIRECTORY, disk, FileNames.MANIFEST, file -> {
             LogWriter log = LogWriter.begin(file, Manifest.FIRST_NUMBER, 1, 0);
             log.append(WriteBatchInternal.operations(
@@ -285,7 +285,7 @@ class ManifestTest {
     }
 
     @Test
-    void aLogOfTheStoreIsNoManifest() throws IOException {
+    void writeAheadLogIsRejectedAsAManifest() throws IOException {
         DataDirectory.publish(
                 DIRECTORY,
                 disk,

@@ -29,7 +29,7 @@ class MergeTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
     @Test
-    void aMergeOfFewLargeEntriesIsGivenUpAtOnceToo() throws IOException {
+    void mergeOfFewLargeEntriesIsCancelledPromptly() throws IOException {
         StoreOptions options = StoreOptions.defaults().withDisk(disk).withBlockCacheBytes(0);
         byte[] value = new byte[256 << 10];
         try (DataDirectory directory = DataDirectory.open(Path.of("/data"), LeveledEngine.NAME, disk, begun -> {})) {

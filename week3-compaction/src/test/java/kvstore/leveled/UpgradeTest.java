@@ -36,7 +36,7 @@ class UpgradeTest {
     private final SimulatedDisk disk = new SimulatedDisk();
 
     @Test
-    void anUpgradedStoreHasWhatWeekTwoWrote() throws IOException {
+    void upgradeKeepsAllDataOfTheLsmStore() throws IOException {
         fill("lsm", disk);
         LeveledEngine.upgrade(DIRECTORY, options(disk));
 
@@ -145,7 +145,7 @@ class UpgradeTest {
 
     @Test
     @LongTest
-    void aCrashLeavesTheStoreOfOneWeekOrTheOther() throws IOException {
+    void upgradeIsAtomicUnderACrash() throws IOException {
         fill("lsm", disk);
         int before = disk.operationCount();
         LeveledEngine.upgrade(DIRECTORY, options(disk));

@@ -19,7 +19,7 @@ class WithoutCompactionTest {
     private static final int TABLES = 40;
 
     @Test
-    void tablesStayAsTheyAreAndWritersDoNotWaitForMerges() throws IOException {
+    void tablesAreNotMergedAndWritersAreNotStalled() throws IOException {
         StoreOptions options = StoreOptions.defaults()
                 .withDisk(new SimulatedDisk())
                 .withDurability(Durability.NONE)

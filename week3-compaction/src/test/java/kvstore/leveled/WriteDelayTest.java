@@ -21,7 +21,7 @@ class WriteDelayTest {
     private static final Settings SETTINGS = Settings.forMemtable(MEMTABLE);
 
     @Test
-    void fewTablesCostNoTimeAndManyMoreAndMore() {
+    void delayStartsAtZeroAndGrowsWithTheTableCount() {
         WriteDelay delay = new WriteDelay(new LeveledPicker(SETTINGS), MEMTABLE);
 
         delay.look(Levels.of(runs(IntStream.generate(() -> 1).limit(8))));
@@ -33,7 +33,7 @@ class WriteDelayTest {
     }
 
     @Test
-    void theTablesOfLevelZeroBeyondEightCountAndSixteenAreAsMuchAsAWriterMayAdd() {
+    void pressureRisesFromZeroAtEightTablesToFullAtSixteen() {
         assertThat(pressure(1, 4, 1)).isZero();
         assertThat(pressure(1, 8, 1)).isZero();
         assertThat(pressure(1, 10, 1)).isEqualTo(25);
@@ -62,7 +62,7 @@ class WriteDelayTest {
     }
 
     @Test
-    void ofTablesAndDebtTheGreaterOneCounts() {
+    void pressureIsTheMaximumOfTableAndDebtPressure() {
         assertThat(pressure(4, 16, 64 + 16)).as("tables 100, debt 25").isEqualTo(100);
         assertThat(pressure(4, 16, 3 * 64)).as("tables 100, debt 200").isEqualTo(200);
     }

@@ -29,33 +29,33 @@ class SimulationTest {
     @Test
     void sequentialFillIsWrittenOnce() {
         Amplification stats =
-                run(load(100_000, Distribution.SEQUENTIAL, 1), LEVELED).last().figures();
+                run(load(100_000, Distribution.SEQUENTIAL, 1), LEVELED).last().amplification();
 
         assertThat(stats.writeAmplification()).isEqualTo(1);
         assertThat(stats.spaceAmplification()).isEqualTo(1);
     }
 
     @Test
-    void leveledKeepsLessAndWritesMoreThanTiered() {
+    void leveledUsesLessSpaceAndWritesMoreThanTiered() {
         History leveled = run(load(10_000, Distribution.UNIFORM, 1), LEVELED);
         History tiered = run(load(10_000, Distribution.UNIFORM, 1), TIERED);
 
-        assertThat(leveled.last().figures().writeAmplification())
-                .isGreaterThan(tiered.last().figures().writeAmplification());
+        assertThat(leveled.last().amplification().writeAmplification())
+                .isGreaterThan(tiered.last().amplification().writeAmplification());
         assertThat(maxSpace(leveled)).isLessThan(maxSpace(tiered));
-        assertThat(leveled.last().figures().spaceAmplification()).isLessThan(1.25);
+        assertThat(leveled.last().amplification().spaceAmplification()).isLessThan(1.25);
     }
 
     private static double maxSpace(History history) {
         return history.kept().stream()
                 .filter(step -> step.writes() > 50_000)
-                .mapToDouble(step -> step.figures().spaceAmplification())
+                .mapToDouble(step -> step.amplification().spaceAmplification())
                 .max()
                 .orElseThrow();
     }
 
     @Test
-    void everyKeyIsThereAtTheEnd() {
+    void noKeyIsLost() {
         Step last = run(load(1000, Distribution.SEQUENTIAL, 1), LEVELED).last();
 
         assertThat(last.levels().level(6).stream().mapToLong(TableInfo::entries).sum())
@@ -76,7 +76,7 @@ class SimulationTest {
     }
 
     @Test
-    void popularKeysTakeTheirWritesFromTheOthers() {
+    void zipfianChoiceFavorsPopularKeys() {
         KeyChoice choice = Distribution.ZIPFIAN.choice(1000, 1);
         int[] counts = new int[1000];
         for (int i = 0; i < 100_000; i++) {

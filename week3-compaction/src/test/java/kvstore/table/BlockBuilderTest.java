@@ -46,7 +46,7 @@ class BlockBuilderTest {
     }
 
     @Test
-    void aKeyMayStandAnywhereInAnArray() {
+    void keyMayStartAtAnyArrayOffset() {
         byte[] array = bytes("??plum??");
 
         block.add(array, 2, 4, 0, array, 0, 2);
@@ -57,7 +57,7 @@ class BlockBuilderTest {
     }
 
     @Test
-    void lengthsTakeAsManyBytesAsTheyNeed() {
+    void lengthsAreEncodedAsVarints() {
         block.add(new byte[300], 0, 300, 0, new byte[200], 0, 200);
 
         assertThat(keys()).startsWith("00" + "ac02" + "c901").hasSize(2 * (5 + 300));

@@ -36,7 +36,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void aBlockIsReadOnceAndFoundAfterwards() throws IOException {
+    void secondReadOfABlockHitsTheCache() throws IOException {
         BlockCache cache = new BlockCache(64 << 20);
         try (BlockTable table = open(cache)) {
             for (int i = 0; i < 100; i++) {
@@ -50,7 +50,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void itStaysWithinItsBudgetWithIndexAndFilter() throws IOException {
+    void cacheStaysWithinItsBudgetIncludingIndexAndFilter() throws IOException {
         BlockCache cache = new BlockCache(400_000);
         Random random = new Random(1);
         try (BlockTable table = open(cache)) {
@@ -76,7 +76,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void aClosedTableLeavesNothingBehind() throws IOException {
+    void closingATableReleasesItsCacheSpace() throws IOException {
         BlockCache cache = new BlockCache(64 << 20);
         try (BlockTable other = open(cache)) {
             assertThat(other.get(key(0))).hasSize(100);
@@ -93,7 +93,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void aLongScanDoesNotFlushTheBlocksInUse() throws IOException {
+    void longScanDoesNotEvictHotBlocks() throws IOException {
         BlockCache cache = new BlockCache(400_000);
         try (BlockTable table = open(cache)) {
             for (int round = 0; round < 200; round++) {
@@ -109,7 +109,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void ofBlocksThatAreReadOnceFewTakeAPlace() throws IOException {
+    void blocksReadOnceAreRarelyAdmitted() throws IOException {
         BlockCache cache = new BlockCache(400_000);
         try (BlockTable table = open(cache)) {
             missMoreThanAreTakenAtFirst(table, cache);
@@ -151,7 +151,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void aBlockThatIsUsedOftenIsKeptSoon() throws IOException {
+    void hotBlockIsAdmittedQuickly() throws IOException {
         BlockCache cache = new BlockCache(400_000);
         try (BlockTable table = open(cache)) {
             missMoreThanAreTakenAtFirst(table, cache);
@@ -179,7 +179,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void aBudgetThatIndexAndFilterExceedStillWorks() throws IOException {
+    void readsWorkWhenIndexAndFilterExceedTheBudget() throws IOException {
         BlockCache cache = new BlockCache(1000);
         try (BlockTable table = open(cache)) {
             assertThat(table.get(key(7))).hasSize(100);
@@ -197,7 +197,7 @@ class BlockCacheTest {
     }
 
     @Test
-    void lookUpsAreCountedByWhatTheFilterSaid() throws IOException {
+    void lookupsAreCountedByFilterResult() throws IOException {
         try (BlockTable table = open(new BlockCache(64 << 20))) {
             for (int i = 0; i < 1000; i++) {
                 assertThat(table.get(key(i))).hasSize(100);

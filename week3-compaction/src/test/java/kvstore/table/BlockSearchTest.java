@@ -49,7 +49,7 @@ class BlockSearchTest {
     }
 
     @Test
-    void findsWhatTheModelHasAndNothingElse() {
+    void searchMatchesTheModel() {
         long seed = Setting.seed();
         Random random = new Random(seed);
         for (int i = 0; i < 100; i++) {

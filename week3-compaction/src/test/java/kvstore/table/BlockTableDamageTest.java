@@ -73,7 +73,7 @@ class BlockTableDamageTest {
     @ParameterizedTest
     @EnumSource(Compression.class)
     @LongTest
-    void everyShorterFileIsRefused(Compression compression) throws IOException {
+    void everyTruncationIsRejected(Compression compression) throws IOException {
         writeTableOfThreeBlocks(compression);
         for (int length = 0; length < sound.length; length++) {
             Files.write(file, Arrays.copyOf(sound, length));
@@ -83,7 +83,7 @@ class BlockTableDamageTest {
     }
 
     @Test
-    void everyFileThatLostItsBeginningIsRefused() throws IOException {
+    void fileWithoutItsFirstBytesIsRejected() throws IOException {
         writeTableOfThreeBlocks(Compression.NONE);
         for (int lost = 1; lost < sound.length; lost++) {
             Files.write(file, Arrays.copyOfRange(sound, lost, sound.length));
@@ -103,7 +103,7 @@ class BlockTableDamageTest {
     }
 
     @Test
-    void blocksThatChangePlacesAreRefused() throws IOException {
+    void swappedBlocksAreRejected() throws IOException {
         NavigableMap<byte[], Optional<byte[]>> alike = Tables.model();
         for (int i = 0; i < 8; i++) {
             alike.put(Tables.bytes("key" + i), Optional.of(new byte[300]));
@@ -127,7 +127,7 @@ class BlockTableDamageTest {
     }
 
     @Test
-    void aDamagedBlockIsNamedAndTheRestOfTheTableIsStillRead() throws IOException {
+    void errorIdentifiesTheCorruptBlockAndOthersStayReadable() throws IOException {
         writeTableOfManyBlocks(Compression.NONE);
         BlockIndex index = index();
         byte[] damaged = sound.clone();

@@ -63,7 +63,7 @@ class BlockTableInspectorTest {
 
     @Test
     @LongTest
-    void getsToAnEndWhateverBitIsFlipped() throws IOException {
+    void terminatesForEveryFlippedBit() throws IOException {
         Path file = Tables.write(
                 directory.resolve("table"), TableFormatTest.exampleModel(), TableFormatTest.EXAMPLE_OPTIONS);
         byte[] sound = Files.readAllBytes(file);
@@ -77,7 +77,7 @@ class BlockTableInspectorTest {
     }
 
     @Test
-    void getsToAnEndWhereverTheFileIsCut() throws IOException {
+    void terminatesForEveryTruncation() throws IOException {
         Path file = Tables.write(
                 directory.resolve("table"), TableFormatTest.exampleModel(), TableFormatTest.EXAMPLE_OPTIONS);
         byte[] sound = Files.readAllBytes(file);
@@ -92,7 +92,7 @@ class BlockTableInspectorTest {
     }
 
     @Test
-    void longKeysAreCut() throws IOException {
+    void longKeysAreShortened() throws IOException {
         NavigableMap<byte[], Optional<byte[]>> model = Tables.model();
         model.put(Tables.bytes("k".repeat(300)), Optional.empty());
         Path file = Tables.write(directory.resolve("table"), model, Tables.SMALL_BLOCKS);

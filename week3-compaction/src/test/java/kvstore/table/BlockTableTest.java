@@ -106,7 +106,7 @@ class BlockTableTest {
     }
 
     @Test
-    void keysOfTheMostLengthAreFound() throws IOException {
+    void maximumLengthKeysAreFound() throws IOException {
         NavigableMap<byte[], Optional<byte[]>> model = Tables.model();
         for (int i = 0; i < 24; i++) {
             byte[] key = new byte[64 << 10];
@@ -118,7 +118,7 @@ class BlockTableTest {
     }
 
     @Test
-    void keysThatAreBeginningsOfOthersAreFound() throws IOException {
+    void keysThatArePrefixesOfOthersAreFound() throws IOException {
         NavigableMap<byte[], Optional<byte[]>> model = Tables.model();
         for (int length = 1; length < 300; length++) {
             model.put(new byte[length], Optional.of(new byte[] {(byte) length}));
@@ -127,7 +127,7 @@ class BlockTableTest {
     }
 
     @Test
-    void keysThatDifferBehindTheHeadsAreFound() throws IOException {
+    void keysThatDifferOnlyAfterALongPrefixAreFound() throws IOException {
         NavigableMap<byte[], Optional<byte[]>> model = Tables.model();
         for (int i = 0; i < 500; i++) {
             model.put(Tables.bytes("a" + (i / 250) + "twelve bytes" + (1000 + i)), Optional.of(new byte[i % 7]));
@@ -149,7 +149,7 @@ class BlockTableTest {
 
     @Test
     @LongTest
-    void aValueOfTheMostLengthIsFound() throws IOException {
+    void maximumLengthValueIsFound() throws IOException {
         byte[] value = new byte[64 << 20];
         new Random(1).nextBytes(value);
         NavigableMap<byte[], Optional<byte[]>> model = Tables.model();
@@ -170,7 +170,7 @@ class BlockTableTest {
     }
 
     @Test
-    void aTableWithoutEntriesIsATable() throws IOException {
+    void emptyTableIsValid() throws IOException {
         try (BlockTable table = open(Tables.model(), TableOptions.DEFAULTS, 0)) {
             assertThat(table.entries()).isZero();
             assertThat(table.tombstones()).isZero();
@@ -195,7 +195,7 @@ class BlockTableTest {
     }
 
     @Test
-    void everyAnswerIsAnArrayOfItsOwn() throws IOException {
+    void readsReturnCopies() throws IOException {
         try (BlockTable table = open(TableFormatTest.exampleModel(), TableOptions.DEFAULTS, 1 << 20)) {
             byte[] first = table.get(Tables.bytes("apple"));
             assertThat(first).isNotNull();
@@ -233,7 +233,7 @@ class BlockTableTest {
 
     @ParameterizedTest
     @ValueSource(longs = {0, 1 << 20})
-    void aClosedTableIsNotRead(long cacheBytes) throws IOException {
+    void closedTableRejectsReads(long cacheBytes) throws IOException {
         BlockTable table = open(TableFormatTest.exampleModel(), TableOptions.DEFAULTS, cacheBytes);
         assertThat(Tombstone.is(table.get(Tables.bytes("fig")))).isTrue();
         table.close();

@@ -35,7 +35,7 @@ class BlockTableWriterTest {
     }
 
     @Test
-    void takesPartsOfArraysAndCopiesThem() throws IOException {
+    void copiesKeysAndValuesFromArraySlices() throws IOException {
         BlockTableWriter writer = new BlockTableWriter(file, TableFormatTest.EXAMPLE_OPTIONS, 10_000);
         byte[] shared = Tables.bytes("xkeyvaluex");
         writer.add(shared, 1, 3, shared, 4, 5);
@@ -102,7 +102,7 @@ class BlockTableWriterTest {
     }
 
     @Test
-    void aBlockThatCompressionHardlyMakesSmallerIsLeftAsItIs() throws IOException {
+    void barelyCompressibleBlockIsStoredUncompressed() throws IOException {
         byte[] random = Tables.random(new Random(1), 3000);
         byte[] zeros = new byte[3000];
 

@@ -19,7 +19,7 @@ class BlockWriterTest {
     private final Bytes file = new Bytes();
 
     @Test
-    void aBlockIsCompressedIfThatSavesAnEighthOfItAndElseLeftAsItIs() throws IOException {
+    void blockIsCompressedOnlyIfThatSavesAnEighth() throws IOException {
         byte[] random = Tables.random(new Random(1), VALUE_BYTES);
         boolean exactly = false;
         for (int length = 0; length <= VALUE_BYTES; length++) {

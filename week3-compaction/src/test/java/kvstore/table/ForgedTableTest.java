@@ -52,7 +52,7 @@ class ForgedTableTest {
         "140, 3, 147, the end of the properties",
         "127, 84541440, 130, 'a compression that is known, 0 (none) to 2 (Zstandard)'",
     })
-    void openingRefuses(int field, int value, long offset, String expected) throws IOException {
+    void openRejectsForgedMetadata(int field, int value, long offset, String expected) throws IOException {
         Path file = forged(bytes -> bytes.putInt(field, value));
 
         assertRefused(() -> Tables.open(file, 0), offset, expected);
@@ -70,7 +70,7 @@ class ForgedTableTest {
         "76, 9, 76, a block of at least 10 bytes",
         "76, -128, 76, 0 to 65 bytes of a block",
     })
-    void openingRefusesIndexAndFilter(int field, byte value, long offset, String expected) throws IOException {
+    void openRejectsAForgedIndexOrFilter(int field, byte value, long offset, String expected) throws IOException {
         Path file = forged(bytes -> bytes.put(field, value));
 
         assertRefused(() -> Tables.open(file, 0), offset, expected);
@@ -85,13 +85,13 @@ class ForgedTableTest {
         "4, 3, 0, 'entries, restarts and keys that have room in 56 bytes'",
         "12, 25, 0, 'entries, restarts and keys that have room in 56 bytes'",
         "12, -1, 0, 'entries, restarts and keys that have room in 56 bytes'",
-        "24, 1, 24, the place of a restart behind the one before",
-        "28, 1, 24, the place of a restart behind the one before",
+        "24, 1, 24, the place of a restart after the one before",
+        "28, 1, 24, the place of a restart after the one before",
         "8, 65537, 8, at most 65536 bytes that keys have in common",
         "56, 57, 56, 56 bytes of content",
         "57, 855638016, 60, 'a compression that is known, 0 (none) to 2 (Zstandard)'",
     })
-    void readingRefusesTheBlock(int field, int value, long offset, String expected) throws IOException {
+    void readRejectsAForgedBlock(int field, int value, long offset, String expected) throws IOException {
         Path file = forged(bytes -> bytes.putInt(field, value));
 
         assertEveryReadIsRefused(file, offset, expected);
@@ -99,7 +99,7 @@ class ForgedTableTest {
 
     @ParameterizedTest
     @CsvSource({"33, 127", "33, -1", "34, 127", "34, -1", "40, 6", "42, 5", "48, 2", "41, 0", "46, 4"})
-    void walkingRefusesTheEntries(int field, byte value) throws IOException {
+    void scanRejectsForgedEntries(int field, byte value) throws IOException {
         Path file = forged(bytes -> bytes.put(field, value));
 
         try (BlockTable table = Tables.open(file, 0)) {
@@ -127,7 +127,7 @@ class ForgedTableTest {
         "144, 1836412017",
         "65, 0"
     })
-    void verifyingRefuses(int field, int value) throws IOException {
+    void verifyRejectsAForgedTable(int field, int value) throws IOException {
         Path file = forged(bytes -> bytes.putInt(field, value));
 
         assertThatThrownBy(() -> BlockTableVerifier.verify(Tables.DISK, file)).isInstanceOf(CorruptionException.class);
@@ -145,7 +145,7 @@ class ForgedTableTest {
     @ParameterizedTest
     @MethodSource("seeds")
     @LongTest
-    void bytesThatNoWriterWroteAreDamageAndNothingElse(long seed) throws IOException {
+    void randomForgeryThrowsOnlyCorruptionException(long seed) throws IOException {
         NavigableMap<byte[], Optional<byte[]>> model = Tables.model();
         for (int i = 0; i < 40; i++) {
             model.put(Tables.bytes("key" + i), i % 5 == 0 ? Optional.empty() : Optional.of(new byte[i]));

@@ -55,7 +55,7 @@ final class IndependentTable {
             byte[] next = joined(separator, varint(entries), take(entries, varint(entries)));
             int stored = varint(entries);
             require(blocks == 0 ? next.length == 0 : Arrays.compareUnsigned(separator, next) < 0, "separators");
-            require(blocks == 0 || Arrays.compareUnsigned(last, next) < 0, "separator behind the block before");
+            require(blocks == 0 || Arrays.compareUnsigned(last, next) < 0, "separator after the block before");
             separator = next;
             readBlock(block, stored);
             block += stored;

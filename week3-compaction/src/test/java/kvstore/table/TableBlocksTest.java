@@ -64,7 +64,7 @@ class TableBlocksTest {
     }
 
     @Test
-    void aBlockIsInItsPlaceAsLongAsItIsInTheCache() throws IOException {
+    void blockIsReferencedOnlyUntilItIsEvicted() throws IOException {
         BlockCache cache = new BlockCache(ENOUGH);
         TableBlocks blocks = blocks(cache);
 
@@ -92,7 +92,7 @@ class TableBlocksTest {
 
     /** A new block may be evicted before the call that inserted it returns. */
     @Test
-    void noBlockStaysThatTheCacheDoesNotCount() throws IOException {
+    void everyRetainedBlockIsCountedByTheCache() throws IOException {
         BlockCache cache = new BlockCache(400_000);
         TableBlocks blocks = blocks(cache);
         for (int round = 0; round < 3; round++) {

@@ -12,13 +12,13 @@ import java.util.TreeMap;
  * node, some nodes would get several times as many keys as others. More points give a more even distribution.
  */
 public final class Ring implements Placement {
-    private static final int USUAL_POINTS = 128;
+    private static final int DEFAULT_POINTS = 128;
 
     private final List<String> nodes;
     private final TreeMap<Long, String> points = new TreeMap<>();
 
     public Ring(List<String> nodes) {
-        this(nodes, USUAL_POINTS);
+        this(nodes, DEFAULT_POINTS);
     }
 
     /**

@@ -302,15 +302,15 @@ final class ChangeLog implements Closeable {
         }
         long writtenLast = writer == null ? 0 : writer.writtenBytes();
         Long next = parts.higherKey(part.getKey());
-        long behind = 0;
+        long laterBytes = 0;
         for (Part later : parts.tailMap(part.getKey(), false).values()) {
-            behind += later.bytes();
+            laterBytes += later.bytes();
         }
         return new Start(
                 part.getValue().file(),
                 next == null && writer != null ? writtenLast : part.getValue().bytes(),
                 next == null ? upTo : Math.min(upTo, next - 1),
-                next == null ? 0 : behind + writtenLast,
+                next == null ? 0 : laterBytes + writtenLast,
                 places.get(after + 1));
     }
 

@@ -108,14 +108,14 @@ public final class StandbyService implements StoreService {
         if (reply.hasFigures()) {
             return reply.toBuilder()
                     .setFigures(reply.getFigures().toBuilder()
-                            .addFigures(figure("lag_bytes", now.lagBytes(), "bytes"))
-                            .addFigures(figure("lag", staleMillis, "ms")))
+                            .addFigures(stat("lag_bytes", now.lagBytes(), "bytes"))
+                            .addFigures(stat("lag", staleMillis, "ms")))
                     .build();
         }
         return reply;
     }
 
-    private static Figure figure(String name, long value, String unit) {
+    private static Figure stat(String name, long value, String unit) {
         return Figure.newBuilder().setName(name).setValue(value).setUnit(unit).build();
     }
 

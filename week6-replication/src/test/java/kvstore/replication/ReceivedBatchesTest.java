@@ -23,7 +23,7 @@ class ReceivedBatchesTest {
     private static final WriteBatch ONE = new WriteBatch().put(bytes("a"), bytes("2"));
 
     @Test
-    void batchesAreThereOneByOneAndTogether() throws IOException {
+    void batchesAreAvailableSeparatelyAndMerged() throws IOException {
         ReceivedBatches received = ReceivedBatches.of(List.of(message(8, TWO), message(10, ONE)), 8);
 
         assertThat(received.each()).extracting(WriteBatch::size).containsExactly(2, 1);

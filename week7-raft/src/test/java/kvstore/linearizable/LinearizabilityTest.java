@@ -18,7 +18,7 @@ class LinearizabilityTest {
     private final List<Event> events = new ArrayList<>();
 
     @Test
-    void callsOneAfterTheOtherAreRight() {
+    void sequentialHistoryIsLinearizable() {
         write(1, 2, "k", "1");
         read(3, 4, "k", "1");
         write(5, 6, "k", NONE);
@@ -36,7 +36,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aReadBesideAWriteMaySeeTheOldOrTheNew() {
+    void readConcurrentWithAWriteMaySeeEitherValue() {
         initial.put("k", "0");
         write(1, 10, "k", "1");
         read(2, 3, "k", "0");
@@ -46,7 +46,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void twoReadsBesideAWriteMayNotGoBack() {
+    void laterReadMayNotSeeAnOlderValue() {
         initial.put("k", "0");
         write(1, 10, "k", "1");
         read(2, 3, "k", "1");
@@ -108,7 +108,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aWholeBatchIsRight() {
+    void atomicBatchIsLinearizable() {
         write(1, 4, "a", "1", "b", "1");
         read(2, 3, "a", "1", "b", "1");
 
@@ -116,7 +116,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aTornBatchIsFoundThoughEachKeyHasAnOrder() {
+    void tornBatchIsDetectedEvenIfEachKeyIsLinearizable() {
         write(1, 6, "a", "1", "b", "1");
         read(2, 3, "a", "1");
         read(4, 5, "b", NONE);
@@ -125,7 +125,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aScanOfTwoMomentsIsFound() {
+    void scanThatMixesTwoStatesIsDetected() {
         write(1, 2, "a", "1");
         write(3, 4, "b", "1");
         read(0, 5, "a", NONE, "b", "1");
@@ -154,7 +154,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aWriteOfUnknownOutcomeMayCountOrNot() {
+    void writeOfUnknownOutcomeMayOrMayNotTakeEffect() {
         write(1, Event.NEVER, "k", "1");
         read(2, 3, "k", NONE);
         write(4, Event.NEVER, "k", "2");
@@ -165,7 +165,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aWriteOfUnknownOutcomeCountsOnce() {
+    void writeOfUnknownOutcomeTakesEffectAtMostOnce() {
         write(1, Event.NEVER, "k", "1");
         read(2, 3, "k", "1");
         write(4, 5, "k", "2");
@@ -176,7 +176,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aSwapSetsWhatItFinds() {
+    void compareAndSetReplacesTheExpectedValue() {
         write(1, 2, "k", "1");
         swap(3, 4, "1", "2");
         read(5, 6, "k", "2");
@@ -185,7 +185,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void ofTwoSwapsOfTheSameValueOnlyOneCanSucceed() {
+    void onlyOneCompareAndSetOfTheSameValueCanSucceed() {
         write(1, 2, "k", "1");
         swap(3, 10, "1", "2");
         swap(3, 10, "1", "3");
@@ -194,7 +194,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aSwapIsRefusedOnlyWhereAnotherValueMayBeThere() {
+    void compareAndSetMayFailOnlyIfTheValueCanDiffer() {
         write(1, 2, "k", "1");
         write(3, 10, "k", "2");
         refused(4, 5, "1");
@@ -205,7 +205,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void aSwapOfUnknownOutcomeTakesEffectOnlyOnWhatItExpects() {
+    void compareAndSetOfUnknownOutcomeStillNeedsTheExpectedValue() {
         write(1, 2, "k", "1");
         swap(3, Event.NEVER, "1", "2");
         read(4, 5, "k", "1");
@@ -219,7 +219,7 @@ class LinearizabilityTest {
 
     /** No read returns the first write's value: only the rejected compare-and-set depends on it. */
     @Test
-    void theFewestCallsThatAreWrongKeepTheValueThatARefusalDependsOn() {
+    void counterexampleKeepsTheWriteThatAFailedCompareAndSetDependsOn() {
         write(1, 2, "k", "1");
         refused(3, 4, "2");
         write(5, 6, "k", "2");
@@ -237,7 +237,7 @@ class LinearizabilityTest {
      * unless another call overlaps it.
      */
     @Test
-    void swapsOneAfterTheOtherAreJudgedAsTheyWent() {
+    void sequentialCompareAndSetHistoriesMatchTheModel() {
         for (int seed = 0; seed < 300; seed++) {
             events.clear();
             Random random = new Random(seed);
@@ -263,7 +263,7 @@ class LinearizabilityTest {
     }
 
     @Test
-    void anAnswerIsFoundQuicklyThoughManyWritersAreAtOnce() {
+    void checkIsFastWithManyConcurrentWriters() {
         for (int i = 0; i < 200; i++) {
             write(10L * i, 10L * i + 75, "k" + i % 3, "" + i);
         }
@@ -274,7 +274,7 @@ class LinearizabilityTest {
 
     /** These histories are linearizable by construction: each call takes effect at its assigned linearization point. */
     @Test
-    void historiesOfAMapWithALockAreRight() {
+    void historiesOfALockedMapAreLinearizable() {
         for (int seed = 0; seed < 300; seed++) {
             events.clear();
             Random random = new Random(seed);

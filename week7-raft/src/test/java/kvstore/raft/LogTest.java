@@ -69,7 +69,7 @@ class LogTest {
 
     @Test
     @DisplayName("rule 13: a conflicting entry is deleted with all later entries")
-    void entryThatConflictsIsDeletedWithAllBehindIt() {
+    void conflictingEntryIsDeletedWithAllLaterEntries() {
         NodeHarness follower = NodeHarness.withLog(2, 1, 2, 2, 2);
 
         follower.receive(NodeHarness.append("n2", 3, 1, 1, 0, 3));

@@ -94,7 +94,7 @@ class GrowthTest {
     }
 
     @Test
-    void thePagesMadeFromTheJsonAreThoseThatTheRunMade() {
+    void reportIsUnchangedByAJsonRoundTrip() {
         GrowthReport again = Json.read(Json.write(report()), GrowthReport.class);
 
         assertThat(again).isEqualTo(report());

@@ -183,7 +183,7 @@ class ReportsTest {
     }
 
     @Test
-    void thePagesMadeFromTheJsonAreThoseThatTheRunMade() {
+    void reportIsUnchangedByAJsonRoundTrip() {
         Results results = results();
         results.failures().add("rocksdb in round 2: out of memory");
 

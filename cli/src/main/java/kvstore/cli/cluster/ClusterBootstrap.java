@@ -14,7 +14,7 @@ import kvstore.io.RealDisk;
 
 /** Bootstraps the first node of a cluster. Idempotent, because a service requests it on every start. */
 public final class ClusterBootstrap {
-    private static final String USUAL_NAME = "n1";
+    private static final String DEFAULT_NAME = "n1";
     private static final String GROUP = "[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}";
 
     private ClusterBootstrap() {}
@@ -37,8 +37,9 @@ public final class ClusterBootstrap {
             return;
         }
         requireNoData(directory);
-        Member self =
-                place.toBuilder().setId(NodeName.newId(name.orElse(USUAL_NAME))).build();
+        Member self = place.toBuilder()
+                .setId(NodeName.newId(name.orElse(DEFAULT_NAME)))
+                .build();
         ClusterNode.create(directory, UUID.randomUUID(), UUID.randomUUID(), self, List.of(self), RealDisk.instance());
     }
 

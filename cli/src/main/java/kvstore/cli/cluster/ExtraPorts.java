@@ -12,14 +12,14 @@ import kvstore.net.Address;
  */
 final class ExtraPorts {
     private final String protocol;
-    private final int usualDistance;
+    private final int defaultOffset;
 
     /** Stores the offset, if the user chose one. */
     private final Path file;
 
-    private ExtraPorts(Path directory, String protocol, int usualDistance) {
+    private ExtraPorts(Path directory, String protocol, int defaultOffset) {
         this.protocol = protocol;
-        this.usualDistance = usualDistance;
+        this.defaultOffset = defaultOffset;
         this.file = directory.resolve(protocol + "-distance");
     }
 
@@ -49,7 +49,7 @@ final class ExtraPorts {
 
     /** Returns the arguments for {@code kv node}. */
     List<String> argumentsFor(LocalNode node) throws IOException {
-        int distance = areChosen() ? Integer.parseInt(Files.readString(file).strip()) : usualDistance;
+        int distance = areChosen() ? Integer.parseInt(Files.readString(file).strip()) : defaultOffset;
         int port = portOf(node) + distance;
         return areChosen() || NodePorts.isFree(port)
                 ? List.of("--" + protocol + "-port", Integer.toString(port))

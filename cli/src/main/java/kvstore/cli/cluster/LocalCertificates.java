@@ -36,8 +36,8 @@ public final class LocalCertificates {
     /** Creates the certificates. The admin's is written last, so it marks the set as complete. */
     public void create() throws IOException {
         var unused = directories.begin();
-        directories.forNode(HOSTS, CertificateAuthority.USUAL_LIFE);
-        directories.forUser(Claim.ADMIN.name(), CertificateAuthority.USUAL_LIFE);
+        directories.forNode(HOSTS, CertificateAuthority.DEFAULT_VALIDITY);
+        directories.forUser(Claim.ADMIN.name(), CertificateAuthority.DEFAULT_VALIDITY);
     }
 
     /** Returns the admin's certificate directory, for a client's {@code --certs}. */

@@ -45,9 +45,9 @@ final class LocalNodes implements ClusterNodes {
         return new ClusterState(states.stream().map(CompletableFuture::join).toList());
     }
 
-    private static NodeState running(LocalNode node, NodeState.Place usual, OptionalLong pid) {
+    private static NodeState running(LocalNode node, NodeState.Place defaultPlace, OptionalLong pid) {
         Optional<NodeStatus> answer = node.status();
-        NodeState.Place place = usual;
+        NodeState.Place place = defaultPlace;
         if (answer.isEmpty()) {
             ProcessLoad load = ProcessLoad.begin(pid.orElseThrow());
             answer = node.status(StatusTimeouts.SECOND_QUESTION);

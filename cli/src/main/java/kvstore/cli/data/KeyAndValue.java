@@ -20,7 +20,7 @@ public final class KeyAndValue {
         if (words.size() < 2) {
             throw new IllegalArgumentException(
                     command + " takes a key and a value: kv " + command + " KEY VALUE, or kv " + command
-                            + " KEY - to read the value from a pipe" + KeyValueSplitter.BEHIND_DASHES);
+                            + " KEY - to read the value from a pipe" + KeyValueSplitter.DASHES_HINT);
         }
         if (words.size() > 2) {
             throw new IllegalArgumentException(command + " takes one key and one value, but got " + words.size()

@@ -26,7 +26,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 public final class KeyValueSplitter implements IParameterPreprocessor {
     /** Added to the error for a missing word: an option may have been meant as a key. */
-    static final String BEHIND_DASHES = "; put -- before a key that looks like an option";
+    static final String DASHES_HINT = "; put -- before a key that looks like an option";
 
     private static final String END_OF_OPTIONS = "--";
 
@@ -102,10 +102,10 @@ public final class KeyValueSplitter implements IParameterPreprocessor {
         if (end > given.size() || given.get(first).equals(END_OF_OPTIONS)) {
             return Optional.empty();
         }
-        Parts behind = optionsTakenOut(given.subList(end, given.size()), command);
+        Parts after = optionsTakenOut(given.subList(end, given.size()), command);
         List<String> options = new ArrayList<>(given.subList(0, first));
-        options.addAll(behind.options());
-        return behind.words().isEmpty() ? Optional.of(new Parts(options, given.subList(first, end))) : Optional.empty();
+        options.addAll(after.options());
+        return after.words().isEmpty() ? Optional.of(new Parts(options, given.subList(first, end))) : Optional.empty();
     }
 
     /**

@@ -10,7 +10,7 @@ public final class SingleKeyParser {
     public static byte[] of(String command, List<String> words) {
         if (words.isEmpty()) {
             throw new IllegalArgumentException(
-                    command + " needs a key: " + "kv " + command + " KEY" + KeyValueSplitter.BEHIND_DASHES);
+                    command + " needs a key: " + "kv " + command + " KEY" + KeyValueSplitter.DASHES_HINT);
         }
         if (words.size() > 1) {
             throw new IllegalArgumentException(command + " takes one key, but got " + words.size()

@@ -9,11 +9,11 @@ import java.util.Map;
  * @param about the subject of the check, such as {@code java}
  * @param found the observation, as a sentence
  * @param advice the suggested action; empty if none is needed
- * @param figures the measurements, by name
+ * @param stats the measurements, by name
  */
-public record Finding(String about, Severity severity, String found, String advice, Map<String, Long> figures) {
+public record Finding(String about, Severity severity, String found, String advice, Map<String, Long> stats) {
     public Finding {
-        figures = new LinkedHashMap<>(figures);
+        stats = new LinkedHashMap<>(stats);
     }
 
     static Finding fine(String about, String found) {
@@ -38,7 +38,7 @@ public record Finding(String about, Severity severity, String found, String advi
 
     /** Returns a copy with an additional measurement. */
     Finding with(String name, long value) {
-        Map<String, Long> more = new LinkedHashMap<>(figures);
+        Map<String, Long> more = new LinkedHashMap<>(stats);
         more.put(name, value);
         return new Finding(about, severity, found, advice, more);
     }

@@ -31,7 +31,7 @@ public final class FindingsJson {
         writer.name("severity").value(finding.severity().word());
         writer.name("found").value(finding.found());
         writer.name("advice").value(finding.advice());
-        for (Map.Entry<String, Long> stat : finding.figures().entrySet()) {
+        for (Map.Entry<String, Long> stat : finding.stats().entrySet()) {
             writer.name(stat.getKey()).value(stat.getValue());
         }
         writer.endObject();

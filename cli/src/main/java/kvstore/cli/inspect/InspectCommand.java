@@ -171,8 +171,8 @@ public final class InspectCommand extends Subcommand {
         }
     }
 
-    private Inspection.Extent extent(long usual) {
-        long parts = limit == null ? usual : limit;
+    private Inspection.Extent extent(long defaultLimit) {
+        long parts = limit == null ? defaultLimit : limit;
         require(parts >= 0, "--limit must be 0 or more, not " + parts);
         return new Inspection.Extent(offset(), parts, full);
     }

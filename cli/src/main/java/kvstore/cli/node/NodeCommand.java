@@ -271,7 +271,7 @@ public final class NodeCommand extends Subcommand {
         if (experiments) {
             node.allowExperiments(cutOff);
         }
-        supervision.lookAfter(node, () -> RealDisk.instance().space(directory));
+        supervision.monitor(node, () -> RealDisk.instance().space(directory));
         // Bind before announcing the node, because these ports may be in use.
         Optional<String> redis = ports.serveRedis(directory, node::serveRedis);
         Optional<String> http = ports.serveHttp(directory, port -> supervision.serveHttp(node, port));

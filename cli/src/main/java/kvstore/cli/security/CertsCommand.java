@@ -57,7 +57,7 @@ public final class CertsCommand extends CommandGroup {
                 names = "--days",
                 paramLabel = "N",
                 description = "Validity of a certificate, in days. Default ${DEFAULT-VALUE}.")
-        long days = CertificateAuthority.USUAL_LIFE.toDays();
+        long days = CertificateAuthority.DEFAULT_VALIDITY.toDays();
 
         CertificateDirectories directories() {
             return new CertificateDirectories(directory, RealDisk.instance(), Clock.systemUTC());

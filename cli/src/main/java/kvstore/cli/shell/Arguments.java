@@ -41,7 +41,7 @@ final class Arguments {
     }
 
     /** Returns the arguments after the first word. */
-    Arguments behindFirstWord() {
+    Arguments afterFirstWord() {
         int start = Whitespace.skip(rest, KeySyntax.end(rest, 0));
         return new Arguments(Arrays.copyOfRange(rest, start, rest.length), hex);
     }

@@ -43,7 +43,7 @@ final class CheckpointVerb implements Verb {
         String directory = arguments.text();
         boolean link = !directory.isEmpty() && arguments.words().get(0).equals(LINK);
         if (link) {
-            directory = arguments.behindFirstWord().text();
+            directory = arguments.afterFirstWord().text();
         } else if (directory.startsWith("--")) {
             String option = arguments.words().get(0);
             throw new IllegalArgumentException(

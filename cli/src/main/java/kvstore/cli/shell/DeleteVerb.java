@@ -50,7 +50,7 @@ final class DeleteVerb implements Verb {
     public Then run(Arguments arguments, Session session) throws IOException {
         List<String> words = arguments.words();
         if (words.size() > 1 && words.get(0).equals(PREFIX)) {
-            byte[] prefix = arguments.behindFirstWord().onlyKey(this);
+            byte[] prefix = arguments.afterFirstWord().onlyKey(this);
             deletePrefix(new PrefixDeletion(prefix, session.hasRangeTombstones()), session);
             return Then.CONTINUE;
         }

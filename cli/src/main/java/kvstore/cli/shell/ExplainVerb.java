@@ -52,7 +52,7 @@ final class ExplainVerb implements Verb {
 
     private ExplainedOperation explained(Arguments arguments, Session session) throws IOException {
         String verb = arguments.words().isEmpty() ? "" : arguments.words().get(0);
-        Arguments rest = arguments.behindFirstWord();
+        Arguments rest = arguments.afterFirstWord();
         return switch (verb.toUpperCase(Locale.ROOT)) {
             case "GET" -> ExplainedOperation.get(session.store(this), rest.onlyKey(this));
             case "DELETE", "DEL" -> ExplainedOperation.delete(session.store(this), rest.onlyKey(this));

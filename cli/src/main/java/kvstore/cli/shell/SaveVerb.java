@@ -48,7 +48,7 @@ final class SaveVerb implements Verb {
         String name = arguments.text();
         boolean replace = !name.isEmpty() && arguments.words().get(0).equals(REPLACE);
         if (replace) {
-            name = arguments.behindFirstWord().text();
+            name = arguments.afterFirstWord().text();
         } else if (name.startsWith("--")) {
             String option = arguments.words().get(0);
             throw new IllegalArgumentException("unknown option '" + option + "'"

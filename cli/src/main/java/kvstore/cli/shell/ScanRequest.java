@@ -53,7 +53,7 @@ record ScanRequest(KeyRange range, OptionalLong limit, boolean reverse) {
     }
 
     /** Returns the request for the remainder of the range after the given key. */
-    ScanRequest behind(byte[] key) {
+    ScanRequest after(byte[] key) {
         KeyRange rest = reverse
                 ? KeyRange.of(range.from(), key)
                 : KeyRange.of(Arrays.copyOf(key, key.length + 1), range.to()); // the key's immediate successor

@@ -73,7 +73,7 @@ final class ScanVerb implements Verb {
                 room -= session.answers().entry(cursor.key(), cursor.value(), hex, page);
                 shown++;
                 if (shown == limit || room <= 0) {
-                    ScanRequest rest = request.behind(cursor.key());
+                    ScanRequest rest = request.after(cursor.key());
                     cut = shown < limit && cursor.next();
                     if (cut || shown == limit) {
                         session.leaveOff(rest, cut);

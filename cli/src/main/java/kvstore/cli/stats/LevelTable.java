@@ -36,17 +36,17 @@ public final class LevelTable {
         List<String> lines = new ArrayList<>();
         lines.add(row("", "tables", "size", "compactions", "time", "read", "written", "moved"));
         lines.add(row("flush", NONE, NONE, count("flushes"), millis("flush_time"), NONE, bytes("flushed_size"), NONE));
-        for (int level = 0; stats.value(figure(level, "tables")).isPresent(); level++) {
+        for (int level = 0; stats.value(statName(level, "tables")).isPresent(); level++) {
             if (isUsed(level)) {
                 lines.add(row(
                         "level " + level,
-                        count(figure(level, "tables")),
-                        bytes(figure(level, "size")),
-                        count(figure(level, "compactions")),
-                        millis(figure(level, "compaction_time")),
-                        bytes(figure(level, "merged")),
-                        bytes(figure(level, "written")),
-                        count(figure(level, "moved"))));
+                        count(statName(level, "tables")),
+                        bytes(statName(level, "size")),
+                        count(statName(level, "compactions")),
+                        millis(statName(level, "compaction_time")),
+                        bytes(statName(level, "merged")),
+                        bytes(statName(level, "written")),
+                        count(statName(level, "moved"))));
             }
         }
         lines.add(row(
@@ -75,10 +75,10 @@ public final class LevelTable {
     }
 
     private boolean isUsed(int level) {
-        return level == 0 || value(figure(level, "tables")) > 0 || value(figure(level, "written")) > 0;
+        return level == 0 || value(statName(level, "tables")) > 0 || value(statName(level, "written")) > 0;
     }
 
-    private static String figure(int level, String name) {
+    private static String statName(int level, String name) {
         return "level_" + level + "_" + name;
     }
 

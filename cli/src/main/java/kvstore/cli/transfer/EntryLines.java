@@ -43,7 +43,7 @@ public final class EntryLines implements EntrySource {
     }
 
     @Override
-    public @Nullable Entry next() throws IOException {
+    public @Nullable ImportEntry next() throws IOException {
         byte[] line = lines.next();
         while (line != null && (isBlank(line) || hasNoValue(line))) {
             line = lines.next();
@@ -51,7 +51,7 @@ public final class EntryLines implements EntrySource {
         if (line == null || JsonLine.isBegun(line)) {
             return line == null ? null : JsonLine.decode(line);
         }
-        Entry entry = TabLine.decode(line);
+        ImportEntry entry = TabLine.decode(line);
         if (signs != null) {
             signs.check(line, TabLine.indexOfTab(line), lines.lineNumber());
         }

@@ -12,7 +12,7 @@ public interface EntrySource {
      * @throws IllegalArgumentException if the input is malformed; the message gives the reason
      */
     @Nullable
-    Entry next() throws IOException;
+    ImportEntry next() throws IOException;
 
     /** Returns the 1-based line on which the last entry, or the malformed input, began. */
     long lineNumber();

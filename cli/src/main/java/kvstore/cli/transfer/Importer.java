@@ -24,7 +24,7 @@ public final class Importer {
 
     private final KeyValueStore store;
     private final Progress progress;
-    private final List<Entry> batch = new ArrayList<>();
+    private final List<ImportEntry> batch = new ArrayList<>();
     private long batchBytes;
     private long imported;
     private long staying;
@@ -48,7 +48,7 @@ public final class Importer {
      */
     public long run(EntrySource entries) throws IOException {
         try {
-            for (Entry entry = read(entries); entry != null; entry = read(entries)) {
+            for (ImportEntry entry = read(entries); entry != null; entry = read(entries)) {
                 add(entry);
                 if (batch.size() >= BATCH_ENTRIES || batchBytes >= BATCH_BYTES) {
                     writeBatch();
@@ -84,7 +84,7 @@ public final class Importer {
     }
 
     /** Reads the next entry. On failure, first writes the pending batch, whose entries are valid. */
-    private @Nullable Entry read(EntrySource entries) throws IOException {
+    private @Nullable ImportEntry read(EntrySource entries) throws IOException {
         try {
             return entries.next();
         } catch (IOException | IllegalArgumentException | OutOfMemoryError e) {
@@ -93,7 +93,7 @@ public final class Importer {
         }
     }
 
-    private void add(Entry entry) throws IOException {
+    private void add(ImportEntry entry) throws IOException {
         if (entry.deadline()
                 .filter(deadline -> deadline.isBefore(Instant.now()))
                 .isPresent()) {
@@ -111,7 +111,7 @@ public final class Importer {
     private void writeBatch() throws IOException {
         boolean expire = !(store instanceof ShardedBatches servers) || servers.hasTimesToLive();
         WriteBatch write = new WriteBatch();
-        for (Entry entry : batch) {
+        for (ImportEntry entry : batch) {
             Optional<Duration> left = entry.timeToLive();
             Optional<Instant> deadline = entry.deadline();
             if (left.isPresent() && expire) {

@@ -102,7 +102,7 @@ public final class JsonLine {
      *
      * @throws IllegalArgumentException if the line is malformed; the message gives the reason
      */
-    static Entry decode(byte[] line) {
+    static ImportEntry decode(byte[] line) {
         String text = Utf8.decode(line).orElseThrow(() -> TextFile.notUtf8("the line"));
         JsonReader reader = new JsonReader(new StringReader(text));
         reader.setStrictness(Strictness.STRICT);
@@ -115,7 +115,7 @@ public final class JsonLine {
         }
     }
 
-    private static Entry read(JsonReader reader) throws IOException {
+    private static ImportEntry read(JsonReader reader) throws IOException {
         byte[] key = null;
         byte[] value = null;
         Optional<Duration> timeToLive = Optional.empty();
@@ -143,7 +143,7 @@ public final class JsonLine {
         if (timeToLive.isPresent() && deadline.isPresent()) {
             throw new IllegalArgumentException("the object has both ttl_ms and expires_at_ms; remove one of them");
         }
-        return new Entry(key, value, timeToLive, deadline);
+        return new ImportEntry(key, value, timeToLive, deadline);
     }
 
     private static long millis(JsonReader reader, String name) throws IOException {

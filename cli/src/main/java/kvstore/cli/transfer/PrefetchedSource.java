@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PrefetchedSource implements EntrySource {
     private final EntrySource entries;
-    private @Nullable Entry first;
+    private @Nullable ImportEntry first;
 
-    private PrefetchedSource(EntrySource entries, @Nullable Entry first) {
+    private PrefetchedSource(EntrySource entries, @Nullable ImportEntry first) {
         this.entries = entries;
         this.first = first;
     }
@@ -30,8 +30,8 @@ public final class PrefetchedSource implements EntrySource {
     }
 
     @Override
-    public @Nullable Entry next() throws IOException {
-        Entry next = first == null ? entries.next() : first;
+    public @Nullable ImportEntry next() throws IOException {
+        ImportEntry next = first == null ? entries.next() : first;
         first = null;
         return next;
     }

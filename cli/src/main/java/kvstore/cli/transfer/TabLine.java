@@ -52,7 +52,7 @@ public final class TabLine {
      *
      * @throws IllegalArgumentException if the line is malformed; the message gives the reason
      */
-    static Entry decode(byte[] line) {
+    static ImportEntry decode(byte[] line) {
         int tab = indexOfTab(line);
         if (tab < 0) {
             throw new IllegalArgumentException(
@@ -62,7 +62,7 @@ public final class TabLine {
                                     + " COLUMN --value COLUMN");
         }
         int end = line.length > tab + 1 && line[line.length - 1] == '\r' ? line.length - 1 : line.length;
-        return new Entry(
+        return new ImportEntry(
                 Escaping.unfield(Arrays.copyOf(line, tab)), Escaping.unfield(Arrays.copyOfRange(line, tab + 1, end)));
     }
 

@@ -42,7 +42,7 @@ class JudgementTest {
         assertThat(finding.severity()).isEqualTo(severity);
         assertThat((finding.found() + finding.advice()).replace("900.0 µs", "0.9 ms"))
                 .contains(words);
-        assertThat(finding.figures()).containsEntry("force_p50_nanos", median).containsEntry("force_p99_nanos", p99);
+        assertThat(finding.stats()).containsEntry("force_p50_nanos", median).containsEntry("force_p99_nanos", p99);
     }
 
     @ParameterizedTest
@@ -81,7 +81,7 @@ class JudgementTest {
         Finding finding = new DiskCheck("ext4", true, freeMegabytes * MB, 100 * GB).space(storeMegabytes * MB);
 
         assertThat(finding.severity()).isEqualTo(severity);
-        assertThat(finding.figures()).containsEntry("free_bytes", freeMegabytes * MB);
+        assertThat(finding.stats()).containsEntry("free_bytes", freeMegabytes * MB);
     }
 
     @Test

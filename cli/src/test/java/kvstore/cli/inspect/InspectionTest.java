@@ -50,9 +50,9 @@ class InspectionTest {
     @Test
     void bytesPastTheEndAreRejected() throws IOException {
         FieldBytes bytes = new FieldBytes(new Growing(before.length, after));
-        Field behind = new Field(before.length - 1, 2, "bytes", FieldType.BYTES, "", Verdict.none());
+        Field pastTheEnd = new Field(before.length - 1, 2, "bytes", FieldType.BYTES, "", Verdict.none());
 
-        assertThatThrownBy(() -> bytes.of(behind, 0, 2)).hasMessageContaining("size=" + before.length);
+        assertThatThrownBy(() -> bytes.of(pastTheEnd, 0, 2)).hasMessageContaining("size=" + before.length);
     }
 
     private byte[] logWith(String key) throws IOException {

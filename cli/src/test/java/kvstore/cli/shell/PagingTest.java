@@ -125,7 +125,7 @@ class PagingTest {
     }
 
     @Test
-    void moreThatMakesNoSenseIsRefused() throws IOException {
+    void moreCommandRejectsInvalidArguments() throws IOException {
         assertThat(typed.answers("SCAN LIMIT 1", "MORE x", "MORE 1 2"))
                 .contains("'x' is not a number of entries: MORE [n]", "takes only a number");
     }

@@ -20,7 +20,7 @@ class EntryLimitTest {
     }
 
     @Test
-    void valueIsLimitedBehindTheTab() {
+    void valueLimitAppliesAfterTheTab() {
         byte[] line = new byte[Limits.MAX_VALUE_BYTES + 3];
         line[1] = '\t';
 

@@ -91,7 +91,7 @@ class RoundTripTest {
         }
     }
 
-    private static void assertEntry(Entry entry, byte[] key, byte[] value, String file) {
+    private static void assertEntry(ImportEntry entry, byte[] key, byte[] value, String file) {
         assertThat(entry.key()).as("key in " + file).isEqualTo(key);
         assertThat(entry.value()).as("value in " + file).isEqualTo(value);
     }

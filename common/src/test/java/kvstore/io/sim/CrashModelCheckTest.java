@@ -49,17 +49,17 @@ class CrashModelCheckTest {
     }
 
     @Test
-    void aForcedNameThatIsMissingIsNotLegal() {
+    void losingASyncedNameIsIllegal() {
         assertThat(objections(Map.of("log", "safe"))).contains("table is not there, though its name was forced");
     }
 
     @Test
-    void aFileThatIsShorterThanWhatWasForcedIsNotLegal() {
+    void losingSyncedBytesIsIllegal() {
         assertThat(objections(Map.of("log", "saf", "table", "table"))).contains("log [has 3 bytes, forced were 4]");
     }
 
     @Test
-    void aForcedByteThatIsWrongIsNotLegal() {
+    void changingASyncedByteIsIllegal() {
         assertThat(objections(Map.of("log", "sofe", "table", "table"))).contains("log [has a wrong byte at offset 1");
     }
 

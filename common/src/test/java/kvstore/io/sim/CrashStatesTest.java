@@ -29,7 +29,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void forcedBytesUnderAForcedNameAlwaysSurvive() throws IOException {
+    void syncedBytesUnderASyncedNameAlwaysSurvive() throws IOException {
         AppendFile file = disk.create(FILE);
         append(file, "safe");
         file.force();
@@ -40,7 +40,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void forcingAFileDoesNotForceItsName() throws IOException {
+    void fileFsyncDoesNotMakeItsNameDurable() throws IOException {
         AppendFile file = disk.create(FILE);
         append(file, "safe");
         file.force();
@@ -49,7 +49,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void forcingADirectoryDoesNotForceTheBytes() throws IOException {
+    void directoryFsyncDoesNotMakeFileContentsDurable() throws IOException {
         append(disk.create(FILE), "ab");
         disk.forceDirectory(DIRECTORY);
 
@@ -57,7 +57,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void anAppendSurvivesWholeTornZeroedWrongOrNotAtAll() throws IOException {
+    void unsyncedAppendMayBeIntactTornZeroedCorruptOrLost() throws IOException {
         AppendFile file = disk.create(FILE);
         append(file, "safe");
         file.force();
@@ -70,7 +70,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void aLaterAppendWithoutTheEarlierLeavesZeros() throws IOException {
+    void lostAppendBeforeASurvivingOneLeavesZeros() throws IOException {
         AppendFile file = disk.create(FILE);
         disk.forceDirectory(DIRECTORY);
         append(file, "ab");
@@ -110,7 +110,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void aFileMayBeGoneBeforeTheOneThatReplacesItIsThere() throws IOException {
+    void deletionMayReachTheDiskBeforeTheReplacementFile() throws IOException {
         create(FILE, "old");
         disk.forceDirectory(DIRECTORY);
         create(OTHER, "new");
@@ -120,7 +120,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void aRenameBetweenDirectoriesNeedsBothToBeForced() throws IOException {
+    void renameAcrossDirectoriesNeedsAnFsyncOfBoth() throws IOException {
         Path below = DIRECTORY.resolve("below");
         disk.createDirectories(below);
         create(FILE, "it");
@@ -135,7 +135,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void aFileInADirectoryThatWasLostCannotBeFound() throws IOException {
+    void lostDirectoryLosesItsFiles() throws IOException {
         Path below = DIRECTORY.resolve("below");
         int created = disk.operationCount() + 1;
         disk.createDirectories(below);
@@ -165,7 +165,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void afterAKillEverythingIsThereAndNothingMoreIsForced() throws IOException {
+    void killKeepsAllDataButSyncsNothing() throws IOException {
         Closeable lock = disk.lock(OTHER);
         append(disk.create(FILE), "ab");
 
@@ -205,7 +205,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void anEmptyFileThatSurvivedIsNoOtherFile() throws IOException {
+    void survivingEmptyFileSharesNoDataWithANewFile() throws IOException {
         disk.create(FILE).close();
         disk.forceDirectory(DIRECTORY);
         SimulatedDisk after = disk.history()
@@ -218,7 +218,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void aDescriptionFindsItsStateAgain() throws IOException {
+    void stateIsReproducibleFromItsDescription() throws IOException {
         AppendFile file = disk.create(FILE);
         append(file, "abcdef");
         append(file, "ghi");
@@ -256,7 +256,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void forPeopleALongHistoryIsShortened() throws IOException {
+    void stateTextAbbreviatesALongHistory() throws IOException {
         for (int i = 0; i < 30; i++) {
             create(DIRECTORY.resolve("file" + i), "it");
         }
@@ -267,7 +267,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void aDescriptionOfNoStateIsRejected() {
+    void invalidDescriptionIsRejected() {
         DiskHistory history = disk.history();
 
         for (String wrong : List.of("", "after", "after 1: nonsense", "after 99: all", "after 2: only 0")) {
@@ -276,7 +276,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void aDescriptionThatSaysMoreThanTheStateIsRejected() throws IOException {
+    void descriptionWithInapplicableDetailsIsRejected() throws IOException {
         AppendFile file = disk.create(FILE);
         append(file, "abcdef");
         disk.rename(FILE, OTHER);
@@ -301,7 +301,7 @@ class CrashStatesTest {
     }
 
     @Test
-    void descriptionsDiffer() throws IOException {
+    void eachStateHasAUniqueDescription() throws IOException {
         AppendFile file = disk.create(FILE);
         append(file, "a");
         append(file, "bc");

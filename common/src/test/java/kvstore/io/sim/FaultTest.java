@@ -24,7 +24,7 @@ class FaultTest {
     }
 
     @Test
-    void theOperationOfThatNumberFailsOnce() throws IOException {
+    void nthOperationFailsOnce() throws IOException {
         AppendFile file = disk.create(FILE);
         disk.inject(Fault.at(2));
 
@@ -37,7 +37,7 @@ class FaultTest {
     }
 
     @Test
-    void fromThenOnMeansUntilCleared() throws IOException {
+    void persistentFaultLastsUntilCleared() throws IOException {
         AppendFile file = disk.create(FILE);
         disk.inject(Fault.at(1).on(OperationKind.APPEND).fromThenOn());
 
@@ -50,7 +50,7 @@ class FaultTest {
     }
 
     @Test
-    void onlyTheKindAndTheNameThatWereAskedForCount() throws IOException {
+    void faultCountsOnlyMatchingOperationsAndFiles() throws IOException {
         AppendFile file = disk.create(FILE);
         AppendFile other = disk.create(DIRECTORY.resolve("other"));
         disk.inject(Fault.at(1).on(OperationKind.FORCE).onFile("file"));
@@ -61,7 +61,7 @@ class FaultTest {
     }
 
     @Test
-    void readingFailsOnlyWhenAskedFor() throws IOException {
+    void readsFailOnlyIfTheFaultTargetsThem() throws IOException {
         append(disk.create(FILE));
         disk.inject(Fault.at(1).fromThenOn());
         disk.inject(Fault.at(2).on(OperationKind.READ));
@@ -77,7 +77,7 @@ class FaultTest {
     }
 
     @Test
-    void lookingAtANameAndLockingFailWhenAskedForToo() throws IOException {
+    void faultsCanTargetMetadataLookupsAndLocks() throws IOException {
         append(disk.create(FILE));
         disk.inject(Fault.at(1).on(OperationKind.LOOK).fromThenOn());
         disk.inject(Fault.at(1).on(OperationKind.LOCK));
@@ -104,7 +104,7 @@ class FaultTest {
     }
 
     @Test
-    void aLateErrorReportsWhatWasDoneAsFailed() throws IOException {
+    void lateErrorIsThrownAfterTheOperationTookEffect() throws IOException {
         append(disk.create(FILE));
         disk.inject(Fault.at(1).with(Fault.Effect.LATE_ERROR));
 

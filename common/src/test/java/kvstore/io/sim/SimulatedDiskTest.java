@@ -55,7 +55,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void readingPastTheEndIsAnEndOfFile() throws IOException {
+    void readPastTheEndThrowsEofException() throws IOException {
         disk.createDirectories(DIRECTORY);
         write("one");
 
@@ -67,7 +67,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void closedFilesSaySo() throws IOException {
+    void closedFilesThrow() throws IOException {
         disk.createDirectories(DIRECTORY);
         AppendFile appending = disk.create(FILE);
         ReadFile reading = disk.openRead(FILE);
@@ -86,7 +86,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void namesAreListedInOrderDirectoriesToo() throws IOException {
+    void listingIsSortedAndIncludesDirectories() throws IOException {
         disk.createDirectories(DIRECTORY.resolve("b"));
         disk.create(DIRECTORY.resolve("c")).close();
         disk.create(DIRECTORY.resolve("a")).close();
@@ -98,7 +98,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void pathsThatMeanTheSameFileAreTheSameFile() throws IOException {
+    void equivalentPathsReferToTheSameFile() throws IOException {
         disk.createDirectories(DIRECTORY);
         write("one");
 
@@ -109,7 +109,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void aRenameReplacesTheFileOfThatName() throws IOException {
+    void renameReplacesAnExistingTarget() throws IOException {
         disk.createDirectories(DIRECTORY);
         write("old");
         Path other = DIRECTORY.resolve("other");
@@ -124,7 +124,7 @@ class SimulatedDiskTest {
     }
 
     @Test
-    void anOpenFileOutlivesItsName() throws IOException {
+    void deletedFileStaysUsableWhileOpen() throws IOException {
         disk.createDirectories(DIRECTORY);
         write("one");
         byte[] read = new byte[3];

@@ -104,11 +104,11 @@ public final class CrashScenario {
             SimulatedDisk alive = disk;
             try (KeyValueStore store = open(engine, durability(), seen.apply(alive))) {
                 commits.owedFrom(disk.operationCount());
-                BackgroundWork.settle(store); // recovery may trigger flushes and compactions
+                Quiescence.settle(store); // recovery may trigger flushes and compactions
                 for (int i = 0; i < commitsInEach; i++) {
                     commit(store);
                     somethingElse(store, life + "-" + i);
-                    BackgroundWork.settle(store);
+                    Quiescence.settle(store);
                 }
                 if (scenario.killed()) {
                     disk = alive.killed(); // the close below only affects the discarded disk

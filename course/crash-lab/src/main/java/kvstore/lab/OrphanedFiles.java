@@ -17,7 +17,7 @@ public final class OrphanedFiles {
      * @throws BrokenPromise if there is an orphaned file
      */
     public static void requireNone(Disk disk, Path directory, KeyValueStore store, String where) throws IOException {
-        BackgroundWork.settle(store);
+        Quiescence.settle(store);
         List<String> names = disk.list(directory);
         for (String name : names) {
             if (FileNames.isLeftOver(name)) {

@@ -69,7 +69,7 @@ final class Recovery {
                         crashed.name().hashCode());
                 for (int i = 0; i < COMMITS_AFTER; i++) {
                     next.commit(store);
-                    BackgroundWork.settle(store);
+                    Quiescence.settle(store);
                 }
             }
             next.commits().owedFrom(disk.operationCount());

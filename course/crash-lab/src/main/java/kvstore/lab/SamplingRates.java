@@ -9,7 +9,7 @@ package kvstore.lab;
  */
 public record SamplingRates(int statesPercent, int againPercent, int thirdPercent) {
     /** Checks every state and crashes 10% of the disks again. */
-    public static final SamplingRates USUAL = new SamplingRates(100, 10, 10);
+    public static final SamplingRates DEFAULT = new SamplingRates(100, 10, 10);
 
     public SamplingRates {
         checkPercent("statesPercent", statesPercent);

@@ -179,7 +179,7 @@ public final class CrashLabCommand extends Subcommand {
             for (long next = seed; totals.states() < states; next++) {
                 long before = totals.states();
                 Experiment experiment = new Experiment(first.engine(), first.scenario(), next, first.bug());
-                results.add(laboratory.explore(experiment, SamplingRates.USUAL, (moment, of, soFar) -> {
+                results.add(laboratory.explore(experiment, SamplingRates.DEFAULT, (moment, of, soFar) -> {
                     if (oneSeed) {
                         display.of(moment, of);
                     } else {

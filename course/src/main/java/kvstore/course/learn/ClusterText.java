@@ -6,9 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kvstore.raft.Rule;
-import kvstore.raft.film.Findings;
-import kvstore.raft.film.FoundViolation;
-import kvstore.raft.film.RunTrace;
+import kvstore.raft.trace.Findings;
+import kvstore.raft.trace.FoundViolation;
+import kvstore.raft.trace.RunTrace;
 
 /** Draws a simulated run of the student's Raft nodes: their first election, or a failure caused by a mistake. */
 final class ClusterText {
@@ -63,17 +63,17 @@ final class ClusterText {
             return List.of();
         }
         FoundViolation found = findings.get().found().orElseThrow();
-        RunTrace film = findings.get().film().orElseThrow();
-        Files.writeString(copy.file(FILE), film.run());
-        List<String> lines = drawn("A simulated cluster of your nodes fails in this run:", film);
+        RunTrace trace = findings.get().trace().orElseThrow();
+        Files.writeString(copy.file(FILE), trace.run());
+        List<String> lines = drawn("A simulated cluster of your nodes fails in this run:", trace);
         lines.addAll(FailureText.wrapped(found.check() + " broken: " + found.text()));
         lines.add("View it in a browser: ./" + command(copy) + " '" + copy.shown(FILE) + "' --html failure.html");
         return lines;
     }
 
-    private static List<String> drawn(String title, RunTrace film) {
+    private static List<String> drawn(String title, RunTrace trace) {
         List<String> lines = new ArrayList<>(List.of("", title, ""));
-        lines.addAll(StudentNodes.drawn(film));
+        lines.addAll(StudentNodes.drawn(trace));
         return lines;
     }
 }

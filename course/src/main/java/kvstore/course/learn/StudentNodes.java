@@ -15,9 +15,9 @@ import kvstore.course.raft.SequenceDiagram;
 import kvstore.lab.bugs.MutatedSimulator;
 import kvstore.lab.bugs.RaftBug;
 import kvstore.raft.Rule;
-import kvstore.raft.film.Findings;
-import kvstore.raft.film.RunTrace;
-import kvstore.raft.film.Simulator;
+import kvstore.raft.trace.Findings;
+import kvstore.raft.trace.RunTrace;
+import kvstore.raft.trace.Simulator;
 
 /** Runs the student's Raft nodes as a cluster in the simulator. */
 public final class StudentNodes {
@@ -116,7 +116,7 @@ public final class StudentNodes {
 
     /** An election without faults. */
     RunTrace election() {
-        return simulator.replay(ELECTION).film().orElseThrow();
+        return simulator.replay(ELECTION).trace().orElseThrow();
     }
 
     /**
@@ -151,7 +151,7 @@ public final class StudentNodes {
     }
 
     /** Renders a run as text. */
-    static List<String> drawn(RunTrace film) {
-        return SequenceDiagram.of(film, false).lines().toList();
+    static List<String> drawn(RunTrace trace) {
+        return SequenceDiagram.of(trace, false).lines().toList();
     }
 }

@@ -66,7 +66,7 @@ final class AmplificationQuestion implements QuestionKind {
                 strategy == CompactionStrategy.LEVELED ? new LeveledPicker(settings) : new TieredPicker(settings);
         History history = new History(KEPT);
         Simulation.run(load, picker, history);
-        Amplification stats = history.last().figures();
+        Amplification stats = history.last().amplification();
         return new Observation(
                 FACTORS.of(stats.writeAmplification()),
                 List.of(String.format(

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import kvstore.codec.Html;
 import kvstore.course.page.Page;
-import kvstore.raft.film.RunTrace;
-import kvstore.raft.film.Variant;
+import kvstore.raft.trace.RunTrace;
+import kvstore.raft.trace.Variant;
 
 /**
  * Renders a simulated run as a self-contained HTML page. Clicking a step shows which rules decided it, and what would
@@ -28,7 +28,7 @@ public final class RunPage {
      * @param text the command's text output, as a fallback for the graphics
      */
     public static String of(
-            String title, boolean failed, RunTrace film, List<Variant> variants, String command, String text)
+            String title, boolean failed, RunTrace trace, List<Variant> variants, String command, String text)
             throws IOException {
         return PAGE.of(
                 "run.html",
@@ -38,7 +38,7 @@ public final class RunPage {
                         "style", PAGE.resource("run.css"),
                         "command", Html.escape(command),
                         "text", Html.escape(text),
-                        "film", new Gson().toJson(film),
+                        "trace", new Gson().toJson(trace),
                         "variants", new Gson().toJson(variants),
                         "script", PAGE.resource("run.js")));
     }

@@ -1,10 +1,10 @@
 package kvstore.course.raft;
 
 import java.util.List;
-import kvstore.raft.film.RunTrace;
-import kvstore.raft.film.RunTrace.Box;
-import kvstore.raft.film.RunTrace.Frame;
-import kvstore.raft.film.RunTrace.Node;
+import kvstore.raft.trace.RunTrace;
+import kvstore.raft.trace.RunTrace.Box;
+import kvstore.raft.trace.RunTrace.Frame;
+import kvstore.raft.trace.RunTrace.Node;
 
 /** Renders a run as a text sequence diagram, at most 80 characters wide: one column per node, time downwards. */
 public final class SequenceDiagram {
@@ -12,12 +12,12 @@ public final class SequenceDiagram {
     private static final int MARGIN = 4;
     private static final String LEGEND = "[1] is a committed entry of term 1, (1) is not committed yet";
 
-    private final RunTrace film;
+    private final RunTrace trace;
     private final int columnWidth;
 
-    private SequenceDiagram(RunTrace film) {
-        this.film = film;
-        this.columnWidth = (WIDTH - MARGIN) / film.nodes().size();
+    private SequenceDiagram(RunTrace trace) {
+        this.trace = trace;
+        this.columnWidth = (WIDTH - MARGIN) / trace.nodes().size();
     }
 
     /**
@@ -25,8 +25,8 @@ public final class SequenceDiagram {
      *
      * @param plain whether to use only ASCII
      */
-    public static String of(RunTrace film, boolean plain) {
-        String picture = new SequenceDiagram(film).draw();
+    public static String of(RunTrace trace, boolean plain) {
+        String picture = new SequenceDiagram(trace).draw();
         return plain
                 ? picture.replace('─', '-')
                         .replace('►', '>')
@@ -39,20 +39,20 @@ public final class SequenceDiagram {
     private String draw() {
         StringBuilder text = new StringBuilder();
         Line names = new Line();
-        film.nodes().forEach(node -> names.put(column(node), node));
+        trace.nodes().forEach(node -> names.put(column(node), node));
         text.append(names.finish());
-        for (int i = 1; i < film.frames().size(); i++) {
+        for (int i = 1; i < trace.frames().size(); i++) {
             text.append(row(i));
         }
         return text.append(LEGEND).append('\n').toString();
     }
 
     private int column(String node) {
-        return MARGIN + film.nodes().indexOf(node) * columnWidth;
+        return MARGIN + trace.nodes().indexOf(node) * columnWidth;
     }
 
     private String row(int index) {
-        Frame frame = film.frames().get(index);
+        Frame frame = trace.frames().get(index);
         Line line = new Line();
         line.put(0, (index < 10 ? " " : "") + index);
         String change = frame.to().isEmpty() ? "" : change(index, frame.to());
@@ -92,7 +92,7 @@ public final class SequenceDiagram {
     }
 
     private Node node(int frame, String name) {
-        return film.frames().get(frame).nodes().get(film.nodes().indexOf(name));
+        return trace.frames().get(frame).nodes().get(trace.nodes().indexOf(name));
     }
 
     /** Describes how a node's state changed since the previous frame. */

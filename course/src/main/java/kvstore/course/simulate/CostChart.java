@@ -20,16 +20,16 @@ final class CostChart {
 
     static String of(String caption, List<Step> steps, ToDoubleFunction<Amplification> stat) {
         double most = steps.stream()
-                .mapToDouble(step -> stat.applyAsDouble(step.figures()))
+                .mapToDouble(step -> stat.applyAsDouble(step.amplification()))
                 .max()
                 .orElse(1);
         StringBuilder points = new StringBuilder();
         for (int i = 0; i < steps.size(); i++) {
             double x = LEFT + (steps.size() < 2 ? 0 : (double) WIDTH * i / (steps.size() - 1));
-            double y = TOP + HEIGHT * (1 - stat.applyAsDouble(steps.get(i).figures()) / most);
+            double y = TOP + HEIGHT * (1 - stat.applyAsDouble(steps.get(i).amplification()) / most);
             points.append(String.format(Locale.ROOT, "%.1f,%.1f ", x, y));
         }
-        double last = stat.applyAsDouble(steps.get(steps.size() - 1).figures());
+        double last = stat.applyAsDouble(steps.get(steps.size() - 1).amplification());
         int bottom = TOP + HEIGHT;
         return String.format(
                 Locale.ROOT,

@@ -27,20 +27,20 @@ final class HistoryJson {
             steps.add(step(step, before, after));
             before = after;
         }
-        Map<String, Object> film = new TreeMap<>();
-        film.put("keys", load.keys());
-        film.put("largest", history.largestRunBytes());
-        film.put("left", CostChart.LEFT);
-        film.put("width", CostChart.WIDTH);
-        film.put("steps", steps);
-        return new Gson().toJson(film);
+        Map<String, Object> trace = new TreeMap<>();
+        trace.put("keys", load.keys());
+        trace.put("largest", history.largestRunBytes());
+        trace.put("left", CostChart.LEFT);
+        trace.put("width", CostChart.WIDTH);
+        trace.put("steps", steps);
+        return new Gson().toJson(trace);
     }
 
     private static Map<String, Object> step(Step step, Set<TableInfo> before, Set<TableInfo> after) {
         Map<String, Object> json = new TreeMap<>();
         json.put("writes", step.writes());
         json.put("what", step.what());
-        json.put("figures", figures(step.figures()));
+        json.put("figures", amplification(step.amplification()));
         json.put(
                 "added",
                 step.levels().tables().stream()
@@ -57,7 +57,7 @@ final class HistoryJson {
         return json;
     }
 
-    private static List<String> figures(Amplification stats) {
+    private static List<String> amplification(Amplification stats) {
         return List.of(
                 String.format(Locale.ROOT, "%.2f", stats.writeAmplification()),
                 String.format(Locale.ROOT, "%.2f", stats.spaceAmplification()),

@@ -37,7 +37,7 @@ public final class LevelsPage {
                         "summary", summary,
                         "charts", charts,
                         "text", Html.escape(text),
-                        "film", HistoryJson.json(load, history),
+                        "trace", HistoryJson.json(load, history),
                         "script", PAGE.resource("levels.js")));
     }
 }

@@ -68,12 +68,12 @@ public final class LevelsText {
     }
 
     /** Returns a table of write, space and read amplification over time. */
-    public static String figures(History history, List<Step> moments) {
+    public static String amplification(History history, List<Step> moments) {
         StringBuilder text = new StringBuilder(COSTS);
         for (Step step : moments) {
-            text.append(line(String.format(Locale.ROOT, "%,d", step.writes()), step.figures()));
+            text.append(line(String.format(Locale.ROOT, "%,d", step.writes()), step.amplification()));
         }
-        return text.append(line("at rest", history.last().figures())).toString();
+        return text.append(line("at rest", history.last().amplification())).toString();
     }
 
     private static String line(String when, Amplification stats) {

@@ -193,7 +193,7 @@ public final class SimulateCommand extends Subcommand {
         return text.append('\n')
                 .append(picture.of("at rest: nothing is left to do", history.last()))
                 .append('\n')
-                .append(LevelsText.figures(history, moments))
+                .append(LevelsText.amplification(history, moments))
                 .toString();
     }
 

@@ -1,11 +1,11 @@
 "use strict";
-const original = JSON.parse(document.getElementById("film").textContent);
+const original = JSON.parse(document.getElementById("trace").textContent);
 const variants = JSON.parse(document.getElementById("variants").textContent);
 const byId = id => document.getElementById(id);
 const SVG = "http://www.w3.org/2000/svg";
 const ROW = 54, TOP = 34, LEFT = 34, COLUMN = 190, BOX = 20;
 const COLOURS = ["#7a828a", "#1769aa", "#b45309", "#15803d", "#9333ea", "#be123c", "#0e7490", "#4d7c0f"];
-let film = original, now = original.frames.length - 1, outcome = "";
+let trace = original, now = original.frames.length - 1, outcome = "";
 
 function svg(name, attributes, text) {
   const made = document.createElementNS(SVG, name);
@@ -14,13 +14,13 @@ function svg(name, attributes, text) {
   return made;
 }
 
-const x = node => LEFT + film.nodes.indexOf(node) * COLUMN + 20;
+const x = node => LEFT + trace.nodes.indexOf(node) * COLUMN + 20;
 const y = index => TOP + index * ROW + ROW / 2;
 const colour = term => COLOURS[term % COLOURS.length];
 const ROLES = {leader: "leads", candidate: "wants to lead", pre_candidate: "asks for votes, still in", follower: "follows in"};
 
 function changed(index, place) {
-  return index === 0 || JSON.stringify(film.frames[index].nodes[place]) !== JSON.stringify(film.frames[index - 1].nodes[place]);
+  return index === 0 || JSON.stringify(trace.frames[index].nodes[place]) !== JSON.stringify(trace.frames[index - 1].nodes[place]);
 }
 
 /** A node where something has changed: its role, its term and its log. */
@@ -60,14 +60,14 @@ function drawnMessage(frame, index) {
 
 function draw() {
   const picture = byId("run");
-  const width = LEFT + film.nodes.length * COLUMN + 10, height = TOP + film.frames.length * ROW + 6;
+  const width = LEFT + trace.nodes.length * COLUMN + 10, height = TOP + trace.frames.length * ROW + 6;
   picture.setAttribute("viewBox", `0 0 ${width} ${height}`);
   picture.replaceChildren();
-  film.nodes.forEach(node => picture.append(
+  trace.nodes.forEach(node => picture.append(
     svg("line", {class: "life", x1: x(node), x2: x(node), y1: TOP, y2: height}),
     svg("text", {class: "name", x: x(node) - 8, y: 20}, node)));
-  film.frames.forEach((frame, index) => {
-    const bad = film === original && index === film.frames.length - 1 ? " bad" : "";
+  trace.frames.forEach((frame, index) => {
+    const bad = trace === original && index === trace.frames.length - 1 ? " bad" : "";
     const row = svg("rect", {class: "row" + (index === now ? " now" : "") + bad, x: 2, y: TOP + index * ROW,
       width: width - 4, height: ROW - 1, rx: 4});
     row.addEventListener("click", () => go(index));
@@ -77,7 +77,7 @@ function draw() {
     if (frame.from) group.append(drawnMessage(frame, index));
     else if (frame.to) group.append(svg("text", {class: "dim", x: x(frame.to) + 8, y: y(index) - 14}, frame.label));
     else if (frame.label) group.append(svg("text", {x: LEFT + 20, y: y(index) + 4}, frame.label));
-    if (frame.to || index === 0 || index === film.frames.length - 1) {
+    if (frame.to || index === 0 || index === trace.frames.length - 1) {
       frame.nodes.forEach((node, place) => { if (changed(index, place)) group.append(drawnNode(node, index)); });
     }
     picture.append(group);
@@ -94,8 +94,8 @@ function button(text, pressed, action) {
 }
 
 function tell() {
-  const frame = film.frames[now];
-  byId("place").textContent = `step ${now} of ${film.frames.length - 1}`;
+  const frame = trace.frames[now];
+  byId("place").textContent = `step ${now} of ${trace.frames.length - 1}`;
   byId("said").textContent = frame.step || "All nodes have started.";
   byId("rules").replaceChildren(...frame.rules.map(rule => {
     const item = document.createElement("li");
@@ -103,16 +103,16 @@ function tell() {
     return item;
   }));
   const choices = variants.filter(variant => variant.frame === now);
-  const isOriginal = film === original;
+  const isOriginal = trace === original;
   byId("what-if").hidden = isOriginal && choices.length === 0;
   byId("choices").replaceChildren(...(isOriginal
     ? choices.map(variant => button(variant.difference, false, () => {
-        film = variant.film;
+        trace = variant.trace;
         outcome = variant.outcome ? "Still broken. " + variant.outcome.split("\n")[0] : "Then nothing is broken.";
-        now = Math.min(now, film.frames.length - 1);
+        now = Math.min(now, trace.frames.length - 1);
         show();
       }))
-    : [button("Back to the run as it was", true, () => { film = original; outcome = ""; now = film.frames.length - 1; show(); })]));
+    : [button("Back to the run as it was", true, () => { trace = original; outcome = ""; now = trace.frames.length - 1; show(); })]));
   byId("outcome").textContent = outcome;
 }
 
@@ -122,20 +122,20 @@ function show() {
 }
 
 function go(index) {
-  now = Math.max(0, Math.min(film.frames.length - 1, index));
+  now = Math.max(0, Math.min(trace.frames.length - 1, index));
   show();
 }
 
 byId("first").addEventListener("click", () => go(0));
 byId("back").addEventListener("click", () => go(now - 1));
 byId("on").addEventListener("click", () => go(now + 1));
-byId("last").addEventListener("click", () => go(film.frames.length - 1));
+byId("last").addEventListener("click", () => go(trace.frames.length - 1));
 document.addEventListener("keydown", event => {
-  const moves = {ArrowRight: now + 1, ArrowLeft: now - 1, Home: 0, End: film.frames.length - 1};
+  const moves = {ArrowRight: now + 1, ArrowLeft: now - 1, Home: 0, End: trace.frames.length - 1};
   if (event.key in moves && !event.ctrlKey && !event.altKey && !event.metaKey) {
     event.preventDefault();
     go(moves[event.key]);
   }
 });
-byId("film-player").hidden = false;
+byId("trace-player").hidden = false;
 show();

@@ -1,5 +1,5 @@
 "use strict";
-const film = JSON.parse(document.getElementById("film").textContent);
+const trace = JSON.parse(document.getElementById("trace").textContent);
 const byId = id => document.getElementById(id);
 const slider = byId("step");
 const NUMBER = 0, LEVEL = 1, AGE = 2, BYTES = 3, FROM = 4, TO = 5;
@@ -8,8 +8,8 @@ const NUMBER = 0, LEVEL = 1, AGE = 2, BYTES = 3, FROM = 4, TO = 5;
 function tablesAt(index) {
   const tables = new Map();
   for (let i = 0; i <= index; i++) {
-    film.steps[i].removed.forEach(number => tables.delete(number));
-    film.steps[i].added.forEach(table => tables.set(table[NUMBER], table));
+    trace.steps[i].removed.forEach(number => tables.delete(number));
+    trace.steps[i].added.forEach(table => tables.set(table[NUMBER], table));
   }
   return [...tables.values()];
 }
@@ -56,8 +56,8 @@ function drawnRow(run, fresh, byKey) {
   let before = 0;
   for (const table of run) {
     line.append(byKey
-        ? block(table, table[FROM] / film.keys, (table[TO] - table[FROM] + 1) / film.keys, fresh.has(table[NUMBER]))
-        : block(table, before / film.largest, table[BYTES] / film.largest, fresh.has(table[NUMBER])));
+        ? block(table, table[FROM] / trace.keys, (table[TO] - table[FROM] + 1) / trace.keys, fresh.has(table[NUMBER]))
+        : block(table, before / trace.largest, table[BYTES] / trace.largest, fresh.has(table[NUMBER])));
     before += table[BYTES];
   }
   row.append(label, line);
@@ -66,7 +66,7 @@ function drawnRow(run, fresh, byKey) {
 
 function show() {
   const index = Number(slider.value);
-  const step = film.steps[index];
+  const step = trace.steps[index];
   const fresh = new Set(step.added.map(table => table[NUMBER]));
   const found = rows(tablesAt(index));
   byId("levels").replaceChildren(...found.map(run => drawnRow(run, fresh, byId("width").value === "keys")));
@@ -76,11 +76,11 @@ function show() {
   const said = `After ${step.writes.toLocaleString("en")} writes: ${step.what}. Bytes written per byte put `
       + `${step.figures[0]}, bytes kept per live byte ${step.figures[1]}, tables that a get may look into ${step.figures[2]}.`;
   byId("said").textContent = said;
-  slider.setAttribute("aria-valuetext", `step ${index + 1} of ${film.steps.length}`);
+  slider.setAttribute("aria-valuetext", `step ${index + 1} of ${trace.steps.length}`);
   document.querySelectorAll(".now").forEach(line => {
-    const x = film.steps.length < 2 ? 0 : index / (film.steps.length - 1);
-    line.setAttribute("x1", film.left + x * film.width);
-    line.setAttribute("x2", film.left + x * film.width);
+    const x = trace.steps.length < 2 ? 0 : index / (trace.steps.length - 1);
+    line.setAttribute("x1", trace.left + x * trace.width);
+    line.setAttribute("x2", trace.left + x * trace.width);
   });
 }
 
@@ -98,16 +98,16 @@ function stop() {
 
 byId("play").addEventListener("click", () => {
   if (playing) { stop(); return; }
-  if (Number(slider.value) === film.steps.length - 1) slider.value = 0;
+  if (Number(slider.value) === trace.steps.length - 1) slider.value = 0;
   byId("said").setAttribute("aria-live", "off");
   byId("play").textContent = "Stop";
-  playing = setInterval(() => Number(slider.value) < film.steps.length - 1 ? go(1) : stop(), 120);
+  playing = setInterval(() => Number(slider.value) < trace.steps.length - 1 ? go(1) : stop(), 120);
 });
 byId("back").addEventListener("click", () => { stop(); go(-1); });
 byId("on").addEventListener("click", () => { stop(); go(1); });
 slider.addEventListener("input", () => { byId("said").setAttribute("aria-live", "polite"); show(); });
 byId("width").addEventListener("change", show);
-slider.max = film.steps.length - 1;
+slider.max = trace.steps.length - 1;
 slider.value = slider.max;
-byId("film-player").hidden = false;
+byId("trace-player").hidden = false;
 show();

@@ -14,12 +14,12 @@ import java.util.Map;
  *
  * <pre>
  * wrong: nothing is done
- * found by: kvstore.wal.FailureLatchTest#theFirstFailureIsRememberedAndNoOther
+ * found by: kvstore.wal.FailureLatchTest#onlyTheFirstFailureIsKept
  * part 2:
  *   (lines that replace part 2 of the reference solution; with no lines, the part is left empty)
  *
  * wrong: the last failure is remembered
- * found by: kvstore.wal.FailureLatchTest#theFirstFailureIsRememberedAndNoOther
+ * found by: kvstore.wal.FailureLatchTest#onlyTheFirstFailureIsKept
  * - firstFailure.compareAndSet(null, failure);
  * + firstFailure.set(failure);
  * </pre>

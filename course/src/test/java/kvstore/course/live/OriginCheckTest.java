@@ -42,7 +42,7 @@ class OriginCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "localhost", "[::1]", "127.0.0.1:80"})
-    void usualPortNeedNotBeNamed(String host) {
+    void defaultPortMayBeOmitted(String host) {
         OriginCheck usual = new OriginCheck(80);
 
         assertThat(usual.refusal(headers("Host", host))).isEmpty();
@@ -54,7 +54,7 @@ class OriginCheckTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"evil.example", "127.0.0.1:7040", "127.0.0.1:", ""})
-    void otherHostsAreRefusedOnTheUsualPortToo(String host) {
+    void otherHostsAreRejectedOnTheDefaultPort(String host) {
         assertThat(new OriginCheck(80).refusal(headers("Host", host))).isPresent();
     }
 

@@ -85,7 +85,7 @@ class SimulateCommandTest {
                 .startsWith("<!doctype html>")
                 .contains("prefers-color-scheme", "type=\"range\"", "aria-live", "All ", "a memtable is written out")
                 .contains("at rest: nothing is left to do")
-                .doesNotContain("http:", "https:", "src=", "{film}", "{script}");
+                .doesNotContain("http:", "https:", "src=", "{trace}", "{script}");
     }
 
     @Test

@@ -53,7 +53,7 @@ public enum Setting {
     /** The week whose exercise test lists are regenerated. */
     LISTS("kvstore.learn.lists");
 
-    private static final long USUAL_SEED = 20_240_601L;
+    private static final long DEFAULT_SEED = 20_240_601L;
 
     private final String property;
 
@@ -77,8 +77,8 @@ public enum Setting {
      * @throws IllegalArgumentException if it is not a positive integer; ignoring it would let a test pass without doing
      *     what was requested
      */
-    public int number(int usual) {
-        long number = text().map(this::parsed).orElse((long) usual);
+    public int number(int defaultValue) {
+        long number = text().map(this::parsed).orElse((long) defaultValue);
         if (number < 1 || number > Integer.MAX_VALUE) {
             throw new IllegalArgumentException("-D" + property + " is a number from 1 on, not " + number);
         }
@@ -92,7 +92,7 @@ public enum Setting {
 
     /** Returns the seed of this run: the configured one, or a fixed default. */
     public static long seed() {
-        return SEED.text().map(SEED::parsed).orElse(USUAL_SEED);
+        return SEED.text().map(SEED::parsed).orElse(DEFAULT_SEED);
     }
 
     private long parsed(String set) {

@@ -15,7 +15,7 @@ class RulesTest {
     private final List<List<Notification>> watches = new ArrayList<>();
 
     @Test
-    void callsOneAfterTheOtherAreRight() {
+    void sequentialHistoryIsLinearizable() {
         put(1, 2, "a", "1", 1);
         get(3, 4, entry("a", 1, "1"));
         done(Request.delete("a"), 5, 6, 2);
@@ -25,7 +25,7 @@ class RulesTest {
     }
 
     @Test
-    void aReadBesideAWriteMaySeeTheOldOrTheNew() {
+    void readConcurrentWithAWriteMaySeeEitherValue() {
         put(1, 2, "a", "1", 1);
         put(3, 10, "a", "2", 2);
         get(4, 5, entry("a", 1, "1"));
@@ -35,7 +35,7 @@ class RulesTest {
     }
 
     @Test
-    void twoReadsBesideAWriteMayNotGoBack() {
+    void laterReadMayNotSeeAnOlderValue() {
         put(1, 2, "a", "1", 1);
         put(3, 10, "a", "2", 2);
         get(4, 5, entry("a", 2, "2"));
@@ -249,7 +249,7 @@ class RulesTest {
     }
 
     @Test
-    void aChangeThatAWatchLeavesOutIsFound() {
+    void missedWatchEventIsDetected() {
         put(1, 2, "a", "1", 1);
         put(3, 4, "a", "2", 2);
         put(5, 6, "a", "3", 3);

@@ -63,7 +63,7 @@ class SaysHowToRepeatTest {
     }
 
     @Test
-    void aFailureBeforeATestSaysTheSameAsOneInIt() throws Exception {
+    void setupAndTeardownFailuresGetTheSameHintAsTestFailures() throws Exception {
         AssertionError failure = new AssertionError("nothing could be prepared");
         ExtensionContext context = contextOf(Optional.of(someTest()));
 

@@ -61,7 +61,7 @@ import org.bouncycastle.util.IPAddress;
  */
 public final class CertificateAuthority {
     /** Default validity period of an issued certificate. */
-    public static final Duration USUAL_LIFE = Duration.ofDays(365);
+    public static final Duration DEFAULT_VALIDITY = Duration.ofDays(365);
 
     private static final Duration OWN_LIFE = Duration.ofDays(20 * 365L);
 

@@ -15,7 +15,7 @@ public enum DiskLimit {
     REFUSE("disk-refuse", 5);
 
     /** The value that resets a limit to its default. */
-    public static final String USUAL = "default";
+    public static final String DEFAULT = "default";
 
     private static final Pattern VALUE =
             Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?) ?(%|[KMGT]B)", Pattern.CASE_INSENSITIVE);
@@ -25,11 +25,11 @@ public enum DiskLimit {
     private final String word;
 
     /** The default limit, as both a percentage and a number of gigabytes; the smaller of the two applies. */
-    private final int usual;
+    private final int defaultPercent;
 
-    DiskLimit(String word, int usual) {
+    DiskLimit(String word, int defaultPercent) {
         this.word = word;
-        this.usual = usual;
+        this.defaultPercent = defaultPercent;
     }
 
     /**
@@ -59,7 +59,7 @@ public enum DiskLimit {
      * @throws IllegalArgumentException if the input is not a valid percentage or size
      */
     public ByteString toSetting(String typed) {
-        if (typed.equals(USUAL)) {
+        if (typed.equals(DEFAULT)) {
             return ByteString.EMPTY;
         }
         Matcher value = VALUE.matcher(typed);
@@ -73,7 +73,9 @@ public enum DiskLimit {
     /** Returns the current value in human-readable form. */
     public String describe(Map<String, ByteString> settings) {
         ByteString value = settings.get(setting());
-        return value == null ? usual + "% or " + usual + "GB, whichever is less" : value.toStringUtf8();
+        return value == null
+                ? defaultPercent + "% or " + defaultPercent + "GB, whichever is less"
+                : value.toStringUtf8();
     }
 
     /** Returns the threshold in bytes for a disk of the given size. */
@@ -81,7 +83,7 @@ public enum DiskLimit {
         Matcher value =
                 VALUE.matcher(settings.getOrDefault(setting(), ByteString.EMPTY).toStringUtf8());
         if (!value.matches()) {
-            return Math.min(sizeBytes / 100 * usual, (long) usual << GIGABYTE_BITS);
+            return Math.min(sizeBytes / 100 * defaultPercent, (long) defaultPercent << GIGABYTE_BITS);
         }
         double number = Double.parseDouble(value.group(1));
         String unit = value.group(2);

@@ -148,15 +148,15 @@ public final class MetricsPage {
     private void addRequests() {
         Map<Labels, List<Durations>> durations = new HashMap<>();
         requests.protocols()
-                .forEach((protocol, figures) -> Map.of(
+                .forEach((protocol, stats) -> Map.of(
                                 "get",
-                                figures.gets(),
+                                stats.gets(),
                                 "write",
-                                figures.writes(),
+                                stats.writes(),
                                 "scan",
-                                figures.scans(),
+                                stats.scans(),
                                 "other",
-                                figures.other())
+                                stats.other())
                         .forEach((operation, taken) -> durations.put(
                                 Labels.of("protocol", protocol, "operation", operation), List.of(taken))));
         histogram("request_duration_seconds", "Latency of client requests to this node.", durations);

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds the production features to a node: users, limits, metrics and health warnings. Start the node with {@link
- * #protection}, then pass it to {@link #lookAfter}.
+ * #protection}, then pass it to {@link #monitor}.
  *
  * <p><b>Lifecycle.</b> Closing this object does not close the node.
  */
@@ -97,7 +97,7 @@ public final class Supervision implements Closeable {
      *
      * @param ofDisk measures the node's disk space
      */
-    public void lookAfter(ClusterNode node, DiskWatch.Gauge ofDisk) throws IOException {
+    public void monitor(ClusterNode node, DiskWatch.Gauge ofDisk) throws IOException {
         String host = node.listeningHost();
         NodeControl control = node.control();
         DiskWatch space = new DiskWatch(ofDisk, control.room());

@@ -47,7 +47,7 @@ public final class Bucket {
      * @throws IllegalArgumentException if a variable is missing or malformed, or the CA bundle is unusable
      */
     public static Bucket at(S3Address address, Map<String, String> variables) {
-        return new Bucket(address, variables, RetryingSender.RetryPolicy.USUAL);
+        return new Bucket(address, variables, RetryingSender.RetryPolicy.DEFAULT);
     }
 
     public S3Address address() {

@@ -49,7 +49,7 @@ final class RetryingSender {
      * @param firstPause the delay before the first retry, which doubles with each further retry
      */
     record RetryPolicy(Duration answer, Duration firstPause) {
-        static final RetryPolicy USUAL = new RetryPolicy(Duration.ofSeconds(30), Duration.ofMillis(250));
+        static final RetryPolicy DEFAULT = new RetryPolicy(Duration.ofSeconds(30), Duration.ofMillis(250));
     }
 
     RetryingSender(S3Account account, String bucket, RetryPolicy policy) {

@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 class CertificatesTest {
     private static final String HOST = "127.0.0.1";
-    private static final Duration YEAR = CertificateAuthority.USUAL_LIFE;
+    private static final Duration YEAR = CertificateAuthority.DEFAULT_VALIDITY;
     private static final Disk DISK = RealDisk.instance();
 
     private final List<String> audit = new CopyOnWriteArrayList<>();

@@ -56,7 +56,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ExternalCertificatesTest {
     private static final String HOST = "127.0.0.1";
     private static final X500Name NODE = new X500Name("O=kvstore,CN=node");
-    private static final Duration YEAR = CertificateAuthority.USUAL_LIFE;
+    private static final Duration YEAR = CertificateAuthority.DEFAULT_VALIDITY;
     private static final Duration TWO_DAYS = Duration.ofDays(2);
 
     private static final Extension IS_CA =

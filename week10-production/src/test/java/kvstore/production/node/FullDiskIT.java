@@ -95,7 +95,7 @@ class FullDiskIT {
         setLimit("3%");
         Eventually.isTrue(() -> !isFull("n1"));
 
-        setLimit(DiskLimit.USUAL);
+        setLimit(DiskLimit.DEFAULT);
         Eventually.isTrue(() -> isFull("n1"));
     }
 

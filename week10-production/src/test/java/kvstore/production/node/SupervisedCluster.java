@@ -63,8 +63,8 @@ final class SupervisedCluster implements Closeable {
         this.certificates =
                 new CertificateDirectories(directory.resolve("certs"), RealDisk.instance(), Clock.systemUTC());
         var unused = certificates.begin();
-        certificates.forNode(List.of("127.0.0.1"), CertificateAuthority.USUAL_LIFE);
-        certificates.forUser("admin", CertificateAuthority.USUAL_LIFE);
+        certificates.forNode(List.of("127.0.0.1"), CertificateAuthority.DEFAULT_VALIDITY);
+        certificates.forUser("admin", CertificateAuthority.DEFAULT_VALIDITY);
         for (String name : NAMES) {
             members.put(name, TestCluster.newMember(name));
         }
@@ -103,7 +103,7 @@ final class SupervisedCluster implements Closeable {
                 NodeOptions.of(TestCluster.options())
                         .with(supervision.protection())
                         .withTiming(TestCluster.STABLE));
-        supervision.lookAfter(
+        supervision.monitor(
                 node, () -> Optional.of(new DiskSpace(freeBytes.getOrDefault(name, DISK_BYTES), DISK_BYTES)));
         running.put(name, new Running(node, supervision, node.serveRedis(0), supervision.serveHttp(node, 0)));
     }

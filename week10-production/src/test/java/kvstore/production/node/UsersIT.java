@@ -123,7 +123,8 @@ class UsersIT {
 
     @Test
     void aCertificateLogsAUserInAndOnlyWhileThereIsOne() throws Exception {
-        Login login = Login.certificates(cluster.certificates().forUser("robot", CertificateAuthority.USUAL_LIFE));
+        Login login =
+                Login.certificates(cluster.certificates().forUser("robot", CertificateAuthority.DEFAULT_VALIDITY));
         assertThatThrownBy(() -> cluster.client(login).close()).hasMessageContaining("'kv users add robot'");
 
         cluster.addUser("robot");

@@ -202,13 +202,13 @@ class BucketFaultsTest {
 
     @Test
     void completionMayTakeLongerThanOtherRequests() throws IOException {
-        Duration usualTimeout = Duration.ofSeconds(1);
+        Duration defaultTimeout = Duration.ofSeconds(1);
         store.fault((request, exchange) -> {
-            var unused = new CountDownLatch(1).await(2 * usualTimeout.toMillis(), TimeUnit.MILLISECONDS);
+            var unused = new CountDownLatch(1).await(2 * defaultTimeout.toMillis(), TimeUnit.MILLISECONDS);
             return MockStore.send(exchange, 200, COMPLETED);
         });
 
-        sender(usualTimeout).send(new Request("POST", "shop/a").deferredResult("CompleteMultipartUploadResult"));
+        sender(defaultTimeout).send(new Request("POST", "shop/a").deferredResult("CompleteMultipartUploadResult"));
 
         assertThat(store.requests()).hasSize(1);
     }

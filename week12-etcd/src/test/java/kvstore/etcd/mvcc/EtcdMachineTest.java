@@ -152,7 +152,7 @@ class EtcdMachineTest {
 
     @Test
     @LongTest
-    void rangeOrLeaseWithMoreKeysThanOneRevisionCanDeleteIsRejected() throws Exception {
+    void rangeDeleteOrLeaseOverTheKeyLimitIsRejected() throws Exception {
         replica.apply(grant(1, 60));
         for (int first = 0; first < EtcdLimits.MAX_REVISION_KEYS; first += 100) {
             replica.apply(txn(IntStream.range(first, first + 100)

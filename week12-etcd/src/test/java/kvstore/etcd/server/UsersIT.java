@@ -66,7 +66,7 @@ class UsersIT {
     static void start() throws Exception {
         certificates = new CertificateDirectories(directory.resolve("certs"), RealDisk.instance(), Clock.systemUTC());
         var unused = certificates.begin();
-        certificates.forNode(List.of("127.0.0.1"), CertificateAuthority.USUAL_LIFE);
+        certificates.forNode(List.of("127.0.0.1"), CertificateAuthority.DEFAULT_VALIDITY);
         Encryption tls = Login.certificates(certificates.of("127.0.0.1")).encryption();
         cluster = new EtcdCluster(directory, tls, TestCluster.STABLE).create(3).enable();
         url = cluster.follower().server().url();
@@ -85,7 +85,7 @@ class UsersIT {
 
     private static EtcdClient withCertificate(Rights rights) throws Exception {
         addUser(rights);
-        certificates.forUser(rights.name(), CertificateAuthority.USUAL_LIFE);
+        certificates.forUser(rights.name(), CertificateAuthority.DEFAULT_VALIDITY);
         return EtcdClient.to(url, Login.certificates(certificates.of(rights.name())));
     }
 

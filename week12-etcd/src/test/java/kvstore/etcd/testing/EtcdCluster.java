@@ -116,7 +116,7 @@ public final class EtcdCluster implements Closeable {
 
     private void serve(String name, ClusterNode node, Supervision supervision) throws IOException {
         node.allowExperiments(List.of());
-        supervision.lookAfter(node, () -> Optional.of(new DiskSpace(freeBytes, DISK_BYTES)));
+        supervision.monitor(node, () -> Optional.of(new DiskSpace(freeBytes, DISK_BYTES)));
         EtcdServer server = EtcdServer.start(node, supervision, 0);
         running.put(name, new Running(node, supervision, server, EtcdClient.to(server.url(), Login.of(encryption))));
     }

@@ -93,7 +93,7 @@ final class OptimisticBatch {
         if (needsOnlySnapshot()) {
             readAtomically();
         } else {
-            ReadSet.read(shared.service(), actions, entries -> loop.run(() -> decide(entries)));
+            BatchReads.read(shared.service(), actions, entries -> loop.run(() -> decide(entries)));
         }
     }
 
@@ -109,17 +109,17 @@ final class OptimisticBatch {
     }
 
     private void readAtomically() {
-        ReadSet.readAtomically(shared, actions, entries -> loop.run(() -> decide(entries)));
+        BatchReads.readAtomically(shared, actions, entries -> loop.run(() -> decide(entries)));
     }
 
-    private void decide(ReadSet entries) {
+    private void decide(BatchReads entries) {
         WriteBatcher outbox = new WriteBatcher();
         decide(entries, outbox);
         outbox.sendTo(shared.service());
     }
 
     /** @param outbox receives the write, if there is one; the caller must send it */
-    private void decide(ReadSet entries, WriteBatcher outbox) {
+    private void decide(BatchReads entries, WriteBatcher outbox) {
         int possible = entries.possible(actions);
         if (possible == 0 && actions.size() > 1) {
             startFirstAlone();
@@ -157,7 +157,7 @@ final class OptimisticBatch {
         WriteLimits.OF_STORES.checkWrite(bytes);
     }
 
-    private void written(Write write, Reply reply, TentativeResults decisions, ReadSet entries) {
+    private void written(Write write, Reply reply, TentativeResults decisions, BatchReads entries) {
         int refused = reply.getWritten().getRefusedCondition();
         if (refused > 0 && endOfTurn != null) {
             read(); // Conflict with a client that was not queued for the key.
@@ -174,7 +174,7 @@ final class OptimisticBatch {
      * Splits a batch that the service cannot execute as one write, and continues with the parts. Returns false if it
      * cannot be split.
      */
-    private boolean isDivided(Write write, Failure failure, TentativeResults decisions, ReadSet entries) {
+    private boolean isDivided(Write write, Failure failure, TentativeResults decisions, BatchReads entries) {
         List<OnEntries> together = decisions.actions();
         if (write.getChangesCount() == 0) {
             // A cluster cannot check conditions across slots, but reads from a snapshot need no check.
@@ -228,7 +228,7 @@ final class OptimisticBatch {
      * @param entries the entries already read for the actions
      */
     private void startAtOnce(
-            List<OnEntries> all, Collection<List<Integer>> groups, ReadSet entries, Consumer<List<Answer>> then) {
+            List<OnEntries> all, Collection<List<Integer>> groups, BatchReads entries, Consumer<List<Answer>> then) {
         Answer[] answers = new Answer[all.size()];
         AtomicInteger missing = new AtomicInteger(groups.size());
         WriteBatcher outbox = new WriteBatcher();

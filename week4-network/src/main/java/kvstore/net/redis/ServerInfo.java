@@ -45,7 +45,7 @@ final class ServerInfo {
     /** @param sections lowercase section names; empty means all */
     String text(Set<String> sections) {
         StringBuilder text = new StringBuilder();
-        all().forEach((section, figures) -> {
+        all().forEach((section, fields) -> {
             if (sections.isEmpty()
                     || sections.contains(section.toLowerCase(java.util.Locale.ROOT))
                     || sections.contains("all")
@@ -55,7 +55,7 @@ final class ServerInfo {
                         .append("# ")
                         .append(section)
                         .append("\r\n");
-                figures.forEach((name, value) ->
+                fields.forEach((name, value) ->
                         text.append(name).append(':').append(value).append("\r\n"));
             }
         });

@@ -28,7 +28,7 @@ final class TentativeResults {
     /** The number of changes before each command, and after the last one. */
     private final int[] changeCounts;
 
-    TentativeResults(List<OnEntries> actions, ReadSet entries) {
+    TentativeResults(List<OnEntries> actions, BatchReads entries) {
         this.actions = actions;
         this.draft = new WriteBuffer(entries);
         this.answers = new ArrayList<>(actions.size());

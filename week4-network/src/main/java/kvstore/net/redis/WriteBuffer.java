@@ -21,7 +21,7 @@ final class WriteBuffer {
     /** For {@link #put}: no TTL. */
     static final long FOR_EVER = 0;
 
-    private final ReadSet read;
+    private final BatchReads read;
     private final Map<ByteString, Condition> conditions = new LinkedHashMap<>();
 
     /** Only the last change of each key, because the earlier ones are never visible. */
@@ -30,7 +30,7 @@ final class WriteBuffer {
     /** The keys of all changes, in order. */
     private final List<ByteString> changed = new ArrayList<>();
 
-    WriteBuffer(ReadSet read) {
+    WriteBuffer(BatchReads read) {
         this.read = read;
     }
 
@@ -75,8 +75,8 @@ final class WriteBuffer {
         long bytes = 0;
         for (int i = 0; i < keys.size() && keys.size() > 1; i++) {
             bytes += get(keys.get(i)).getValue().size();
-            if (bytes > ReadSet.MAX_BYTES) {
-                throw ReadSet.tooMuch();
+            if (bytes > BatchReads.MAX_BYTES) {
+                throw BatchReads.tooMuch();
             }
         }
     }

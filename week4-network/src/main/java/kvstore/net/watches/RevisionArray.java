@@ -8,7 +8,7 @@ import kvstore.net.v1.Write;
 
 /** An append-only byte array of consecutive serialized revisions. */
 final class RevisionArray {
-    private static final int USUAL_BYTES = 1 << 20;
+    private static final int TYPICAL_BYTES = 1 << 20;
 
     private final byte[] bytes;
     private final long first;
@@ -27,7 +27,7 @@ final class RevisionArray {
 
     /** Creates an array that starts with this change, enlarged if necessary to fit it. */
     static RevisionArray beginningWith(RecentChanges.Made made, long clockMillis) {
-        RevisionArray array = new RevisionArray(made.revision(), Math.max(USUAL_BYTES, size(made)));
+        RevisionArray array = new RevisionArray(made.revision(), Math.max(TYPICAL_BYTES, size(made)));
         array.add(made, clockMillis);
         return array;
     }

@@ -47,7 +47,7 @@ class HandshakeStateTest {
 
     @Test
     @Timeout(300)
-    void aConnectionToAClusterThatWasGivenUpIsNotUsedAnyMore() throws Exception {
+    void connectionToASupersededClusterIsDropped() throws Exception {
         try (KvServer survivor =
                 KvServer.start(new ScriptedService(GIVEN_UP, request -> Reply.newBuilder()), "127.0.0.1", 0)) {
             Subchannel way = new Subchannel(Address.parse(survivor.address()), greeting, Duration.ofMinutes(1));

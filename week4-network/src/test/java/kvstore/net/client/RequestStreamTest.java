@@ -96,7 +96,7 @@ class RequestStreamTest {
     }
 
     @Test
-    void aReplyHasTheNumberThatItsCallerKnows() {
+    void replyCarriesTheRequestIdOfTheCaller() {
         CompletableFuture<Reply> fig =
                 stream.ask(get("fig").toBuilder().setId(77).build());
         networkThreadWorks();

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(300)
 @LongTest
 class LargeValuesTest {
-    private static final int VALUE_BYTES = ReadSet.MAX_BYTES / 4;
+    private static final int VALUE_BYTES = BatchReads.MAX_BYTES / 4;
     private static final String KEYS = " a b c d e";
 
     @Test

@@ -23,7 +23,7 @@ class EntryVersionsTest {
     }
 
     @Test
-    void anotherKeyMayHaveTheLaterVersionToo() {
+    void keysWithCollidingHashesShareTheLaterVersion() {
         assertThat(KEY.hashCode()).as("as the test needs it").isEqualTo(OTHER.hashCode());
 
         versions.changed(KEY, 9, false);

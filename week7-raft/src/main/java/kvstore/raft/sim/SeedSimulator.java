@@ -7,14 +7,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import kvstore.raft.Rule;
-import kvstore.raft.film.Findings;
-import kvstore.raft.film.FoundViolation;
-import kvstore.raft.film.RunTrace;
-import kvstore.raft.film.Simulator;
-import kvstore.raft.film.Variant;
 import kvstore.raft.sim.Replayer.Played;
 import kvstore.raft.sim.Step.Deliver;
 import kvstore.raft.sim.Step.Fate;
+import kvstore.raft.trace.Findings;
+import kvstore.raft.trace.FoundViolation;
+import kvstore.raft.trace.RunTrace;
+import kvstore.raft.trace.Simulator;
+import kvstore.raft.trace.Variant;
 
 /** The {@link Simulator} implementation used by commands and tests. */
 public final class SeedSimulator implements Simulator {
@@ -36,7 +36,7 @@ public final class SeedSimulator implements Simulator {
                     ? PROFILES.get((int) Long.remainderUnsigned(seed, PROFILES.size()))
                     : Profile.valueOf(profile.toUpperCase(Locale.ROOT));
             Played played = chosen.play(seed);
-            stats.add(played.world().figures());
+            stats.add(played.world().stats());
             checksum = RandomStream.mix(checksum + played.world().checksum());
             if (played.failure().isPresent()) {
                 return shrunk(stats, checksum, seed, chosen, played, impatient);
@@ -57,7 +57,7 @@ public final class SeedSimulator implements Simulator {
                 profile.name().toLowerCase(Locale.ROOT),
                 run.steps().size(),
                 done);
-        return findings(stats, checksum, Optional.of(found), Optional.of(TraceRecorder.film(smallest.taken())));
+        return findings(stats, checksum, Optional.of(found), Optional.of(TraceRecorder.trace(smallest.taken())));
     }
 
     private static FoundViolation found(Played played, long seed, String profile, int stepsBefore, boolean shrunk) {
@@ -74,7 +74,7 @@ public final class SeedSimulator implements Simulator {
     }
 
     private static Findings findings(
-            RunStats stats, long checksum, Optional<FoundViolation> found, Optional<RunTrace> film) {
+            RunStats stats, long checksum, Optional<FoundViolation> found, Optional<RunTrace> trace) {
         return new Findings(
                 stats.runs(),
                 stats.steps(),
@@ -85,17 +85,17 @@ public final class SeedSimulator implements Simulator {
                 checksum,
                 Arrays.stream(Rule.values()).map(stats::decided).toList(),
                 found,
-                film);
+                trace);
     }
 
     @Override
     public Findings replay(String text) {
         Played played = Replayer.play(RunText.parse(text));
         RunStats stats = RunStats.none();
-        stats.add(played.world().figures());
+        stats.add(played.world().stats());
         int steps = played.taken().steps().size();
         Optional<FoundViolation> found = played.failure().map(failure -> found(played, 0, "", steps, false));
-        return findings(stats, played.world().checksum(), found, Optional.of(TraceRecorder.film(played.taken())));
+        return findings(stats, played.world().checksum(), found, Optional.of(TraceRecorder.trace(played.taken())));
     }
 
     @Override
@@ -130,6 +130,6 @@ public final class SeedSimulator implements Simulator {
         String outcome = played.failure()
                 .map(failure -> failure.check() + ": " + failure.text())
                 .orElse("");
-        return new Variant(step + 1, difference, outcome, TraceRecorder.film(played.taken()));
+        return new Variant(step + 1, difference, outcome, TraceRecorder.trace(played.taken()));
     }
 }

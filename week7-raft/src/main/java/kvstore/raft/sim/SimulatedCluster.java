@@ -95,7 +95,7 @@ final class SimulatedCluster implements Host.Observer {
     }
 
     /** Returns the statistics of this run. */
-    RunStats figures() {
+    RunStats stats() {
         stats.setLeaders(checks.leaderCount());
         return stats;
     }

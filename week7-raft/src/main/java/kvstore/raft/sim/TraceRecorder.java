@@ -14,11 +14,11 @@ import kvstore.raft.Rule;
 import kvstore.raft.Snapshot;
 import kvstore.raft.Status;
 import kvstore.raft.Stored;
-import kvstore.raft.film.RunTrace;
-import kvstore.raft.film.RunTrace.Box;
-import kvstore.raft.film.RunTrace.Frame;
-import kvstore.raft.film.RunTrace.Node;
 import kvstore.raft.sim.Step.Deliver;
+import kvstore.raft.trace.RunTrace;
+import kvstore.raft.trace.RunTrace.Box;
+import kvstore.raft.trace.RunTrace.Frame;
+import kvstore.raft.trace.RunTrace.Node;
 
 /** Replays a run and records a trace with one frame per step. */
 final class TraceRecorder {
@@ -30,14 +30,14 @@ final class TraceRecorder {
         this.world = world;
     }
 
-    static RunTrace film(Run run) {
-        TraceRecorder camera = new TraceRecorder(new SimulatedCluster(run.setup()));
-        camera.world.watch(camera::note);
-        camera.take("", "", "", "", false);
+    static RunTrace trace(Run run) {
+        TraceRecorder recorder = new TraceRecorder(new SimulatedCluster(run.setup()));
+        recorder.world.watch(recorder::note);
+        recorder.take("", "", "", "", false);
         for (Step step : run.steps()) {
-            camera.take(step);
+            recorder.take(step);
         }
-        return new RunTrace(RunText.of(run), run.setup().nodes(), camera.frames);
+        return new RunTrace(RunText.of(run), run.setup().nodes(), recorder.frames);
     }
 
     private void note(Effect effect) {

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import kvstore.raft.Rule;
-import kvstore.raft.film.Findings;
+import kvstore.raft.trace.Findings;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;

@@ -10,7 +10,7 @@ import kvstore.cluster.v1.Member;
 /**
  * The voters and learners of a Raft group.
  *
- * <p>The number of voters is kept odd, up to {@value #MOST_VOTERS}: a fourth voter would make every write wait for one
+ * <p>The number of voters is kept odd, up to {@value #MAX_VOTERS}: a fourth voter would make every write wait for one
  * more node, and the group would still tolerate only one failure. A new node therefore starts as a learner. It is
  * promoted together with the next node that joins, or when another node leaves.
  *
@@ -18,7 +18,7 @@ import kvstore.cluster.v1.Member;
  * @param learners the learners, which replicate the data but do not vote
  */
 public record Members(List<Member> voters, List<Member> learners) {
-    public static final int MOST_VOTERS = 5;
+    public static final int MAX_VOTERS = 5;
 
     public Members {
         voters = List.copyOf(voters);
@@ -59,7 +59,7 @@ public record Members(List<Member> voters, List<Member> learners) {
      */
     public Optional<Members> withNextVote(Collection<String> ready) {
         List<Member> candidates = ready(ready);
-        int possible = Math.min(MOST_VOTERS, voters.size() + candidates.size());
+        int possible = Math.min(MAX_VOTERS, voters.size() + candidates.size());
         int wanted = possible % 2 == 0 ? possible - 1 : possible;
         return voters.size() < wanted ? Optional.of(withVote(candidates.get(0))) : Optional.empty();
     }

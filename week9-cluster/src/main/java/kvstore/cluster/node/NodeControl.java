@@ -108,10 +108,10 @@ public final class NodeControl {
     }
 
     public List<Group> groups() {
-        return groups.all().stream().map(NodeControl::figures).toList();
+        return groups.all().stream().map(NodeControl::stats).toList();
     }
 
-    private static Group figures(HostedGroup group) {
+    private static Group stats(HostedGroup group) {
         GroupMember member = group.member();
         long end = group.neighbours().current().stream()
                 .mapToLong(Neighbour::lastIndex)

@@ -84,7 +84,7 @@ class MembersTest {
         assertThat(kept.size() * 2)
                 .as("%s, then %s", before, after)
                 .isGreaterThanOrEqualTo(after.voters().size());
-        assertThat(after.voters()).hasSizeLessThanOrEqualTo(Members.MOST_VOTERS);
+        assertThat(after.voters()).hasSizeLessThanOrEqualTo(Members.MAX_VOTERS);
         assertThat(after.all()).doesNotHaveDuplicates();
     }
 

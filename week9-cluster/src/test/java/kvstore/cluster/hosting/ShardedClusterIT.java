@@ -180,7 +180,7 @@ class ShardedClusterIT {
     }
 
     @Test
-    void aBatchChangesKeysWithTheSameTagAndIsRefusedForOthers() throws IOException {
+    void atomicBatchRequiresKeysWithTheSameTag() throws IOException {
         client.write(new WriteBatch().put(bytes("{t}1"), bytes("1")).put(bytes("{t}2"), bytes("2")));
         WriteBatch apart = new WriteBatch();
         for (int i = 0; i < 50; i++) {

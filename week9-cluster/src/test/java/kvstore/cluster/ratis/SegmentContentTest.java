@@ -55,7 +55,7 @@ class SegmentContentTest {
 
     /** After a power failure, later pages may or may not have reached the disk. */
     @Test
-    void aMissingPageIsATornTailAlsoWithWholeEntriesBehindIt() {
+    void missingPageIsATornTailEvenIfIntactEntriesFollow() {
         for (int size : new int[] {SECTOR_BYTES, PAGE_BYTES}) {
             for (int forced : ends) { // all bytes before this offset were fsynced
                 for (int page = forced / size * size; page < end(); page += size) {

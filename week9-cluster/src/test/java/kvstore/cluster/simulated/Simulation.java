@@ -14,7 +14,7 @@ import java.util.function.BooleanSupplier;
  */
 public final class Simulation {
     private static final int SHORTEST_NANOS = 50_000;
-    private static final int USUAL_NANOS = 1_000_000;
+    private static final int TYPICAL_NANOS = 1_000_000;
     private static final int LONG_NANOS = 20_000_000;
     private static final int ONE_IS_LONG_IN = 12;
     private static final long MAX_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -54,7 +54,7 @@ public final class Simulation {
 
     /** Schedules work after a message delay. The delay is occasionally long, which reorders messages. */
     public void soon(Runnable work) {
-        after(SHORTEST_NANOS + draw(oneIn(ONE_IS_LONG_IN) ? LONG_NANOS : USUAL_NANOS), work);
+        after(SHORTEST_NANOS + draw(oneIn(ONE_IS_LONG_IN) ? LONG_NANOS : TYPICAL_NANOS), work);
     }
 
     /** Runs events until the condition holds. Failures in callbacks propagate to the caller. */

@@ -77,7 +77,7 @@ final class ClusterSetCommand extends Subcommand {
     }
 
     private ByteString retention() {
-        return value.equals(DiskLimit.USUAL)
+        return value.equals(DiskLimit.DEFAULT)
                 ? ByteString.EMPTY
                 : HistoryRetention.toSetting(value.equals("off") ? Duration.ZERO : TimeSpan.parse(ETCD_HISTORY, value));
     }

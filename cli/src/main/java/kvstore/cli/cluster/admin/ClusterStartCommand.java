@@ -36,9 +36,9 @@ import picocli.CommandLine.Parameters;
             "Example: kv cluster start 5 --data shop"
         })
 final class ClusterStartCommand extends Subcommand {
-    private static final int USUAL_SIZE = 3;
+    private static final int DEFAULT_SIZE = 3;
     private static final int MAX_NODES = 7;
-    private static final int USUAL_PORT = 7401;
+    private static final int DEFAULT_PORT = 7401;
 
     /**
      * Tolerance for {@code --port}: nodes added later have higher ports, and the original ones may have been removed.
@@ -235,7 +235,7 @@ final class ClusterStartCommand extends Subcommand {
     }
 
     private int checkedSize() {
-        int nodes = size == null ? USUAL_SIZE : size;
+        int nodes = size == null ? DEFAULT_SIZE : size;
         if (nodes < 1 || nodes > MAX_NODES) {
             throw new IllegalArgumentException("a cluster has 1 to " + MAX_NODES + " nodes, not " + nodes);
         }
@@ -243,7 +243,7 @@ final class ClusterStartCommand extends Subcommand {
     }
 
     private int checkedPort() {
-        int port = firstPort == null ? USUAL_PORT : firstPort;
+        int port = firstPort == null ? DEFAULT_PORT : firstPort;
         if (port < 1 || port > LAST_PORT - 2 * 200) {
             throw new IllegalArgumentException(
                     "--port is a number from 1 to " + (LAST_PORT - 2 * 200) + ", not " + port);

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 
 /** Options and setup for the first node of a new cluster that is seeded with an earlier cluster's data. */
 public final class FirstNode {
-    private static final String USUAL_ADDRESS = "127.0.0.1:7401";
+    private static final String DEFAULT_ADDRESS = "127.0.0.1:7401";
 
     @Option(
             names = "--address",
@@ -27,7 +27,7 @@ public final class FirstNode {
 
     /** Returns the node's member record, with a newly generated id. */
     public Member member() {
-        Address clients = Address.parse(address == null ? USUAL_ADDRESS : DefaultPort.addedTo(address));
+        Address clients = Address.parse(address == null ? DEFAULT_ADDRESS : DefaultPort.addedTo(address));
         return Member.newBuilder()
                 .setId(NodeName.newId("n1"))
                 .setAddress(clients.toString())

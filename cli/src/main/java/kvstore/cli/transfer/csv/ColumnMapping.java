@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.cli.terminal.Utf8;
-import kvstore.cli.transfer.Entry;
+import kvstore.cli.transfer.ImportEntry;
 import kvstore.cli.transfer.TextFile;
 
 /** Maps the columns of a CSV file to keys and values. */
@@ -101,12 +101,12 @@ final class ColumnMapping {
      *
      * @throws IllegalArgumentException if the row is invalid
      */
-    Entry entry(List<String> cells) throws IOException {
+    ImportEntry entry(List<String> cells) throws IOException {
         if (cells.size() != names.size()) {
             throw new IllegalArgumentException("the number of columns is " + cells.size() + ", and " + names.size()
                     + " in the first row; a cell that has a separator or a line end in it needs quotes");
         }
-        return new Entry(bytes(cells.get(key)), value == WHOLE_ROW ? json(cells) : bytes(cells.get(value)));
+        return new ImportEntry(bytes(cells.get(key)), value == WHOLE_ROW ? json(cells) : bytes(cells.get(value)));
     }
 
     private byte[] json(List<String> cells) throws IOException {

@@ -12,8 +12,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import kvstore.Limits;
-import kvstore.cli.transfer.Entry;
 import kvstore.cli.transfer.EntrySource;
+import kvstore.cli.transfer.ImportEntry;
 import kvstore.cli.transfer.TextFile;
 import org.jspecify.annotations.Nullable;
 
@@ -77,7 +77,7 @@ public final class CsvEntries implements EntrySource {
     }
 
     @Override
-    public @Nullable Entry next() throws IOException {
+    public @Nullable ImportEntry next() throws IOException {
         List<String> cells = nextRow();
         if (cells != null && columns == null) {
             columns = new ColumnMapping(cells, options);
@@ -86,7 +86,7 @@ public final class CsvEntries implements EntrySource {
         if (cells == null || columns == null) {
             return null;
         }
-        Entry entry = columns.entry(cells);
+        ImportEntry entry = columns.entry(cells);
         if (reportsLeadingSpace && entry.key()[0] == ' ') {
             reportsLeadingSpace = false;
             remarks.add("line " + lineNumber() + " has a key that begins with a space, which is stored with it;"

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param isDeclared whether the first line is a {@code sep=} declaration
  */
 record Delimiter(char character, boolean isDeclared) {
-    private static final String USUAL = ",;\t|";
+    private static final String COMMON = ",;\t|";
 
     private static final Pattern DECLARATION = Pattern.compile("sep=(.)[\r\n]");
     private static final Pattern QUOTED = Pattern.compile("\"[^\"]*\"");
@@ -63,7 +63,7 @@ record Delimiter(char character, boolean isDeclared) {
                 isQuoted = !isQuoted;
             } else if (!isQuoted && (character == '\n' || character == '\r')) {
                 break;
-            } else if (!isQuoted && USUAL.indexOf(character) >= 0) {
+            } else if (!isQuoted && COMMON.indexOf(character) >= 0) {
                 found.add(character);
             }
         }

@@ -16,7 +16,7 @@ final class EngineLoader extends ClassLoader {
     private static final String SHARED_WITH_ENGINES = "kvstore\\.(([A-Z]|io\\.|codec\\.|explain\\.|watch\\.|lab\\.).*)";
 
     /** Classes shared with the Raft simulator: everything except the node and the code that runs it. */
-    private static final String SHARED_WITH_RAFT = "kvstore\\.(?!raft\\.).*|kvstore\\.raft\\.film\\..*";
+    private static final String SHARED_WITH_RAFT = "kvstore\\.(?!raft\\.).*|kvstore\\.raft\\.trace\\..*";
 
     private final Map<String, byte[]> changed;
     private final String shared;

@@ -1,7 +1,7 @@
 package kvstore.lab.bugs;
 
 import java.util.Map;
-import kvstore.raft.film.Simulator;
+import kvstore.raft.trace.Simulator;
 
 /** Loads a second copy of the Raft simulator with modified node classes. */
 public final class MutatedSimulator {

@@ -3,7 +3,7 @@ package kvstore.lab.bugs;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import kvstore.raft.film.Simulator;
+import kvstore.raft.trace.Simulator;
 
 /**
  * A deliberate bug in the Raft node. A short recorded run demonstrates it, and the simulator can find such runs itself.

@@ -10,9 +10,9 @@ import kvstore.StorageEngine;
 import kvstore.io.sim.DiskHistory;
 import kvstore.io.sim.DiskOperation;
 import kvstore.io.sim.SimulatedDisk;
-import kvstore.lab.BackgroundWork;
 import kvstore.lab.CommitHistory;
 import kvstore.lab.CrashScenario;
+import kvstore.lab.Quiescence;
 
 /**
  * The initial state of a fault scenario: an empty disk or the files of a killed store. Creates any number of identical
@@ -44,7 +44,7 @@ final class InitialState {
         try (KeyValueStore store = CrashScenario.open(engine, scenario.durability(), first.disk())) {
             for (int i = 0; i < COMMITS_BEFORE_THE_KILL; i++) {
                 first.commit(store);
-                BackgroundWork.settle(store);
+                Quiescence.settle(store);
             }
             history = first.disk().history();
         }

@@ -7,12 +7,12 @@ import java.util.List;
 import kvstore.KeyValueStore;
 import kvstore.WritesStoppedException;
 import kvstore.io.sim.Fault;
-import kvstore.lab.BackgroundWork;
 import kvstore.lab.BrokenPromise;
 import kvstore.lab.CommitHistory;
 import kvstore.lab.CrashScenario;
 import kvstore.lab.Entries;
 import kvstore.lab.Promise;
+import kvstore.lab.Quiescence;
 
 /**
  * One open-use-close cycle of a store under an injected fault. The first failed write must stop all further writes,
@@ -53,7 +53,7 @@ final class StoreLifecycle {
             read(store, "after it was opened");
             for (int i = 1; i <= COMMITS; i++) {
                 change(store, () -> drawn.commit(store), 1);
-                BackgroundWork.settle(store);
+                Quiescence.settle(store);
                 if (scenario.calls()) {
                     call(store, i);
                 }
@@ -76,7 +76,7 @@ final class StoreLifecycle {
                 // No call: two commits run back to back.
             }
         }
-        BackgroundWork.settle(store);
+        Quiescence.settle(store);
     }
 
     /** Causes compactions, both manual ones and automatic ones triggered by the table count. */
@@ -87,7 +87,7 @@ final class StoreLifecycle {
         if (i % 5 == 0) {
             compact(store);
         }
-        BackgroundWork.settle(store);
+        Quiescence.settle(store);
     }
 
     /**

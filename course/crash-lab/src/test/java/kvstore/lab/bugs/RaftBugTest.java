@@ -7,10 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.stream.Stream;
-import kvstore.raft.film.Findings;
-import kvstore.raft.film.FoundViolation;
-import kvstore.raft.film.Simulator;
 import kvstore.raft.sim.SeedSimulator;
+import kvstore.raft.trace.Findings;
+import kvstore.raft.trace.FoundViolation;
+import kvstore.raft.trace.Simulator;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,7 +63,7 @@ class RaftBugTest {
         Simulator buggy = bug.plant(SourceTree.find());
 
         Findings findings = buggy.search(bug.profile(), seed, 1, () -> false);
-        Findings again = buggy.replay(findings.film().orElseThrow().run());
+        Findings again = buggy.replay(findings.trace().orElseThrow().run());
 
         assertThat(findings.found()).hasValueSatisfying(found -> {
             assertThat(found.stepsBefore()).isGreaterThan(190);

@@ -23,11 +23,11 @@ import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.RaftBug;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.raft.Rule;
-import kvstore.raft.film.Findings;
-import kvstore.raft.film.FoundViolation;
-import kvstore.raft.film.RunTrace;
-import kvstore.raft.film.Simulator;
 import kvstore.raft.sim.SeedSimulator;
+import kvstore.raft.trace.Findings;
+import kvstore.raft.trace.FoundViolation;
+import kvstore.raft.trace.RunTrace;
+import kvstore.raft.trace.Simulator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -239,13 +239,13 @@ public final class RaftCommand extends Subcommand {
                     found.shrunk() ? "" : ", which took too long to finish",
                     again));
         }
-        if (findings.film().isPresent()) {
-            RunTrace film = findings.film().get();
-            text.append('\n').append(SequenceDiagram.of(film, context.flags().style() == Style.PLAIN));
+        if (findings.trace().isPresent()) {
+            RunTrace trace = findings.trace().get();
+            text.append('\n').append(SequenceDiagram.of(trace, context.flags().style() == Style.PLAIN));
         }
         if (!again.isEmpty()) {
             text.append("\nThe same as a file:\n\n")
-                    .append(findings.film().orElseThrow().run());
+                    .append(findings.trace().orElseThrow().run());
         }
         for (String line : text.toString().lines().toList()) {
             print(line);
@@ -263,16 +263,16 @@ public final class RaftCommand extends Subcommand {
 
     private void write(ReportFile file, Simulator simulator, Findings findings, String verdict, String text)
             throws IOException {
-        if (findings.film().isEmpty()) {
+        if (findings.trace().isEmpty()) {
             context.note("kv: no run has failed, so there is no page; give a run, or a seed that fails");
             return;
         }
-        String run = findings.film().get().run();
+        String run = findings.trace().get().run();
         String command = "kv raft" + chosenNodes() + " changed.run\n\n" + run;
         String page = RunPage.of(
                 verdict.lines().findFirst().orElse(""),
                 findings.found().isPresent(),
-                findings.film().get(),
+                findings.trace().get(),
                 simulator.variants(run),
                 command,
                 text);

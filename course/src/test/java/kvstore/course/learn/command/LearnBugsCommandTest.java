@@ -28,7 +28,7 @@ class LearnBugsCommandTest {
 
             class EmptyTest {
                 @Test
-                void anEmptyValueIsAValue(@TempDir java.nio.file.Path directory) throws Exception {
+                void emptyValueDiffersFromAnAbsentKey(@TempDir java.nio.file.Path directory) throws Exception {
                     try (KeyValueStore store = new MapEngine().open(directory, StoreOptions.defaults())) {
                         store.put(new byte[] {1}, new byte[0]);
                         assertThat(store.get(new byte[] {1})).%s;
@@ -62,7 +62,7 @@ class LearnBugsCommandTest {
         assertThat(run.output())
                 .contains(
                         "2 tests of yours pass on our sources.",
-                        "killed    " + BUG + "  by mine.EmptyTest#anEmptyValueIsAValue",
+                        "killed    " + BUG + "  by mine.EmptyTest#emptyValueDiffersFromAnAbsentKey",
                         "Score: 1 of 1 bug killed.");
     }
 
@@ -86,7 +86,7 @@ class LearnBugsCommandTest {
         assertThat(bugs("--bug", BUG)).isEqualTo(1);
 
         assertThat(run.output())
-                .contains("Your tests fail on our sources", "mine.EmptyTest#anEmptyValueIsAValue")
+                .contains("Your tests fail on our sources", "mine.EmptyTest#emptyValueDiffersFromAnAbsentKey")
                 .doesNotContain("Score");
     }
 

@@ -85,7 +85,7 @@ class RaftCommandTest {
         assertThat(Files.readString(page))
                 .startsWith("<!doctype html>")
                 .contains("prefers-color-scheme", "LIVE broken in step 4", "\"difference\":\"late\"", "rule 8: ")
-                .doesNotContain("https:", "src=", "{film}", "{script}");
+                .doesNotContain("https:", "src=", "{trace}", "{script}");
     }
 
     @ParameterizedTest

@@ -1,4 +1,4 @@
-package kvstore.raft.film;
+package kvstore.raft.trace;
 
 import java.util.List;
 import java.util.function.BooleanSupplier;

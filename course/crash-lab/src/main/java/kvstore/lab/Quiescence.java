@@ -10,13 +10,13 @@ import kvstore.StoreStats;
  * that a seed produces the same operations in the same order and crash state names are reproducible. A name can still
  * vary occasionally, because a commit that fills a memtable runs concurrently with the flush that it triggers.
  */
-public final class BackgroundWork {
+public final class Quiescence {
     /** Timeout of the wait: an engine with a bug may never become idle. */
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private static final long PAUSE_NANOS = TimeUnit.MICROSECONDS.toNanos(20);
 
-    private BackgroundWork() {}
+    private Quiescence() {}
 
     public static void settle(KeyValueStore store) {
         long begin = System.nanoTime();

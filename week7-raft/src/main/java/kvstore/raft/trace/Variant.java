@@ -1,4 +1,4 @@
-package kvstore.raft.film;
+package kvstore.raft.trace;
 
 /**
  * A run that differs from the original in the delivery of one message.
@@ -7,4 +7,4 @@ package kvstore.raft.film;
  * @param difference what happens to the message: {@code lost}, {@code late} or {@code twice}
  * @param outcome the check that fails in this variant, or empty
  */
-public record Variant(int frame, String difference, String outcome, RunTrace film) {}
+public record Variant(int frame, String difference, String outcome, RunTrace trace) {}

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * The read set of a batch of actions, fetched concurrently. Value sizes are unknown in advance, so values that exceed
  * the memory limit are dropped as they arrive.
  */
-final class ReadSet {
+final class BatchReads {
     /** The memory limit. Equal to the largest value, so that a single value always fits. */
     static final int MAX_BYTES = 64 << 20;
 
@@ -40,7 +40,7 @@ final class ReadSet {
 
     private final Map<ByteString, Found> found = new HashMap<>();
     private final Map<ByteString, Failure> failed = new HashMap<>();
-    private final Set<ByteString> letGo = new HashSet<>();
+    private final Set<ByteString> dropped = new HashSet<>();
 
     /** The gets that {@link StoreService#findNow} could not serve. */
     private final List<Request> slow = new ArrayList<>();
@@ -50,7 +50,7 @@ final class ReadSet {
     /** {@code null} if the keys are read separately; otherwise the threads for {@link StoreService#getAtomically}. */
     private final @Nullable Executor snapshotReaders;
 
-    private ReadSet(@Nullable Executor snapshotReaders) {
+    private BatchReads(@Nullable Executor snapshotReaders) {
         this.snapshotReaders = snapshotReaders;
     }
 
@@ -59,12 +59,12 @@ final class ReadSet {
      *
      * @param done called on the thread that reads the last entry, possibly before this method returns
      */
-    static void read(StoreService service, List<OnEntries> actions, Consumer<ReadSet> done) {
-        new ReadSet(null).fetch(service, actions, done);
+    static void read(StoreService service, List<OnEntries> actions, Consumer<BatchReads> done) {
+        new BatchReads(null).fetch(service, actions, done);
     }
 
     /** Like {@link #read}, but reads all keys of a shard at one instant. The versions are valid only for WATCH. */
-    static void readAtomically(RedisServer.Shared shared, List<OnEntries> actions, Consumer<ReadSet> done) {
+    static void readAtomically(RedisServer.Shared shared, List<OnEntries> actions, Consumer<BatchReads> done) {
         readSnapshot(shared, actions, SNAPSHOT_ATTEMPTS, snapshot -> {
             if (actions.stream().allMatch(OnEntries::readOnly)) {
                 done.accept(snapshot);
@@ -75,8 +75,8 @@ final class ReadSet {
     }
 
     private static void readSnapshot(
-            RedisServer.Shared shared, List<OnEntries> actions, int attempts, Consumer<ReadSet> done) {
-        new ReadSet(shared.readers()).fetch(shared.service(), actions, entries -> {
+            RedisServer.Shared shared, List<OnEntries> actions, int attempts, Consumer<BatchReads> done) {
+        new BatchReads(shared.readers()).fetch(shared.service(), actions, entries -> {
             if (attempts > 1 && entries.hasLostSnapshot()) {
                 readSnapshot(shared, actions, attempts - 1, done);
             } else {
@@ -93,8 +93,8 @@ final class ReadSet {
      * Adds the versions that a snapshot lacks. They are read after the snapshot: a key that still has its watched
      * version then, had it in the snapshot too.
      */
-    private void addVersions(StoreService service, List<OnEntries> actions, Consumer<ReadSet> done) {
-        ReadSet later = new ReadSet(null);
+    private void addVersions(StoreService service, List<OnEntries> actions, Consumer<BatchReads> done) {
+        BatchReads later = new BatchReads(null);
         actions.stream()
                 .flatMap(action -> action.finds().stream())
                 .filter(key ->
@@ -115,7 +115,7 @@ final class ReadSet {
         return snapshotReaders != null;
     }
 
-    private void fetch(StoreService service, List<OnEntries> actions, Consumer<ReadSet> done) {
+    private void fetch(StoreService service, List<OnEntries> actions, Consumer<BatchReads> done) {
         for (OnEntries action : actions) {
             action.reads().forEach(key -> add(service, key, true));
         }
@@ -126,7 +126,7 @@ final class ReadSet {
     }
 
     private void add(StoreService service, ByteString key, boolean value) {
-        if (found.containsKey(key) || letGo.contains(key)) {
+        if (found.containsKey(key) || dropped.contains(key)) {
             return;
         }
         // The empty key never exists, but clients may request it.
@@ -138,13 +138,13 @@ final class ReadSet {
                     .setGet(Get.newBuilder().setKey(key).setWithoutValue(!value))
                     .build());
         } else if (value && isTooMuch(entry)) {
-            letGo.add(key);
+            dropped.add(key);
         } else {
             found.put(key, value ? entry : StoreService.withoutValue(entry));
         }
     }
 
-    private void askForSlow(StoreService service, Consumer<ReadSet> done) {
+    private void askForSlow(StoreService service, Consumer<BatchReads> done) {
         if (slow.isEmpty()) {
             done.accept(this);
             return;
@@ -188,7 +188,7 @@ final class ReadSet {
         }
         found.remove(key);
         if (reply == null) {
-            letGo.add(key);
+            dropped.add(key);
         } else {
             failed.put(key, reply.getFailure());
         }
@@ -201,8 +201,8 @@ final class ReadSet {
 
     /** Returns the number of leading actions for which no value was dropped. */
     int possible(List<OnEntries> actions) {
-        for (int i = 0; i < actions.size() && !letGo.isEmpty(); i++) {
-            if (actions.get(i).reads().stream().anyMatch(letGo::contains)) {
+        for (int i = 0; i < actions.size() && !dropped.isEmpty(); i++) {
+            if (actions.get(i).reads().stream().anyMatch(dropped::contains)) {
                 return i;
             }
         }
@@ -219,7 +219,7 @@ final class ReadSet {
         if (entry != null) {
             return entry;
         }
-        if (letGo.contains(key)) {
+        if (dropped.contains(key)) {
             throw tooMuch();
         }
         Failure failure = failed.get(key);

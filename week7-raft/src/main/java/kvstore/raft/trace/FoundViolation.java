@@ -1,4 +1,4 @@
-package kvstore.raft.film;
+package kvstore.raft.trace;
 
 /**
  * An invariant violation found by the simulator.

@@ -1,4 +1,4 @@
-package kvstore.raft.film;
+package kvstore.raft.trace;
 
 import java.util.List;
 import java.util.Optional;
@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param checksum a hash of the execution, which is equal for identical runs
  * @param rules the number of times that each rule was applied, in rule order
- * @param film the trace of a replayed or failed run
+ * @param trace the trace of a replayed or failed run
  */
 public record Findings(
         long runs,
@@ -20,7 +20,7 @@ public record Findings(
         long checksum,
         List<Long> rules,
         Optional<FoundViolation> found,
-        Optional<RunTrace> film) {
+        Optional<RunTrace> trace) {
     public Findings {
         rules = List.copyOf(rules);
     }

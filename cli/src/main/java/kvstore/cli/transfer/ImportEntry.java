@@ -6,17 +6,17 @@ import java.util.Optional;
 import kvstore.Limits;
 
 /** A validated key-value pair to import, with an optional TTL or deadline. The entry owns both arrays. */
-public final class Entry {
+public final class ImportEntry {
     private final byte[] key;
     private final byte[] value;
     private final Optional<Duration> timeToLive;
     private final Optional<Instant> deadline;
 
-    public Entry(byte[] key, byte[] value) {
+    public ImportEntry(byte[] key, byte[] value) {
         this(key, value, Optional.empty(), Optional.empty());
     }
 
-    public Entry(byte[] key, byte[] value, Optional<Duration> timeToLive, Optional<Instant> deadline) {
+    public ImportEntry(byte[] key, byte[] value, Optional<Duration> timeToLive, Optional<Instant> deadline) {
         Limits.checkKey(key);
         Limits.checkValue(value);
         this.key = key;
