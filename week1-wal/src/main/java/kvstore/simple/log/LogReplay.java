@@ -45,10 +45,12 @@ public final class LogReplay {
 
     /** Returns the header at an offset, or {@code null} if it is incomplete or its checksum is wrong. */
     private @Nullable RecordHeader headerAt(long at) throws IOException {
+        // exercise week1/simple-read
         if (fileSize - at < RecordHeader.BYTES) {
             return null;
         }
         return RecordHeader.decode(Bytes.read(file, at, RecordHeader.BYTES), logNumber, at);
+        // exercise ends
     }
 
     /**
@@ -57,6 +59,7 @@ public final class LogReplay {
      */
     @Nullable
     List<KeyValue> nextBatch() throws IOException {
+        // exercise week1/simple-read
         RecordHeader header = headerAt(offset);
         long start = offset + RecordHeader.BYTES;
         if (header == null || header.payloadLength() < 0 || header.payloadLength() > fileSize - start) {
@@ -70,6 +73,7 @@ public final class LogReplay {
         offset = start + payload.length;
         nextSequence += batch.size();
         return batch;
+        // exercise ends
     }
 
     /**
@@ -78,6 +82,7 @@ public final class LogReplay {
      * @throws CorruptionException if a later header proves that the bad record was durable
      */
     private void applyAll(Consumer<KeyValue> apply) throws IOException {
+        // exercise week1/simple-torn-tail
         for (List<KeyValue> batch = nextBatch(); batch != null; batch = nextBatch()) {
             batch.forEach(apply);
         }
@@ -88,6 +93,7 @@ public final class LogReplay {
                 throw corruption("a bad record that had been fsynced");
             }
         }
+        // exercise ends
     }
 
     /** Decodes the record at {@link #offset}. Its checksums are valid, so a crash cannot explain invalid contents. */

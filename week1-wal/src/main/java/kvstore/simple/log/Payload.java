@@ -23,6 +23,7 @@ final class Payload {
     private Payload() {}
 
     static byte[] encode(List<KeyValue> batch) {
+        // exercise week1/simple-payload
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         for (KeyValue entry : batch) {
             out.write(entry.isTombstone() ? DELETE : PUT);
@@ -32,10 +33,12 @@ final class Payload {
             }
         }
         return out.toByteArray();
+        // exercise ends
     }
 
     /** @throws IllegalArgumentException if an operation is incomplete or of an unknown kind */
     static List<KeyValue> decode(byte[] payload) {
+        // exercise week1/simple-payload
         List<KeyValue> batch = new ArrayList<>();
         ByteBuffer in = Bytes.wrap(payload);
         while (in.hasRemaining()) {
@@ -47,6 +50,7 @@ final class Payload {
             batch.add(new KeyValue(key, kind == PUT ? readField(in) : null));
         }
         return batch;
+        // exercise ends
     }
 
     /** Writes the length of a key or a value as a varint, and then its bytes. */

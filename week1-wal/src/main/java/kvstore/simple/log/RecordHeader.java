@@ -21,19 +21,23 @@ record RecordHeader(int payloadChecksum, int payloadLength, int count, long sequ
 
     /** Returns the header of a record that starts at {@code offset} in the given log. */
     byte[] encode(long logNumber, long offset) {
+        // exercise week1/simple-header
         ByteBuffer out = Bytes.allocate(BYTES).position(Integer.BYTES);
         out.putInt(payloadChecksum).putInt(payloadLength).putInt(count);
         out.putLong(sequence).putLong(syncedTo);
         return out.putInt(0, checksum(out.array(), logNumber, offset)).array();
+        // exercise ends
     }
 
     /** Decodes 32 bytes that were read at {@code offset}. Returns {@code null} if the header checksum is wrong. */
     static @Nullable RecordHeader decode(byte[] header, long logNumber, long offset) {
+        // exercise week1/simple-header
         ByteBuffer in = Bytes.wrap(header);
         if (in.getInt() != checksum(header, logNumber, offset)) {
             return null;
         }
         return new RecordHeader(in.getInt(), in.getInt(), in.getInt(), in.getLong(), in.getLong());
+        // exercise ends
     }
 
     /**
@@ -41,7 +45,9 @@ record RecordHeader(int payloadChecksum, int payloadLength, int count, long sequ
      * log or another offset is therefore invalid.
      */
     private static int checksum(byte[] header, long logNumber, long offset) {
+        // exercise week1/simple-header
         ByteBuffer place = Bytes.allocate(2 * Long.BYTES).putLong(logNumber).putLong(offset);
         return Bytes.checksum(Arrays.copyOfRange(header, Integer.BYTES, BYTES), place.array());
+        // exercise ends
     }
 }

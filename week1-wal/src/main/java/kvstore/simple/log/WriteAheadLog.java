@@ -42,6 +42,7 @@ public final class WriteAheadLog implements Closeable {
 
     /** Appends a batch as one record, without an fsync. An empty batch is a record too. */
     public void append(List<KeyValue> batch) throws IOException {
+        // exercise week1/simple-append
         byte[] payload = Payload.encode(batch);
         RecordHeader header =
                 new RecordHeader(Bytes.checksum(payload), payload.length, batch.size(), nextSequence, syncedTo);
@@ -49,19 +50,24 @@ public final class WriteAheadLog implements Closeable {
         record.put(header.encode(logNumber, file().size())).put(payload);
         Bytes.append(file(), record.array());
         nextSequence += batch.size();
+        // exercise ends
     }
 
     /** Makes all appended records durable, and updates {@link #syncedTo}. */
     public void sync() throws IOException {
+        // exercise week1/simple-append
         file().force();
         syncedTo = nextSequence - 1;
+        // exercise ends
     }
 
     /** Durably appends a mark: an empty record whose {@code synced_to} proves that all earlier records were durable. */
     public void mark() throws IOException {
+        // exercise week1/simple-append
         sync();
         append(List.of());
         sync();
+        // exercise ends
     }
 
     /** Passes every operation of the existing log to {@code apply}, oldest first. */
@@ -71,6 +77,7 @@ public final class WriteAheadLog implements Closeable {
 
     /** Atomically replaces the log with one that has only these entries and a mark, and opens it for appending. */
     public void rewrite(EntryIterator entries) throws IOException {
+        // exercise week1/simple-rewrite
         close();
         directory.publish(FileNames.LOG, temporary -> {
             begin(temporary);
@@ -80,6 +87,7 @@ public final class WriteAheadLog implements Closeable {
             mark();
         });
         file = directory.disk().openLog(path, directory.disk().size(path));
+        // exercise ends
     }
 
     /** Writes the header of the next log to an empty file, which receives all further appends. */

@@ -28,46 +28,58 @@ final class SimpleMap implements SimpleStore {
     /** Rebuilds the map from the log, and starts a new log. */
     @Override
     public void recover() throws IOException {
+        // exercise week1/simple-store
         log.replay(this::apply);
         flush();
+        // exercise ends
     }
 
     /** Logs the batch, fsyncs if {@code sync} is set, and only then changes the map. */
     @Override
     public void write(List<KeyValue> batch, boolean sync) throws IOException {
+        // exercise week1/simple-store
         log.append(batch);
         if (sync) {
             log.sync();
         }
         batch.forEach(this::apply);
+        // exercise ends
     }
 
     /** Applies a put or a delete to the map. */
     private void apply(KeyValue entry) {
+        // exercise week1/simple-store
         if (entry.isTombstone()) {
             map.remove(entry.key());
         } else {
             map.put(entry.key(), entry);
         }
+        // exercise ends
     }
 
     /** Returns the value, or {@code null} if the key is absent. */
     @Override
     public byte @Nullable [] get(byte[] key) {
+        // exercise week1/simple-store
         KeyValue entry = map.get(key);
         return entry == null ? null : entry.value();
+        // exercise ends
     }
 
     /** Iterates over the entries whose key is at least {@code from}. */
     @Override
     public EntryIterator scan(byte[] from) {
+        // exercise week1/simple-store
         return EntryIterator.of(map.tailMap(from, true).values());
+        // exercise ends
     }
 
     /** Rewrites the log from the map, which drops overwritten and deleted values. */
     @Override
     public void flush() throws IOException {
+        // exercise week1/simple-store
         log.rewrite(scan(Bytes.EMPTY));
+        // exercise ends
     }
 
     @Override

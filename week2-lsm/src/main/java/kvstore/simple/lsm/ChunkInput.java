@@ -52,6 +52,7 @@ final class ChunkInput {
         if (offset < 0 || length < 0 || length > contentBytes - offset) {
             throw corruption(offset, "a field of " + length + " bytes outside the contents");
         }
+        // exercise week2/simple-chunk-read
         ByteBuffer out = Bytes.allocate(length);
         while (out.hasRemaining()) {
             long at = offset + out.position();
@@ -60,6 +61,7 @@ final class ChunkInput {
             out.put(chunk, start, Math.min(out.remaining(), chunk.length - start));
         }
         return out.flip();
+        // exercise ends
     }
 
     /** Returns a verified chunk. The latest one is cached, because a scan reads many entries from it. */
@@ -73,12 +75,14 @@ final class ChunkInput {
 
     /** Reads a chunk from the file. Throws {@link #corruption} if its checksum is wrong. */
     private byte[] loadChunk(int number) throws IOException {
+        // exercise week2/simple-chunk-read
         long offset = (long) number * CHUNK_BYTES;
         byte[] chunk = Bytes.read(file, offset, (int) Math.min(CHUNK_BYTES, contentBytes - offset));
         if (Bytes.checksum(chunk) != checksums[number]) {
             throw corruption(offset, "a wrong checksum of chunk " + number);
         }
         return chunk;
+        // exercise ends
     }
 
     CorruptionException corruption(long offset, String found) {

@@ -39,6 +39,7 @@ final class ChunkOutput {
 
     /** Adds contents of any length. */
     void write(byte[] bytes) throws IOException {
+        // exercise week2/simple-chunk-write
         int done = 0;
         while (done < bytes.length) {
             int length = Math.min(chunk.remaining(), bytes.length - done);
@@ -48,18 +49,22 @@ final class ChunkOutput {
                 writeChunk();
             }
         }
+        // exercise ends
     }
 
     /** Appends the buffered bytes to the file, records their checksum, and clears the buffer. */
     private void writeChunk() throws IOException {
+        // exercise week2/simple-chunk-write
         byte[] bytes = Arrays.copyOf(chunk.array(), chunk.position());
         Bytes.append(file, bytes);
         checksums.add(Bytes.checksum(bytes));
         chunk.clear();
+        // exercise ends
     }
 
     /** Writes the last chunk, the checksums and the tail. The caller fsyncs and closes the file. */
     void finish(byte[] footer) throws IOException {
+        // exercise week2/simple-chunk-write
         if (chunk.position() > 0) {
             writeChunk();
         }
@@ -69,5 +74,6 @@ final class ChunkOutput {
         ByteBuffer end = Bytes.allocate(Integer.BYTES + FOOTER_BYTES);
         end.putInt(Bytes.checksum(block.array(), footer)).put(footer);
         Bytes.append(file, end.array());
+        // exercise ends
     }
 }

@@ -48,6 +48,7 @@ final class MemTable {
 
     /** Returns, for each level, the last node whose key is less than {@code key}; {@link #head} if there is none. */
     private Node[] predecessors(byte[] key) {
+        // exercise week2/simple-skip-list
         Node[] before = new Node[MAX_HEIGHT];
         Node node = head;
         for (int level = MAX_HEIGHT - 1; level >= 0; level--) {
@@ -59,10 +60,12 @@ final class MemTable {
             before[level] = node;
         }
         return before;
+        // exercise ends
     }
 
     /** Replaces the entry of an existing key, or links a new node of random height. */
     private void insert(KeyValue entry) {
+        // exercise week2/simple-skip-list
         Node[] before = predecessors(entry.key());
         Node found = before[0].next[0];
         if (found != null && Arrays.equals(found.entry.key(), entry.key())) {
@@ -78,17 +81,21 @@ final class MemTable {
             node.next[level] = before[level].next[level];
             before[level].next[level] = node;
         }
+        // exercise ends
     }
 
     /** Returns the key's entry, which may be a tombstone, or {@code null} if there is none. */
     @Nullable
     KeyValue get(byte[] key) {
+        // exercise week2/simple-skip-list
         Node node = predecessors(key)[0].next[0];
         return node != null && Arrays.equals(node.entry.key(), key) ? node.entry : null;
+        // exercise ends
     }
 
     /** Iterates over the entries whose key is at least {@code from}, including tombstones. */
     EntryIterator scan(byte[] from) {
+        // exercise week2/simple-skip-list
         return new EntryIterator() {
             private @Nullable Node node = predecessors(from)[0].next[0];
 
@@ -102,6 +109,7 @@ final class MemTable {
                 return entry;
             }
         };
+        // exercise ends
     }
 
     /** Counts the nodes on a level, which shows the shape of the list. */

@@ -29,21 +29,26 @@ public final class MergeIterator implements EntryIterator {
 
     /** Orders heads by key, and those of one key from newest to oldest. */
     private static int compare(Head left, Head right) {
+        // exercise week2/simple-merge
         int byKey = Bytes.compare(left.entry().key(), right.entry().key());
         return byKey != 0 ? byKey : Integer.compare(left.source(), right.source());
+        // exercise ends
     }
 
     /** Adds the next entry of a source to the heap, if there is one. */
     private void advance(int source) throws IOException {
+        // exercise week2/simple-merge
         KeyValue entry = sources.get(source).next();
         if (entry != null) {
             heap.add(new Head(entry, source));
         }
+        // exercise ends
     }
 
     /** Returns the newest entry of the next key, even if it is a tombstone, or {@code null} at the end. */
     @Override
     public @Nullable KeyValue next() throws IOException {
+        // exercise week2/simple-merge
         if (heap.isEmpty()) {
             return null;
         }
@@ -52,10 +57,12 @@ public final class MergeIterator implements EntryIterator {
             advance(heap.remove().source());
         }
         return newest;
+        // exercise ends
     }
 
     /** Returns a view of this iterator that skips deleted keys. */
     public EntryIterator withoutTombstones() {
+        // exercise week2/simple-merge
         return () -> {
             KeyValue entry = next();
             while (entry != null && entry.isTombstone()) {
@@ -63,5 +70,6 @@ public final class MergeIterator implements EntryIterator {
             }
             return entry;
         };
+        // exercise ends
     }
 }

@@ -76,6 +76,7 @@ public final class SSTable implements Closeable {
 
     /** Writes the data, the index and the footer. The entries have strictly ascending keys. */
     static void write(ChunkOutput out, EntryIterator entries) throws IOException {
+        // exercise week2/simple-table-write
         List<byte[]> index = new ArrayList<>();
         for (KeyValue entry = entries.next(); entry != null; entry = entries.next()) {
             byte[] key = entry.key();
@@ -98,10 +99,12 @@ public final class SSTable implements Closeable {
             out.write(pointer);
         }
         out.finish(footer.array());
+        // exercise ends
     }
 
     /** Fills {@link #keys} and {@link #offsets}. Throws {@code input.corruption} if the magic number is wrong. */
     private void readIndex() throws IOException {
+        // exercise week2/simple-table-read
         ByteBuffer footer = input.footer();
         long at = footer.getLong();
         int count = footer.getInt();
@@ -115,10 +118,12 @@ public final class SSTable implements Closeable {
             offsets.add(pointer.getLong());
             at += Integer.BYTES + keyLength + Long.BYTES;
         }
+        // exercise ends
     }
 
     /** Reads the data entry of {@code keys.get(position)}. */
     private KeyValue entryAt(int position) throws IOException {
+        // exercise week2/simple-table-read
         byte[] key = keys.get(position);
         long at = offsets.get(position) + Integer.BYTES + key.length;
         int length = input.read(at, Integer.BYTES).getInt();
@@ -126,16 +131,20 @@ public final class SSTable implements Closeable {
             return new KeyValue(key, null);
         }
         return new KeyValue(key, Bytes.take(input.read(at + Integer.BYTES, length), length));
+        // exercise ends
     }
 
     /** Returns the key's entry, which may be a tombstone, or {@code null} if there is none. */
     public @Nullable KeyValue get(byte[] key) throws IOException {
+        // exercise week2/simple-table-read
         int position = Collections.binarySearch(keys, key, Bytes::compare);
         return position < 0 ? null : entryAt(position);
+        // exercise ends
     }
 
     /** Iterates over the entries whose key is at least {@code from}, including tombstones. Reads them on demand. */
     public EntryIterator scan(byte[] from) {
+        // exercise week2/simple-table-read
         int found = Collections.binarySearch(keys, from, Bytes::compare);
         return new EntryIterator() {
             private int position = found >= 0 ? found : -found - 1;
@@ -145,6 +154,7 @@ public final class SSTable implements Closeable {
                 return position < keys.size() ? entryAt(position++) : null;
             }
         };
+        // exercise ends
     }
 
     /** Returns all keys in ascending order, including those of tombstones. */

@@ -35,6 +35,7 @@ public final class SimpleLsm implements SimpleStore {
     /** Logs and applies a batch. Flushes a full memtable first, so that a failed flush leaves the batch unwritten. */
     @Override
     public void write(List<KeyValue> batch, boolean sync) throws IOException {
+        // exercise week2/simple-flush
         if (memtable.bytes() >= memtableLimit) {
             flush();
         }
@@ -43,11 +44,13 @@ public final class SimpleLsm implements SimpleStore {
             log.sync();
         }
         batch.forEach(memtable::put);
+        // exercise ends
     }
 
     /** Moves the memtable into a new table, and empties the log. Does nothing if the memtable is empty. */
     @Override
     public void flush() throws IOException {
+        // exercise week2/simple-flush
         if (memtable.bytes() == 0) {
             return;
         }
@@ -57,33 +60,40 @@ public final class SimpleLsm implements SimpleStore {
         tables.add(memtable.scan(Bytes.EMPTY));
         memtable = new MemTable();
         log.rewrite(EntryIterator.of(List.of()));
+        // exercise ends
     }
 
     /** Rebuilds the memtable from the log, opens the tables, and starts a new log with the memtable's entries. */
     @Override
     public void recover() throws IOException {
+        // exercise week2/simple-flush
         log.replay(memtable::put);
         tables.recover();
         log.rewrite(memtable.scan(Bytes.EMPTY));
+        // exercise ends
     }
 
     /** Returns the value of the key's newest entry, or {@code null} if that is a tombstone or there is none. */
     @Override
     public byte @Nullable [] get(byte[] key) throws IOException {
+        // exercise week2/simple-reads
         KeyValue entry = memtable.get(key);
         if (entry == null) {
             entry = tables.get(key);
         }
         return entry == null ? null : entry.value();
+        // exercise ends
     }
 
     /** Merges the memtable and the tables from a key on, without tombstones. */
     @Override
     public EntryIterator scan(byte[] from) throws IOException {
+        // exercise week2/simple-reads
         List<EntryIterator> sources = new ArrayList<>();
         sources.add(memtable.scan(from));
         sources.addAll(tables.scans(from));
         return new MergeIterator(sources).withoutTombstones();
+        // exercise ends
     }
 
     @Override

@@ -24,21 +24,26 @@ final class TableStack implements Tables {
     /** Opens all tables. A gap in their numbers is corruption. */
     @Override
     public void recover() throws IOException {
+        // exercise week2/simple-stack
         int count = SSTable.numbersIn(directory).size();
         for (int number = 0; number < count; number++) {
             tables.add(0, SSTable.open(directory, number));
         }
+        // exercise ends
     }
 
     /** Creates the table with the next number. */
     @Override
     public void add(EntryIterator entries) throws IOException {
+        // exercise week2/simple-stack
         tables.add(0, SSTable.create(directory, tables.size(), entries));
+        // exercise ends
     }
 
     /** Returns the key's newest entry, which may be a tombstone, or {@code null} if there is none. */
     @Override
     public @Nullable KeyValue get(byte[] key) throws IOException {
+        // exercise week2/simple-stack
         for (SSTable table : tables) {
             KeyValue entry = table.get(key);
             if (entry != null) {
@@ -46,12 +51,15 @@ final class TableStack implements Tables {
             }
         }
         return null;
+        // exercise ends
     }
 
     /** Returns a scan of each table, newest first. */
     @Override
     public List<EntryIterator> scans(byte[] from) {
+        // exercise week2/simple-stack
         return tables.stream().map(table -> table.scan(from)).toList();
+        // exercise ends
     }
 
     @Override

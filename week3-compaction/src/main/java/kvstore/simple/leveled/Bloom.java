@@ -20,14 +20,17 @@ final class Bloom {
     }
 
     private void add(byte[] key) {
+        // exercise week3/simple-bloom
         long hash = hash(key);
         for (int probe = 0; probe < PROBES; probe++) {
             bits.set(bitOf(hash, probe));
         }
+        // exercise ends
     }
 
     /** Returns {@code false} only if the key was not added. */
     boolean mightContain(byte[] key) {
+        // exercise week3/simple-bloom
         long hash = hash(key);
         for (int probe = 0; probe < PROBES; probe++) {
             if (!bits.get(bitOf(hash, probe))) {
@@ -35,13 +38,16 @@ final class Bloom {
             }
         }
         return true;
+        // exercise ends
     }
 
     /** Double hashing: returns (one half of the hash + probe × the other half) modulo {@link #bitCount}. */
     private int bitOf(long hash, int probe) {
+        // exercise week3/simple-bloom
         int start = (int) hash;
         int step = (int) (hash >>> 32);
         return Math.floorMod(start + probe * step, bitCount);
+        // exercise ends
     }
 
     /** Returns 64 well-mixed bits. {@code Arrays.hashCode} would give many similar keys the same hash. */

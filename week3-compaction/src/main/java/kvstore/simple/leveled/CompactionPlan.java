@@ -29,6 +29,7 @@ record CompactionPlan(List<Table> inputs, int outputLevel, boolean dropsTombston
      * capacity. The last level has no limit. Returns {@code null} if no compaction is needed.
      */
     static @Nullable CompactionPlan pick(Version version, long tableBytes) {
+        // exercise week3/simple-pick
         if (version.level(0).size() >= LEVEL_0_TABLES) {
             return pushDown(version, version.level(0), 1);
         }
@@ -42,10 +43,12 @@ record CompactionPlan(List<Table> inputs, int outputLevel, boolean dropsTombston
             }
         }
         return null;
+        // exercise ends
     }
 
     /** Plans to merge {@code upper} with the overlapping tables of the output level. */
     private static CompactionPlan pushDown(Version version, List<Table> upper, int outputLevel) {
+        // exercise week3/simple-pick
         List<Table> inputs = new ArrayList<>(upper);
         inputs.addAll(overlapping(version.level(outputLevel), upper));
         boolean dropsTombstones = true;
@@ -53,16 +56,19 @@ record CompactionPlan(List<Table> inputs, int outputLevel, boolean dropsTombston
             dropsTombstones &= overlapping(version.level(level), inputs).isEmpty();
         }
         return new CompactionPlan(inputs, outputLevel, dropsTombstones);
+        // exercise ends
     }
 
     /** Returns the candidates that overlap the range from the least to the greatest key of {@code tables}, inclusive. */
     private static List<Table> overlapping(List<Table> candidates, List<Table> tables) {
+        // exercise week3/simple-pick
         byte[] first = tables.stream().map(Table::firstKey).min(Bytes::compare).orElseThrow();
         byte[] last = tables.stream().map(Table::lastKey).max(Bytes::compare).orElseThrow();
         return candidates.stream()
                 .filter(table -> Bytes.compare(table.lastKey(), first) >= 0)
                 .filter(table -> Bytes.compare(table.firstKey(), last) <= 0)
                 .toList();
+        // exercise ends
     }
 
     /** Plans to merge all tables into the deepest level in use, for the command {@code COMPACT}. */

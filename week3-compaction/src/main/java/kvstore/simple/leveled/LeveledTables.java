@@ -50,21 +50,26 @@ final class LeveledTables implements Tables {
 
     /** Writes a table on level 0, and commits it. */
     void addToLevel0(EntryIterator entries) throws IOException {
+        // exercise week3/simple-commit
         commit(version.with(List.of(), List.of(createTable(0, entries))));
+        // exercise ends
     }
 
     /** Opens the tables that the manifest lists, and commits them again, which deletes the leftovers of a crash. */
     @Override
     public void recover() throws IOException {
+        // exercise week3/simple-commit
         List<Table> tables = new ArrayList<>();
         for (Map.Entry<Long, Integer> listed : ManifestFile.read(directory).entrySet()) {
             tables.add(openTable(listed.getKey(), listed.getValue()));
         }
         commit(new Version(tables));
+        // exercise ends
     }
 
     /** Records a version in the manifest, makes it the current one, and deletes all other table files. */
     private void commit(Version next) throws IOException {
+        // exercise week3/simple-commit
         Map<Long, Integer> levelByTable = new TreeMap<>();
         next.tables().forEach(table -> levelByTable.put(table.number(), table.level()));
         ManifestFile.write(directory, levelByTable);
@@ -74,19 +79,23 @@ final class LeveledTables implements Tables {
                 deleteTable(number);
             }
         }
+        // exercise ends
     }
 
     /** Compacts until no level is too large. One compaction may overfill the next level. */
     private void compactWhileNeeded() throws IOException {
+        // exercise week3/simple-compact
         CompactionPlan plan = CompactionPlan.pick(version, tableBytes);
         while (plan != null) {
             compact(plan);
             plan = CompactionPlan.pick(version, tableBytes);
         }
+        // exercise ends
     }
 
     /** Merges the inputs into tables of about {@link #tableBytes}, which replace the inputs in one commit. */
     void compact(CompactionPlan plan) throws IOException {
+        // exercise week3/simple-compact
         MergeIterator merged = new MergeIterator(plan.inputs().stream()
                 .map(table -> table.file().scan(Bytes.EMPTY))
                 .toList());
@@ -104,6 +113,7 @@ final class LeveledTables implements Tables {
             outputs.add(createTable(plan.outputLevel(), EntryIterator.of(contents)));
         }
         commit(version.with(plan.inputs(), outputs));
+        // exercise ends
     }
 
     /** Durably writes a table with the next number. It is not part of the store until a commit lists it. */

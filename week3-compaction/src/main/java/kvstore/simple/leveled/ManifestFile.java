@@ -31,20 +31,24 @@ final class ManifestFile {
 
     /** Atomically and durably replaces the manifest. */
     static void write(DataDirectory directory, Map<Long, Integer> levelByTable) throws IOException {
+        // exercise week3/simple-manifest
         StringBuilder text = new StringBuilder(HEADING);
         levelByTable.forEach((number, level) -> text.append("table " + number + " level " + level + "\n"));
         byte[] bytes = CheckedText.encode(text.toString());
         directory.publish(FileNames.MANIFEST, file -> Bytes.append(file, bytes));
+        // exercise ends
     }
 
     /** Returns the level of each table, by table number. */
     static Map<Long, Integer> read(DataDirectory directory) throws IOException {
+        // exercise week3/simple-manifest
         Map<Long, Integer> levelByTable = new TreeMap<>();
         for (String line : tableLines(directory)) {
             String[] words = line.split(" ", -1);
             levelByTable.put(Long.parseLong(words[1]), Integer.parseInt(words[3]));
         }
         return levelByTable;
+        // exercise ends
     }
 
     /** Returns the lines between the heading and the checksum. Throws if the file is missing or corrupt. */

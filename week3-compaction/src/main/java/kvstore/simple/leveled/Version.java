@@ -54,6 +54,7 @@ final class Version {
     /** Returns the key's newest entry, which may be a tombstone, or {@code null} if there is none. */
     @Nullable
     KeyValue get(byte[] key) throws IOException {
+        // exercise week3/simple-levels
         List<Table> candidates = new ArrayList<>(level(0));
         for (int level = 1; level < LEVELS; level++) {
             List<Table> rest = tablesFrom(level(level), key);
@@ -68,20 +69,24 @@ final class Version {
             }
         }
         return null;
+        // exercise ends
     }
 
     /** Returns the sources of a merge, newest first: one for each table of level 0, and one for each other level. */
     List<EntryIterator> scans(byte[] from) {
+        // exercise week3/simple-levels
         List<EntryIterator> sources = new ArrayList<>();
         level(0).forEach(table -> sources.add(table.file().scan(from)));
         for (int level = 1; level < LEVELS; level++) {
             sources.add(concatenate(tablesFrom(level(level), from).iterator(), from));
         }
         return sources;
+        // exercise ends
     }
 
     /** Returns the tables of a sorted level whose last key is at least {@code key}, by binary search. */
     private static List<Table> tablesFrom(List<Table> sorted, byte[] key) {
+        // exercise week3/simple-levels
         int low = 0;
         int high = sorted.size();
         while (low < high) {
@@ -93,10 +98,12 @@ final class Version {
             }
         }
         return sorted.subList(low, sorted.size());
+        // exercise ends
     }
 
     /** Scans disjoint tables one after the other, each from the key {@code from} on. */
     private static EntryIterator concatenate(Iterator<Table> tables, byte[] from) {
+        // exercise week3/simple-levels
         return new EntryIterator() {
             private EntryIterator current = EntryIterator.of(List.of());
 
@@ -110,5 +117,6 @@ final class Version {
                 return entry;
             }
         };
+        // exercise ends
     }
 }
