@@ -33,6 +33,11 @@ class EmbeddedJarIT {
     }
 
     @Test
+    void jarOmitsTheSimpleEngines() throws IOException {
+        assertThat(entries(JAR)).noneMatch(name -> name.startsWith("kvstore/simple/"));
+    }
+
+    @Test
     void jarNamesEveryEngine() throws IOException {
         try (ZipFile jar = new ZipFile(JAR.toFile());
                 InputStream services =
