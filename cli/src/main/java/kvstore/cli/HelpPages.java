@@ -34,6 +34,7 @@ final class HelpPages {
      */
     static Map<String, List<String>> groups() {
         Map<String, List<String>> groups = new LinkedHashMap<>();
+        groups.put(LEARN, List.of("learn", "quiz", "simulate", "crash-lab", "raft", "gym", "site"));
         groups.put(
                 USE,
                 List.of(
@@ -59,7 +60,6 @@ final class HelpPages {
                 List.of("cluster", "node", "service", "certs", "users", "backup", "restore", "etcd", "lock", "elect"));
         groups.put(INSIDE, List.of("doctor", "verify", "stats", "explain", "inspect", "view", "watch"));
         groups.put(MEASURE, List.of("compare", "bench"));
-        groups.put(LEARN, List.of("learn", "quiz", "simulate", "crash-lab", "raft", "gym", "site"));
         groups.put("About kv", List.of("help", "completion"));
         return groups;
     }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.cli.shell.ShellWords;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
@@ -77,6 +78,28 @@ final class IgnoredFlags {
     private static final Set<String> OF_THE_SERVER = Set.of(
             "--engine", "--create", "--durability", "--memtable-size", "--cache-size", "--compression", "--compaction");
 
+    /** The commands that can run the student's code. */
+    private static final Set<String> WITH_MINE = Set.of(
+            "shell",
+            "put",
+            "get",
+            "delete",
+            "scan",
+            "count",
+            "explain",
+            "stats",
+            "import",
+            "export",
+            "verify",
+            "inspect",
+            "flush",
+            "compact",
+            "sync",
+            "checkpoint",
+            "compare",
+            "crash-lab",
+            "raft");
+
     private IgnoredFlags() {}
 
     /** Returns the error message for the first flag that the command would ignore, if any. */
@@ -86,6 +109,10 @@ final class IgnoredFlags {
         }
         String command = parsed.subcommand().commandSpec().name();
         List<String> given = given(parsed);
+        if (given.contains("--mine") && !acceptsMine(parsed.subcommand())) {
+            return Optional.of(
+                    "--mine is for the shell, commands such as put and get, compare, crash-lab and raft; leave it out");
+        }
         if (given.contains("--sharded") && command.equals("compare")) {
             return Optional.of(
                     "--sharded is not for " + command + ", which needs one server or a cluster; leave it out");
@@ -98,6 +125,14 @@ final class IgnoredFlags {
                 .filter(instead::containsKey)
                 .findFirst()
                 .map(flag -> flag + " is not for " + command + ": " + instead.get(flag));
+    }
+
+    private static boolean acceptsMine(ParseResult command) {
+        String name = command.commandSpec().name();
+        if (command.hasSubcommand()) {
+            return name.equals("explain");
+        }
+        return WITH_MINE.contains(name) || ShellWords.verb(name).isPresent();
     }
 
     private static Optional<String> complaintOfConnected(String command, List<String> given) {

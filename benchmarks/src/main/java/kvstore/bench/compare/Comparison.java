@@ -91,7 +91,7 @@ public record Comparison(LoadSettings load, List<Contender> contenders, int runs
         arguments.add(Integer.toString(ofLoad.size()));
         arguments.addAll(ofLoad);
         arguments.addAll(contender.toArguments());
-        return new ChildJvm(List.of(), MeasuredProcess.class, arguments);
+        return new ChildJvm(List.of("-cp", contender.classPath()), MeasuredProcess.class, arguments);
     }
 
     private static <T> T read(Path file, Class<T> type) throws IOException {

@@ -1,6 +1,7 @@
 package kvstore.bench.compare;
 
 import java.util.List;
+import java.util.stream.Stream;
 import kvstore.CompactionStrategy;
 import kvstore.Compression;
 import kvstore.Durability;
@@ -12,17 +13,24 @@ import kvstore.TableOptions;
  * An engine and the options that it is benchmarked with.
  *
  * @param name the label in result tables
+ * @param classPath the class path of the process that measures it
  */
-public record Contender(String name, StorageEngine engine, StoreOptions options) {
-    /** Returns whether the engine is registered by name, so that a child process can load it. */
+public record Contender(String name, StorageEngine engine, StoreOptions options, String classPath) {
+    /** Creates a contender whose engine is on the class path of this process. */
+    public Contender(String name, StorageEngine engine, StoreOptions options) {
+        this(name, engine, options, System.getProperty("java.class.path"));
+    }
+
+    /** Returns whether a child process can create the engine from the name of its class. */
     boolean isFoundByName() {
-        return StorageEngine.all().stream().anyMatch(known -> known.name().equals(engine.name()));
+        return Stream.of(engine.getClass().getConstructors())
+                .anyMatch(constructor -> constructor.getParameterCount() == 0);
     }
 
     List<String> toArguments() {
         return List.of(
                 name,
-                engine.name(),
+                engine.getClass().getName(),
                 options.durability().name(),
                 Long.toString(options.memtableBytes()),
                 Long.toString(options.blockCacheBytes()),
@@ -42,6 +50,17 @@ public record Contender(String name, StorageEngine engine, StoreOptions options)
                         Integer.parseInt(arguments.get(6)),
                         Compression.valueOf(arguments.get(7)),
                         Integer.parseInt(arguments.get(8))));
-        return new Contender(arguments.get(0), StorageEngine.named(arguments.get(1)), options);
+        return new Contender(arguments.get(0), engineOfClass(arguments.get(1)), options);
+    }
+
+    private static StorageEngine engineOfClass(String name) {
+        try {
+            return Class.forName(name)
+                    .asSubclass(StorageEngine.class)
+                    .getConstructor()
+                    .newInstance();
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot create the engine: class=" + name, e);
+        }
     }
 }

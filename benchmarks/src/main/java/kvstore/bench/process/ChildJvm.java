@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * A child JVM that measures one store. Results are parsed from its output; the remaining output is used to diagnose a
  * failure.
  *
- * @param jvmArguments the JVM options
+ * @param jvmArguments the JVM options; without {@code -cp}, the child has the class path of this process
  * @param main the main class
  * @param arguments the program arguments
  */
@@ -132,7 +132,10 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
 
     private ProcessBuilder builder() {
         List<String> command = new ArrayList<>(java(jvmArguments));
-        command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
+        if (!jvmArguments.contains("-cp")) {
+            command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+        }
+        command.add(main.getName());
         command.addAll(arguments);
         ProcessBuilder builder = new ProcessBuilder(command);
         LargePages.extend(builder.environment(), jvmArguments);

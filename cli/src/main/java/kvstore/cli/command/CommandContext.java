@@ -188,18 +188,15 @@ public final class CommandContext {
      */
     public StorageEngine engine() throws IOException {
         if (engine == null) {
-            engine = engineIn(flags.directoryPath());
+            engine = flags.mine ? flags.studentEngine().engine() : engineIn(flags.directoryPath());
         }
         return engine;
     }
 
     private StorageEngine engineIn(Path directory) throws IOException {
         Optional<StorageEngine> required = flags.requiredEngine();
-        Optional<StorageEngine> owner = DataDirectory.engineOf(
-                        directory, flags.storeOptions().disk())
-                .flatMap(name -> StorageEngine.all().stream()
-                        .filter(known -> known.name().equals(name))
-                        .findFirst());
+        Optional<StorageEngine> owner =
+                DataDirectory.engineOf(directory, flags.storeOptions().disk()).flatMap(Engines::find);
         if (owner.isEmpty()) {
             return flags.engineOfNewStore();
         }

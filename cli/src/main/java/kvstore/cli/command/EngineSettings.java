@@ -8,7 +8,7 @@ import kvstore.StoreOptions;
 /** Validates that an engine supports a setting. */
 public final class EngineSettings {
     /**
-     * The first week whose engines support each setting; earlier engines ignore it (see {@link StoreOptions}). All
+     * The first week whose engines support each setting; earlier and simple engines ignore it (see {@link StoreOptions}). All
      * engines support the settings not listed.
      */
     private static final Map<String, Integer> SINCE_WEEK =
@@ -23,7 +23,7 @@ public final class EngineSettings {
      */
     public static void require(StorageEngine engine, String name) {
         int since = SINCE_WEEK.getOrDefault(name, 1);
-        if (engine.week() < since) {
+        if (engine.week() < since || (Engines.isSimple(engine) && SINCE_WEEK.containsKey(name))) {
             String others = StorageEngine.all().stream()
                     .filter(other -> other.week() >= since)
                     .map(StorageEngine::name)

@@ -47,6 +47,14 @@ public final class StoreFlags {
     String engine;
 
     @Option(
+            names = "--mine",
+            scope = ScopeType.INHERIT,
+            description = "Run your code from 'kv learn'. Without --data, the store is in your working copy.")
+    public boolean mine;
+
+    private @Nullable StudentEngine studentEngine;
+
+    @Option(
             names = {"-d", "--data"},
             scope = ScopeType.INHERIT,
             paramLabel = "DIR",
@@ -159,12 +167,12 @@ public final class StoreFlags {
 
     /** The engine of a new store. */
     public StorageEngine engineOfNewStore() {
-        return chosenEngine().orElseGet(() -> engineNamed("leveled"));
+        return chosenEngine().orElseGet(() -> Engines.named("leveled"));
     }
 
     /** Returns the engine that {@code --engine} names. KV_ENGINE applies only to new stores. */
     public Optional<StorageEngine> requiredEngine() {
-        return Optional.ofNullable(engine).map(StoreFlags::engineNamed);
+        return Optional.ofNullable(engine).map(Engines::named);
     }
 
     /**
@@ -188,23 +196,20 @@ public final class StoreFlags {
     /** Returns the engine selected by flag or environment variable. */
     public Optional<StorageEngine> chosenEngine() {
         return Optional.ofNullable(engine == null ? environment.variable("KV_ENGINE") : engine)
-                .map(StoreFlags::engineNamed);
+                .map(Engines::named);
     }
 
-    /** Returns the engine with the given name, as used in {@code --engine} or {@code --engines}. */
-    public static StorageEngine engineNamed(String name) {
-        List<String> names =
-                StorageEngine.all().stream().map(StorageEngine::name).toList();
-        if (!names.contains(name)) {
-            throw new IllegalArgumentException("there is no engine '" + name + "', only " + String.join(", ", names)
-                    + Suggestion.phrase(name, names));
+    /** Returns the engine of {@code --mine}. KV_ENGINE and KV_DATA do not apply, because they describe a real store. */
+    StudentEngine studentEngine() {
+        if (studentEngine == null) {
+            studentEngine = StudentEngine.load(engine, environment);
         }
-        return StorageEngine.named(name);
+        return studentEngine;
     }
 
     /** The directory as it was given. */
     public String directory() {
-        return chosen(data, "KV_DATA", "./data");
+        return mine && data == null ? studentEngine().directory().toString() : chosen(data, "KV_DATA", "./data");
     }
 
     /**
@@ -212,6 +217,13 @@ public final class StoreFlags {
      * --data} overrides KV_CONNECT.
      */
     public Optional<String> server() {
+        if (mine) {
+            if (connect != null || sharded) {
+                throw new IllegalArgumentException(
+                        "--mine runs your engine locally; leave out --connect and --sharded");
+            }
+            return Optional.empty();
+        }
         if (connect != null && data != null) {
             throw new IllegalArgumentException("--connect and --data name two stores; use only one");
         }
@@ -380,7 +392,7 @@ public final class StoreFlags {
     static final class EngineNames implements Iterable<String> {
         @Override
         public Iterator<String> iterator() {
-            return StorageEngine.all().stream().map(StorageEngine::name).iterator();
+            return Engines.all().stream().map(StorageEngine::name).iterator();
         }
     }
 

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import kvstore.StoreOptions;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Engines;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Style;
@@ -83,7 +84,7 @@ public final class DoctorCommand extends Subcommand {
             return;
         }
         Standbys.requireLeader(path, options.disk());
-        ClockReset.Result result = ClockReset.run(StoreFlags.engineNamed(engine.get()), path, options);
+        ClockReset.Result result = ClockReset.run(Engines.named(engine.get()), path, options);
         context.note("kv: set the store's clock back by " + result.ahead().toSeconds() + " s; expired keys deleted: "
                 + result.deleted() + ", deadlines moved: " + result.moved());
     }

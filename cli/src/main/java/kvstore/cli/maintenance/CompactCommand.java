@@ -4,10 +4,12 @@ import java.io.IOException;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Engines;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.data.RangeFlags;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.cli.terminal.Failures;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
@@ -36,7 +38,7 @@ public final class CompactCommand extends Subcommand {
             try {
                 new MergeDisplay(context, store).compact(range);
             } catch (UnsupportedOperationException e) {
-                if (context.flags().server().isPresent()) {
+                if (context.flags().server().isPresent() || Failures.isStub(e) || Engines.isSimple(context.engine())) {
                     throw e;
                 }
                 throw new IllegalArgumentException(

@@ -2,6 +2,7 @@ package kvstore.cli.shell;
 
 import java.io.IOException;
 import kvstore.KeyRange;
+import kvstore.cli.terminal.Failures;
 
 /** {@code COMPACT}. */
 final class CompactVerb implements Verb {
@@ -26,6 +27,9 @@ final class CompactVerb implements Verb {
         try {
             session.store(this).compact(KeyRange.all());
         } catch (UnsupportedOperationException e) {
+            if (Failures.isStub(e)) {
+                throw e;
+            }
             throw new IllegalArgumentException("this engine does not compact; leveled does", e);
         }
         session.answers().say(session.answers().style().ok());

@@ -27,7 +27,7 @@ public final class LevelTable {
      */
     public static List<String> of(StoreStats stats) {
         if (stats.value("level_0_tables").isEmpty()) {
-            throw new IllegalArgumentException("the engine has no levels; only leveled does");
+            throw new IllegalArgumentException("the engine has no statistics per level; use the engine leveled");
         }
         return new LevelTable(stats).lines();
     }
@@ -66,11 +66,11 @@ public final class LevelTable {
                 value("read_amplification")));
         lines.add(String.format(
                 Locale.ROOT,
-                "writers: slowed for %,d ms, held for %,d ms, pressure now %d percent; compactions given up: %,d",
+                "writers: slowed for %,d ms, held for %,d ms, pressure now %d percent",
                 value("writers_slowed"),
                 value("writers_held"),
-                value("write_pressure"),
-                value("compactions_given_up")));
+                value("write_pressure")));
+        lines.add("compactions given up: " + count("compactions_given_up"));
         return lines;
     }
 
@@ -99,6 +99,6 @@ public final class LevelTable {
     }
 
     private static String row(String... cells) {
-        return String.format(Locale.ROOT, "%-8s %7s %10s %12s %11s %10s %10s %7s", (Object[]) cells);
+        return String.format(Locale.ROOT, "%-7s %6s %10s %12s %11s %10s %10s %7s", (Object[]) cells);
     }
 }

@@ -9,12 +9,20 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
+import java.util.Optional;
+import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.WrongEngineException;
 import kvstore.io.Reasons;
 
 /** Maps an exception to a one-line message with a suggested action, and to an exit status. */
 public final class Failures {
+    /** The name of the class loader of {@code --mine}, which identifies the student's stack frames. */
+    public static final String STUDENT_LOADER = "mine";
+
+    /** The end of the exception message of an exercise's stub. */
+    public static final String NOT_DONE = " is not done yet";
+
     private Failures() {}
 
     /** Returns the exit status for a failure. A broken output pipe counts as success. */
@@ -41,6 +49,19 @@ public final class Failures {
      */
     private static boolean isRefusal(Throwable failure) {
         return failure instanceof UnsupportedOperationException && failure.getMessage() != null;
+    }
+
+    /** Returns whether the student's code has reached an exercise that is not written yet. */
+    public static boolean isStub(Throwable failure) {
+        return isRefusal(failure) && String.valueOf(failure.getMessage()).endsWith(NOT_DONE);
+    }
+
+    /** Returns the innermost line of the student's code in a stack trace, as {@code File.java:line}. */
+    private static Optional<String> studentLine(Throwable failure) {
+        return Stream.of(failure.getStackTrace())
+                .filter(frame -> STUDENT_LOADER.equals(frame.getClassLoaderName()))
+                .findFirst()
+                .map(frame -> frame.getFileName() + ":" + frame.getLineNumber());
     }
 
     /** Searches the cause chain for corruption, which another thread may have detected first. */
@@ -85,10 +106,16 @@ public final class Failures {
         if (cause instanceof OutOfMemoryError) {
             return "not enough memory; reduce --memtable-size, or increase the heap with KV_JAVA_OPTS=-Xmx2g";
         }
+        if (isStub(cause)) {
+            return cause.getMessage()
+                    + studentLine(cause).map(line -> "; write it in " + line).orElse("");
+        }
         if (cause instanceof IOException || cause instanceof IllegalArgumentException || isRefusal(cause)) {
             return Reasons.of(cause);
         }
-        return "internal error: " + cause.getClass().getSimpleName() + ": " + Reasons.of(cause)
+        return studentLine(cause)
+                        .map(line -> "your engine failed in " + line + ": ")
+                        .orElse("internal error: ") + cause.getClass().getSimpleName() + ": " + Reasons.of(cause)
                 + "; run it again with --verbose for the details";
     }
 

@@ -59,9 +59,10 @@ class LevelTableTest {
 
         assertThat(LevelTable.of(stats))
                 .contains(
-                        "flush          -          -            3    1,250 ms          -     5.0 MB       -",
-                        "level 0        2     1.0 MB            0        0 ms        0 B        0 B       0",
-                        "level 2        5        0 B            4        0 ms        0 B        0 B       0")
+                        "flush        -          -            3    1,250 ms          -     5.0 MB       -",
+                        "level 0      2     1.0 MB            0        0 ms        0 B        0 B       0",
+                        "level 2      5        0 B            4        0 ms        0 B        0 B       0")
+                .allMatch(line -> line.length() <= 80)
                 .noneMatch(line -> line.startsWith("level 1"))
                 .anyMatch(line -> line.startsWith("writers: slowed for 1,500 ms"));
     }
@@ -70,7 +71,7 @@ class LevelTableTest {
     void engineWithoutLevelsIsReported() {
         assertThatThrownBy(() -> LevelTable.of(StoreStats.of(0, 0)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("has no levels");
+                .hasMessageContaining("has no statistics per level");
     }
 
     private static long value(StoreStats stats, String name) {

@@ -23,12 +23,14 @@ import kvstore.bench.report.Json;
 import kvstore.bench.report.ShellWords;
 import kvstore.bench.workload.Workload;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Engines;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.terminal.Suggestion;
+import kvstore.course.learn.StudentCode;
 import kvstore.course.page.ReportFile;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -69,6 +71,7 @@ public final class CompareCommand extends Subcommand {
 
     /** Options that are rejected with {@code --beside}, where they would have no effect. */
     private static final List<String> OF_ENGINES = List.of(
+            "--mine",
             "--engines",
             "--workloads",
             "--num",
@@ -92,7 +95,8 @@ public final class CompareCommand extends Subcommand {
             split = ",",
             paramLabel = "NAME",
             description = {
-                "Engines to compare, by default all. Each week is compared with the one before. An engine may have settings,"
+                "Engines to compare, by default the tuned ones. With --mine, your versions are added."
+                        + " Each week is compared with the one before. An engine may have settings,"
                         + " as in leveled:filter=0:compression=none; " + Contenders.SETTINGS + "."
             })
     String @Nullable [] engines;
@@ -252,7 +256,15 @@ public final class CompareCommand extends Subcommand {
         }
     }
 
-    private List<Contender> contenders(StoreOptions options) {
+    private List<Contender> contenders(StoreOptions options) throws IOException {
+        if (context.flags().mine) {
+            StudentCode code = new StudentCode(context.environment());
+            List<String> names = engines == null
+                    ? List.of(
+                            code.latest().name(), Engines.tunedOf(code.latest()).name())
+                    : List.of(named(engines));
+            return Contenders.withOwn(Contenders.parse(names, options), code);
+        }
         return engines == null
                 ? StorageEngine.all().stream()
                         .map(engine -> new Contender(engine.name(), engine, options))

@@ -1,5 +1,6 @@
 package kvstore.course.compare;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -9,9 +10,11 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.bench.compare.Contender;
 import kvstore.cli.command.EngineSettings;
+import kvstore.cli.command.Engines;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Suggestion;
+import kvstore.course.learn.StudentCode;
 
 /** Parses the engine specifications of {@code kv compare}: an engine name, plus overrides of the store options. */
 final class Contenders {
@@ -45,12 +48,32 @@ final class Contenders {
      */
     static Contender parse(String text, StoreOptions options) {
         String[] parts = text.split(":", -1);
-        StorageEngine engine = StoreFlags.engineNamed(parts[0]);
+        StorageEngine engine = Engines.named(parts[0]);
         StoreOptions own = options;
         for (String setting : Arrays.asList(parts).subList(1, parts.length)) {
             own = with(own, engine, setting);
         }
         return new Contender(text, engine, own);
+    }
+
+    /**
+     * Inserts the student's version before each engine that the student has finished. If there is none, the exception
+     * explains what the first engine lacks.
+     */
+    static List<Contender> withOwn(List<Contender> ours, StudentCode code) throws IOException {
+        List<Contender> all = new ArrayList<>();
+        for (Contender contender : ours) {
+            if (code.isFinished(contender.engine())) {
+                StudentCode.Compiled own = code.compile(contender.engine());
+                all.add(new Contender(
+                        StudentCode.label(contender.name()), own.engine(), contender.options(), own.classPath()));
+            }
+            all.add(contender);
+        }
+        if (all.size() == ours.size()) {
+            code.requireFinished(ours.get(0).engine());
+        }
+        return all;
     }
 
     private static StoreOptions with(StoreOptions options, StorageEngine engine, String setting) {

@@ -12,12 +12,14 @@ import java.util.logging.Logger;
 import java.util.stream.Stream;
 import kvstore.StorageEngine;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Engines;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.terminal.Suggestion;
+import kvstore.course.learn.StudentCode;
 import kvstore.course.page.ReportFile;
 import kvstore.lab.CrashLaboratory;
 import kvstore.lab.Experiment;
@@ -111,6 +113,9 @@ public final class CrashLabCommand extends Subcommand {
     }
 
     private int experiment() throws IOException, InterruptedException {
+        if (context.flags().mine) {
+            refuseBeside("--mine", "--bug", "--bugs");
+        }
         if (bugs.list) {
             refuseBeside("--bugs", "--bug", "--scenario", "--states", "--state", "--html");
             return bugs.list(context);
@@ -128,9 +133,22 @@ public final class CrashLabCommand extends Subcommand {
             page(html).check(".html", replace);
         }
         Scenario chosen = scenarioNamed(scenario);
-        StorageEngine engine = bugs.name == null ? context.flags().engineOfNewStore() : bugs.engine(context);
+        StorageEngine engine = engine();
+        if (chosen.checkpointPercent() > 0) {
+            Engines.requireTuned(engine, "the scenario " + chosen.name());
+        }
         Experiment experiment = new Experiment(engine, chosen, seed, Optional.ofNullable(bugs.name));
-        return state == null ? explore(experiment) : replay(experiment, state);
+        return state == null ? report(experiment) : replay(experiment, state);
+    }
+
+    private StorageEngine engine() throws IOException {
+        if (!context.flags().mine) {
+            return bugs.name == null ? context.flags().engineOfNewStore() : bugs.engine(context);
+        }
+        StudentCode code = new StudentCode(context.environment());
+        StorageEngine ours = context.flags().requiredEngine().orElse(code.latest());
+        code.requireFinished(ours);
+        return code.compile(ours).engine();
     }
 
     private static ReportFile page(Path file) {
@@ -169,7 +187,42 @@ public final class CrashLabCommand extends Subcommand {
         }
     }
 
-    private int explore(Experiment first) throws IOException {
+    private int report(Experiment first) throws IOException {
+        List<Results> results = explore(first);
+        Totals totals = totalsOf(results);
+        print(first, results, totals);
+        if (html != null) {
+            page(html).write(HeatMapPage.of(titleOf(first), totals, results));
+        }
+        if (context.flags().mine) {
+            String name = first.engine().name();
+            List<Results> ours = explore(Experiment.on(Engines.named(name), first.scenario(), seed));
+            context.out()
+                    .println("")
+                    .print(text().of(
+                                    "engine", List.of(summary(StudentCode.label(name), results), summary(name, ours))));
+        }
+        return totals.violations() > 0 ? ExitStatus.DAMAGED : ExitStatus.DONE;
+    }
+
+    private static Totals totalsOf(List<Results> results) {
+        return results.stream().map(Results::totals).reduce(Totals.NONE, Totals::plus);
+    }
+
+    /** Adds up the outcomes of all crash states. */
+    private static HeatMap.Row summary(String label, List<Results> results) {
+        return HeatMap.merged(results.stream()
+                        .flatMap(each -> each.heatMap().byKind().stream())
+                        .map(row -> new HeatMap.Row(label, row.counts()))
+                        .toList())
+                .get(0);
+    }
+
+    private HeatMapText text() {
+        return new HeatMapText(context.flags().style() == Style.PLAIN);
+    }
+
+    private List<Results> explore(Experiment first) throws IOException {
         CrashLaboratory laboratory =
                 new CrashLaboratory(Math.max(1, Runtime.getRuntime().availableProcessors()));
         List<Results> results = new ArrayList<>();
@@ -189,15 +242,11 @@ public final class CrashLabCommand extends Subcommand {
                 totals = totals.plus(results.get(results.size() - 1).totals());
             }
         }
-        print(first, results, totals);
-        if (html != null) {
-            page(html).write(HeatMapPage.of(titleOf(first), totals, results));
-        }
-        return totals.violations() > 0 ? ExitStatus.DAMAGED : ExitStatus.DONE;
+        return results;
     }
 
     private void print(Experiment first, List<Results> results, Totals totals) throws IOException {
-        HeatMapText text = new HeatMapText(context.flags().style() == Style.PLAIN);
+        HeatMapText text = text();
         List<HeatMap> maps = results.stream().map(Results::heatMap).toList();
         context.out()
                 .println(titleOf(first).replace(", bug ", ",\nbug "))
@@ -224,17 +273,19 @@ public final class CrashLabCommand extends Subcommand {
             for (int i = 0; i < each.violations().size() && shown < VIOLATIONS_SHOWN; i++) {
                 context.out()
                         .println("")
-                        .println(each.describe(each.violations().get(i)));
+                        .println(each.describe(each.violations().get(i)) + (context.flags().mine ? " --mine" : ""));
                 shown++;
             }
         }
     }
 
-    private static String titleOf(Experiment experiment) {
+    private String titleOf(Experiment experiment) {
         return String.format(
                 Locale.ROOT,
                 "crash laboratory: engine %s, scenario %s%s",
-                experiment.engine().name(),
+                context.flags().mine
+                        ? StudentCode.label(experiment.engine().name())
+                        : experiment.engine().name(),
                 experiment.scenario().name(),
                 experiment.bug().map(bug -> ", bug " + bug).orElse(""));
     }

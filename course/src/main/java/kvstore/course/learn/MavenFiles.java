@@ -92,10 +92,18 @@ final class MavenFiles {
             Files.writeString(
                     pom, MODULES.matcher(Files.readString(pom)).replaceFirst(Matcher.quoteReplacement(modules)));
         }
+        // The parent POM skips the tests of modules that are built only as dependencies.
+        List<String> options = new ArrayList<>(
+                List.of("-P!static-analysis", "--projects=:" + week.module(), "--also-make", TestRun.GRADING));
+        addOptions(directory, options);
+        options.add("--file=../pom.xml");
+        addOptions(directory.resolve(week.module()), options);
+    }
+
+    private static void addOptions(Path directory, List<String> needed) throws IOException {
         Path config = Files.createDirectories(directory.resolve(".mvn")).resolve("maven.config");
         Set<String> options = new LinkedHashSet<>(Files.exists(config) ? Files.readAllLines(config) : List.of());
-        // The parent POM skips the tests of modules that are built only as dependencies.
-        if (options.addAll(List.of("-P!static-analysis", "--projects=:" + week.module(), "--also-make"))) {
+        if (options.addAll(needed)) {
             Files.write(config, options);
         }
     }

@@ -2,6 +2,7 @@ package kvstore.course.learn;
 
 import java.util.List;
 import java.util.Map;
+import kvstore.cli.terminal.Failures;
 import kvstore.lab.Promise;
 
 /**
@@ -30,7 +31,7 @@ record Task(
         boolean deeper,
         Track track) {
     /** The suffix of the exception message thrown by a stub. */
-    static final String NOT_DONE = " is not done yet";
+    static final String NOT_DONE = Failures.NOT_DONE;
 
     Task {
         tests = List.copyOf(tests);

@@ -33,6 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param properties system properties for the JVM, as {@code name=value}
  */
 public record TestRun(List<Path> classPath, Path workingDirectory, Duration limit, List<String> properties) {
+    /** Skips the assertions on message text and tuning constants, which a student is free to choose. */
+    static final String GRADING = "-Dkvstore.learn.grading=true";
+
     private static final String MAIN = "kvstore.fork.ForkedTests";
     private static final int LINES_OF_TROUBLE = 20;
 
@@ -171,6 +174,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-BytecodeVerificationRemote", // verifying javac's own output only delays the start
                 "-Dfile.encoding=UTF-8",
+                GRADING,
                 "-cp",
                 classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));
         properties.forEach(property -> command.add("-D" + property));

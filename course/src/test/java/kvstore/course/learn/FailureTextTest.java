@@ -43,4 +43,12 @@ class FailureTextTest {
 
         assertThat(FailureText.lines(message, "", 4)).containsExactly("wrong");
     }
+
+    @Test
+    void frameworkFramesAreDroppedAndTabsBecomeSpaces() {
+        String message =
+                "failed\n\tat kvstore.A.b(A.java:1)\n\tat org.junit.C.d(C.java:2)\n\tat java.base/java.util.E.f(E.java:3)";
+
+        assertThat(FailureText.lines(message, "", 10)).containsExactly("failed", "  at kvstore.A.b(A.java:1)");
+    }
 }

@@ -74,14 +74,11 @@ public final class RaftCommand extends Subcommand {
     @Nullable
     String bug;
 
-    @Option(names = "--mine", description = "Run the nodes of your exercises (kv learn), as they are now.")
-    boolean mine;
-
     @Option(
             names = "--into",
             paramLabel = "DIR",
-            description =
-                    "With --mine: the working copy. Default: learn/week7 or learn/week8, whichever was changed last.")
+            description = "With --mine, which runs the nodes of your exercises: the working copy."
+                    + " Default: learn/week7 or learn/week8, whichever was changed last.")
     @Nullable
     Path into;
 
@@ -117,10 +114,10 @@ public final class RaftCommand extends Subcommand {
         if (file != null && (seed != null || seeds != null || profile != null)) {
             throw new IllegalArgumentException("a file has one run already; leave out --seed, --seeds and --profile");
         }
-        if (mine && bug != null) {
+        if (context.flags().mine && bug != null) {
             throw new IllegalArgumentException("--mine runs your own nodes, without a planted bug; leave out --bug");
         }
-        if (into != null && !mine) {
+        if (into != null && !context.flags().mine) {
             throw new IllegalArgumentException(
                     "--into selects the working copy for --mine; add --mine, or leave out --into");
         }
@@ -144,7 +141,7 @@ public final class RaftCommand extends Subcommand {
             print("");
             simulator = planted.plant(sources);
         }
-        if (mine) {
+        if (context.flags().mine) {
             simulator = into == null
                     ? StudentNodes.simulator(Path.of(""), WeekArguments.root())
                     : StudentNodes.simulatorIn(into, WeekArguments.root());
@@ -218,7 +215,7 @@ public final class RaftCommand extends Subcommand {
     }
 
     private String chosenNodes() {
-        if (mine) {
+        if (context.flags().mine) {
             return into == null ? " --mine" : " --mine --into '" + into + "'";
         }
         return bug != null ? " --bug " + bug : "";

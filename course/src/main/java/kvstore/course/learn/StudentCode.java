@@ -1,0 +1,123 @@
+package kvstore.course.learn;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import kvstore.StorageEngine;
+import kvstore.cli.command.Engines;
+import kvstore.cli.command.StudentEngine;
+import kvstore.cli.terminal.Environment;
+import kvstore.cli.terminal.Escaping;
+import kvstore.lab.bugs.SourceTree;
+import org.jspecify.annotations.Nullable;
+
+/** The student's versions of the engines of weeks 1 to 3, for {@code --mine}. Notes go to standard error. */
+public final class StudentCode {
+    /** Names a working copy that was created with {@code --into}. */
+    private static final String COPY_VARIABLE = "KV_WORKING_COPY";
+
+    private final Environment environment;
+    private final Path root;
+
+    public StudentCode(Environment environment) throws IOException {
+        this.environment = environment;
+        this.root = SourceTree.find().root().toRealPath();
+    }
+
+    /** Provides the engine of the shell and of one-shot commands. An unfinished engine runs until it reaches a stub. */
+    public static final class Provider implements StudentEngine.Provider {
+        @Override
+        public StudentEngine load(@Nullable String name, Environment environment) throws IOException {
+            StudentCode code = new StudentCode(environment);
+            StorageEngine ours = name == null ? code.latest() : Engines.named(name);
+            Path data = code.directory(weekOf(ours)).resolve("data").resolve(ours.name());
+            return new StudentEngine(code.compile(ours).engine(), data);
+        }
+    }
+
+    /**
+     * An engine with the student's code.
+     *
+     * @param classPath the class path with which another process gets the same engine
+     */
+    public record Compiled(StorageEngine engine, String classPath) {}
+
+    /** Returns the name of the student's version of an engine in a table. */
+    public static String label(String engine) {
+        return "my-" + engine;
+    }
+
+    /** Returns our simple engine of the latest week that has a working copy, or else that of week 1. */
+    public StorageEngine latest() throws IOException {
+        StorageEngine latest = Engines.simple().get(0);
+        for (StorageEngine engine : Engines.simple()) {
+            latest = hasCopy(engine) ? engine : latest;
+        }
+        return latest;
+    }
+
+    /** Returns whether the student has written every exercise of an engine. */
+    public boolean isFinished(StorageEngine ours) throws IOException {
+        return hasCopy(ours) && unwritten(ours).isEmpty();
+    }
+
+    /** Rejects an unfinished engine, whose stubs would distort a benchmark or a crash test. */
+    public void requireFinished(StorageEngine ours) throws IOException {
+        List<String> unwritten = unwritten(ours);
+        if (!unwritten.isEmpty()) {
+            throw new IllegalArgumentException("your " + ours.name() + " is not finished; write "
+                    + String.join(", ", unwritten) + " first (see 'kv learn check " + weekOf(ours) + "')");
+        }
+    }
+
+    /** Compiles and loads the student's version of an engine. */
+    public Compiled compile(StorageEngine ours) throws IOException {
+        Exercises exercises = Exercises.of(weekOf(ours), root);
+        EngineBuild build = new EngineBuild(exercises, copy(exercises), trackOf(ours)).withCurrentWeek();
+        build.notes().forEach(this::note);
+        EngineBuild.Result result = build.compile();
+        if (!result.errors().isEmpty()) {
+            Compilation.report("Compiler errors:", result.errors()).forEach(this::note);
+            throw new IllegalArgumentException("your " + ours.name() + " does not compile; fix the errors above");
+        }
+        Path classes = result.classes().get(0);
+        List<Path> libraries = ClassPath.of(exercises.week(), root);
+        List<String> classPath = new ArrayList<>(List.of(classes.toString(), System.getProperty("java.class.path")));
+        libraries.forEach(library -> classPath.add(library.toString()));
+        return new Compiled(
+                new StudentClassLoader(classes, libraries).engineLike(ours),
+                String.join(File.pathSeparator, classPath));
+    }
+
+    private List<String> unwritten(StorageEngine ours) throws IOException {
+        Exercises exercises = Exercises.of(weekOf(ours), root);
+        return copy(exercises).unwritten(exercises, trackOf(ours));
+    }
+
+    private WorkingCopy copy(Exercises exercises) throws IOException {
+        return CopyUpdate.open(exercises, directory(exercises.week()), this::note);
+    }
+
+    private boolean hasCopy(StorageEngine ours) throws IOException {
+        return WorkingCopy.exists(directory(weekOf(ours)), weekOf(ours));
+    }
+
+    private Path directory(Week week) throws IOException {
+        String named = environment.variable(COPY_VARIABLE);
+        return named == null ? DefaultLocation.of(week, Path.of(""), root) : Path.of(named);
+    }
+
+    private void note(String line) {
+        environment.err().println(Escaping.visible(line));
+    }
+
+    private static Week weekOf(StorageEngine engine) {
+        return Week.named("week" + engine.week());
+    }
+
+    private static Track trackOf(StorageEngine engine) {
+        return Engines.isSimple(engine) ? Track.MAIN : Track.TUNED;
+    }
+}
