@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import kvstore.ports.FreePorts;
+import kvstore.programs.ChildProcess;
 import kvstore.programs.Programs;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -128,12 +129,12 @@ class PackagesIT {
     @Test
     void imageRunsANode() throws Exception {
         Programs.require("umoci", "the image");
-        Shell.Ended tried = shell.attempt(
+        ChildProcess tried = shell.attempt(
                 "mkdir tried; unshare --mount sh -ec 'mount -t proc proc tried; chroot --userspec 1:1 / true'");
         if (tried.status() != 0) {
             Programs.skip(
                     "the image",
-                    "this user cannot mount and chroot: " + tried.printed().strip());
+                    "this user cannot mount and chroot: " + tried.output().strip());
         }
         shell.run(
                 "mkdir oci; tar -xf packages/*-image-*.tar -C oci; umoci unpack --image \"oci:$(umoci list --layout oci)\" image");
@@ -184,7 +185,7 @@ class PackagesIT {
             assertThat(shell.run(client + " scan")).contains("Tromsø\tnorth");
             assertThat(Files.readString(log)).doesNotContain("NoClassDefFoundError", "ClassNotFoundException");
         } finally {
-            Shell.kill(node);
+            ChildProcess.kill(node);
         }
     }
 }

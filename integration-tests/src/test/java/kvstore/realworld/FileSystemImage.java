@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import kvstore.programs.ChildProcess;
 
 /**
  * A loop-mounted file system image on which power cuts can be simulated. Used only in a process with a private mount

@@ -17,6 +17,7 @@ import kvstore.StoreOptions;
 import kvstore.io.OperatingSystem;
 import kvstore.lab.BrokenPromise;
 import kvstore.lab.Promise;
+import kvstore.programs.ChildProcess;
 import kvstore.repeat.Setting;
 import kvstore.repeat.TestCommand;
 

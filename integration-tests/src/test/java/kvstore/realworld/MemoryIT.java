@@ -13,6 +13,7 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.lab.Entries;
+import kvstore.programs.ChildProcess;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import org.junit.jupiter.api.DisplayName;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import kvstore.programs.ChildProcess;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.DisplayName;

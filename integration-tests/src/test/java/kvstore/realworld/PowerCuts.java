@@ -17,7 +17,9 @@ import kvstore.StoreOptions;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
 import kvstore.io.sim.CrashModelCheck;
+import kvstore.io.sim.OperationKind;
 import kvstore.lab.BrokenPromise;
+import kvstore.lab.NoFsyncDisk;
 import kvstore.lab.Promise;
 import kvstore.repeat.Setting;
 import kvstore.repeat.TestCommand;
@@ -126,7 +128,9 @@ final class PowerCuts {
         PowerCutWriter.Store store = stores.getOrDefault(
                 engine.name(), new PowerCutWriter.Store(engine, mounted.resolve(engine.name()), 0, 0));
         RecordedDisk recorded = new RecordedDisk(RealDisk.instance(), store.directory());
-        Disk seen = forced ? recorded : NoFsyncDisk.over(recorded);
+        Disk seen = forced
+                ? recorded
+                : new NoFsyncDisk(new NoFsyncDisk(recorded, OperationKind.FORCE), OperationKind.FORCE_DIRECTORY);
         PowerCutWriter writer = new PowerCutWriter(
                 store, options(durability).withDisk(seen), cutAfter, new Random(random.nextLong()), where(store));
         FileSystemImage.Power power = image.power(withJournal);

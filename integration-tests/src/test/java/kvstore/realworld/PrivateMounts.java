@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kvstore.programs.ChildProcess;
 
 /**
  * Runs processes in a private mount namespace. Their mounts are invisible to other processes and disappear on exit,

@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.Set;
 import kvstore.Durability;
 import kvstore.StorageEngine;
+import kvstore.programs.ChildProcess;
 import kvstore.realworld.SyscallFault.Point;
 
 /** Entry points for running many experiments on real processes and file systems. */

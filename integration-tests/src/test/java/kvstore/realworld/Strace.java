@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kvstore.programs.ChildProcess;
 
 /** Runs strace to trace a process's system calls and inject faults. */
 final class Strace {

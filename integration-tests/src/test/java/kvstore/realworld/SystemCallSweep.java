@@ -21,6 +21,7 @@ import kvstore.StoreOptions;
 import kvstore.VerifyReport;
 import kvstore.lab.BrokenPromise;
 import kvstore.lab.Promise;
+import kvstore.programs.ChildProcess;
 import kvstore.realworld.SyscallFault.Point;
 import kvstore.repeat.Setting;
 import kvstore.repeat.TestCommand;

@@ -21,6 +21,7 @@ import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.WatchReply;
 import kvstore.net.v1.WatchRequest;
+import kvstore.ports.TcpProxy;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -85,7 +86,7 @@ class BetweenNodesTest {
     @LongTest
     void aWatchFailsWithItsConnection() throws IOException {
         try (KvServer node = KvServer.start(new Node(served.service), "127.0.0.1", 0);
-                Proxy proxy = new Proxy(node.port());
+                TcpProxy proxy = TcpProxy.to(node.port());
                 StoreConnection connection = StoreConnection.open(proxy.address())) {
             Receiver receiver = new Receiver(Integer.MAX_VALUE);
             WatchReceiver.Source source = connection.watch(WatchRequest.getDefaultInstance(), receiver);

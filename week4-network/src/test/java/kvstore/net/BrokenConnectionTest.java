@@ -16,6 +16,7 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
+import kvstore.ports.TcpProxy;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -32,13 +33,13 @@ class BrokenConnectionTest {
     private ServedMap served;
 
     @SuppressWarnings("NullAway.Init")
-    private Proxy proxy;
+    private TcpProxy proxy;
 
     @BeforeEach
     void serve() throws IOException {
         served = new ServedMap();
         served.store.put(bytes("k"), bytes("v"));
-        proxy = new Proxy(served.server.port());
+        proxy = TcpProxy.to(served.server.port());
     }
 
     @AfterEach

@@ -30,6 +30,7 @@ import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Written;
+import kvstore.ports.TcpProxy;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -44,7 +45,7 @@ class RemoteTransactionsTest {
     private final ServedMap served = new ServedMap();
     private final Front front = new Front();
     private final KvServer server = KvServer.start(front, "127.0.0.1", 0);
-    private final Proxy proxy = new Proxy(server.port());
+    private final TcpProxy proxy = TcpProxy.to(server.port());
 
     /** Stands between the server and the store. Records writes, and lets a test replace the handshake and replies. */
     private final class Front implements StoreService {

@@ -29,6 +29,7 @@ import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
+import kvstore.ports.TcpProxy;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -94,7 +95,7 @@ class RepeatedRequestsTest {
                 HelloReply.newBuilder().setClient(7).build(),
                 request -> arrived.incrementAndGet() == 1 ? null : Reply.newBuilder());
         try (KvServer server = KvServer.start(service, "127.0.0.1", 0);
-                Proxy proxy = new Proxy(server.port());
+                TcpProxy proxy = TcpProxy.to(server.port());
                 KvClient client = KvClient.connect(proxy.address())) {
             CompletableFuture<?> write = client.putAsync(KEY, KEY);
             while (arrived.get() == 0) {
@@ -171,7 +172,7 @@ class RepeatedRequestsTest {
         ScriptedService service = new ScriptedService(
                 () -> ofCluster(cluster.get()), request -> arrived.incrementAndGet() == 1 ? null : Reply.newBuilder());
         try (KvServer server = KvServer.start(service, "127.0.0.1", 0);
-                Proxy proxy = new Proxy(server.port());
+                TcpProxy proxy = TcpProxy.to(server.port());
                 KvClient client = KvClient.connect(proxy.address())) {
             CompletableFuture<?> write = client.putAsync(KEY, KEY);
             while (arrived.get() == 0) {

@@ -18,6 +18,7 @@ import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.ports.TcpProxy;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -34,13 +35,13 @@ class TimeoutsAndInterruptsTest {
     private static final Duration SHORT = Duration.ofMillis(50);
 
     private ServedMap served;
-    private Proxy network;
+    private TcpProxy network;
     private KvClient client;
 
     @BeforeEach
     void connect() throws IOException {
         served = new ServedMap();
-        network = new Proxy(served.server.port());
+        network = TcpProxy.to(served.server.port());
         client = KvClient.connect(network.address(), Duration.ofMinutes(10));
     }
 

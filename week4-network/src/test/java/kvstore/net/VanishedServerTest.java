@@ -12,6 +12,7 @@ import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.ports.TcpProxy;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,13 +39,13 @@ class VanishedServerTest {
     private KvServer secondServer;
 
     @SuppressWarnings("NullAway.Init")
-    private Proxy cable;
+    private TcpProxy cable;
 
     @BeforeEach
     void serve() throws IOException {
         firstServer = KvServer.start(first, "127.0.0.1", 0);
         secondServer = KvServer.start(second, "127.0.0.1", 0);
-        cable = new Proxy(firstServer.port());
+        cable = TcpProxy.to(firstServer.port());
     }
 
     @AfterEach

@@ -1,13 +1,11 @@
 package kvstore.programs;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
@@ -18,7 +16,7 @@ public final class Programs {
             .toAbsolutePath()
             .normalize();
 
-    private static final int MAX_SECONDS = 60;
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
     private Programs() {}
 
@@ -43,36 +41,25 @@ public final class Programs {
     }
 
     /** Runs a command and returns whether it exits with status 0. */
-    public static boolean succeeds(Path directory, String... command) throws IOException, InterruptedException {
-        return start(directory, List.of(command)).waitFor() == 0;
+    public static boolean succeeds(Path directory, String... command) throws IOException {
+        return ChildProcess.run(builder(directory, command), ChildProcess.TIMEOUT)
+                        .status()
+                == 0;
     }
 
     /** Runs a command and returns its output. Fails the test on a timeout or a non-zero exit status. */
-    public static String run(Path directory, String... command) throws IOException, InterruptedException {
-        Process process = start(directory, List.of(command));
-        try {
-            process.getOutputStream().close();
-            boolean ended = process.waitFor(MAX_SECONDS, TimeUnit.SECONDS);
-            if (!ended || process.exitValue() != 0) {
-                throw new AssertionError((ended ? "status " + process.exitValue() : "no end") + " of "
-                        + List.of(command) + ", which has printed " + printed(directory));
-            }
-            return printed(directory);
-        } finally {
-            process.destroyForcibly();
+    public static String run(Path directory, String... command) throws IOException {
+        ChildProcess process = ChildProcess.run(builder(directory, command), TIMEOUT);
+        if (process.status() != 0) {
+            throw new AssertionError(
+                    List.of(command) + " failed with status " + process.status() + ": " + process.output());
         }
+        return process.output();
     }
 
-    private static Process start(Path directory, List<String> command) throws IOException {
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(directory.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(directory.resolve("printed").toFile());
+    private static ProcessBuilder builder(Path directory, String... command) {
+        ProcessBuilder builder = new ProcessBuilder(command).directory(directory.toFile());
         builder.environment().put("NODE_PATH", NODE_MODULES.toString());
-        return builder.start();
-    }
-
-    private static String printed(Path directory) throws IOException {
-        return Files.readString(directory.resolve("printed"), UTF_8);
+        return builder;
     }
 }

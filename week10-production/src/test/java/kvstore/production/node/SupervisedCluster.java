@@ -10,8 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import kvstore.cluster.node.ClusterNode;
@@ -45,7 +43,7 @@ final class SupervisedCluster implements Closeable {
 
     private final Path directory;
     private final CertificateDirectories certificates;
-    private final Map<String, Member> members = new TreeMap<>();
+    private final Map<String, Member> members;
     private final Map<String, Running> running = new ConcurrentHashMap<>();
     private final Map<String, Long> freeBytes = new ConcurrentHashMap<>();
 
@@ -65,20 +63,7 @@ final class SupervisedCluster implements Closeable {
         var unused = certificates.begin();
         certificates.forNode(List.of("127.0.0.1"), CertificateAuthority.DEFAULT_VALIDITY);
         certificates.forUser("admin", CertificateAuthority.DEFAULT_VALIDITY);
-        for (String name : NAMES) {
-            members.put(name, TestCluster.newMember(name));
-        }
-        UUID cluster = UUID.randomUUID();
-        UUID group = UUID.randomUUID();
-        for (String name : NAMES) {
-            ClusterNode.create(
-                    directoryOf(name),
-                    cluster,
-                    group,
-                    member(name),
-                    List.copyOf(members.values()),
-                    RealDisk.instance());
-        }
+        this.members = TestCluster.createNodes(NAMES.size(), directory);
     }
 
     /** Returns when all are ready. */
@@ -91,9 +76,7 @@ final class SupervisedCluster implements Closeable {
     }
 
     void awaitReady() throws Exception {
-        Eventually.isTrue(() -> running.values().stream()
-                .allMatch(one -> one.node.control().notReady().isEmpty()
-                        && !one.node.status().getGroups(0).getWithoutLog()));
+        Eventually.isTrue(() -> running.values().stream().map(Running::node).allMatch(TestCluster::isReady));
     }
 
     void start(String name, Encryption encryption) throws IOException {

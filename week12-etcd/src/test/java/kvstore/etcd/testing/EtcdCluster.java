@@ -4,13 +4,11 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 import kvstore.cluster.contacts.ClusterTiming;
@@ -19,10 +17,8 @@ import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.node.NodeOptions;
 import kvstore.cluster.node.TestCluster;
-import kvstore.cluster.v1.Member;
 import kvstore.etcd.server.EtcdServer;
 import kvstore.io.DiskSpace;
-import kvstore.io.RealDisk;
 import kvstore.net.Login;
 import kvstore.net.link.Encryption;
 import kvstore.production.node.Supervision;
@@ -75,15 +71,7 @@ public final class EtcdCluster implements Closeable {
     }
 
     public EtcdCluster create(int size) throws Exception {
-        List<Member> members = new ArrayList<>();
-        for (int i = 1; i <= size; i++) {
-            members.add(TestCluster.newMember("n" + i));
-        }
-        UUID cluster = UUID.randomUUID();
-        UUID group = UUID.randomUUID();
-        for (Member member : members) {
-            String name = NodeName.of(member.getId());
-            ClusterNode.create(directory.resolve(name), cluster, group, member, members, RealDisk.instance());
+        for (String name : TestCluster.createNodes(size, directory).keySet()) {
             start(name);
         }
         awaitReady();
@@ -98,9 +86,7 @@ public final class EtcdCluster implements Closeable {
     }
 
     private void awaitReady() throws Exception {
-        Eventually.isTrue(() -> running.values().stream()
-                .allMatch(one -> one.node.control().notReady().isEmpty()
-                        && !one.node.status().getGroups(0).getWithoutLog()));
+        Eventually.isTrue(() -> running.values().stream().map(Running::node).allMatch(TestCluster::isReady));
     }
 
     public void start(String name) throws IOException {

@@ -18,13 +18,13 @@ import kvstore.WriteBatch;
 import kvstore.net.ConnectionLostException;
 import kvstore.net.KvClient;
 import kvstore.net.KvServer;
-import kvstore.net.Proxy;
 import kvstore.net.ServedMap;
 import kvstore.net.StoreService;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.ports.TcpProxy;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -88,7 +88,7 @@ class FailoverCursorTest {
     private List<String> scanWithCut(boolean divided, boolean descending, KeyRange range) throws IOException {
         List<String> found = new ArrayList<>();
         try (KvServer server = KvServer.start(new Node(served.service, divided), "127.0.0.1", 0);
-                Proxy proxy = new Proxy(server.port());
+                TcpProxy proxy = TcpProxy.to(server.port());
                 KvClient client = KvClient.connect(proxy.address());
                 Cursor cursor = descending ? client.scanReverse(range) : client.scan(range)) {
             while (cursor.next()) {

@@ -66,17 +66,30 @@ public final class TestCluster implements Closeable {
 
     static TestCluster of(int size, Path directory, ClusterTiming timing) throws IOException {
         TestCluster cluster = new TestCluster(directory, timing);
+        cluster.members.putAll(createNodes(size, directory));
+        return cluster;
+    }
+
+    /** Creates the directories n1, n2 and so on of a new cluster. Returns the members by name. */
+    public static Map<String, Member> createNodes(int size, Path directory) throws IOException {
+        Map<String, Member> members = new TreeMap<>();
         for (int i = 1; i <= size; i++) {
-            cluster.members.put("n" + i, newMember("n" + i));
+            members.put("n" + i, newMember("n" + i));
         }
         UUID id = UUID.randomUUID();
         UUID group = UUID.randomUUID();
-        List<Member> all = new ArrayList<>(cluster.members.values());
-        for (Map.Entry<String, Member> member : cluster.members.entrySet()) {
+        List<Member> all = new ArrayList<>(members.values());
+        for (Map.Entry<String, Member> member : members.entrySet()) {
             ClusterNode.create(
                     directory.resolve(member.getKey()), id, group, member.getValue(), all, RealDisk.instance());
         }
-        return cluster;
+        return members;
+    }
+
+    /** Returns whether a node serves requests and has a log, without which it could not elect another leader. */
+    public static boolean isReady(ClusterNode node) {
+        return node.control().notReady().isEmpty()
+                && !node.status().getGroups(0).getWithoutLog();
     }
 
     public static TestCluster started(int size, Path directory) throws Exception {

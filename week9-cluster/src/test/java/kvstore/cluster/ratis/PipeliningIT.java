@@ -13,7 +13,7 @@ import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.v1.Member;
 import kvstore.net.Address;
-import kvstore.ports.DelayProxy;
+import kvstore.ports.TcpProxy;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class PipeliningIT {
 
     @Test
     void pipelinedWritesKeepTheirOrderAcrossBrokenConnections(@TempDir Path directory) throws Exception {
-        try (DelayProxy proxy = new DelayProxy(Duration.ofMillis(10));
+        try (TcpProxy proxy = new TcpProxy(Duration.ofMillis(10));
                 TestGroup group = new TestGroup(directory, 3)) {
             startBehind(proxy, group);
             GroupMember leader = group.leader();
@@ -59,7 +59,7 @@ class PipeliningIT {
     /** The new connections never see a fast fsync, so they keep pipelining for longer than the election timeout. */
     @Test
     void slowDisksCauseNoElection(@TempDir Path directory) throws Exception {
-        try (DelayProxy proxy = new DelayProxy(Duration.ofMillis(10));
+        try (TcpProxy proxy = new TcpProxy(Duration.ofMillis(10));
                 TestGroup group = new TestGroup(directory, 3);
                 FollowerDisks disks = new FollowerDisks()) {
             startBehind(proxy, group);
@@ -85,7 +85,7 @@ class PipeliningIT {
         group.running().forEach(member -> member.reach(written).join());
     }
 
-    private static void startBehind(DelayProxy proxy, TestGroup group) throws Exception {
+    private static void startBehind(TcpProxy proxy, TestGroup group) throws Exception {
         List<Member> advertised = new ArrayList<>();
         for (Member member : group.members()) {
             int port = proxy.forwardTo(Address.parse(member.getLogAddress()).port());

@@ -25,7 +25,7 @@ import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.StatusRequest;
 import kvstore.etcd.v3.StatusResponse;
 import kvstore.net.Address;
-import kvstore.ports.DelayProxy;
+import kvstore.ports.TcpProxy;
 
 /**
  * etcd with default settings; {@code etcd} must be on the path. The client sends requests to the leader, which is
@@ -60,7 +60,7 @@ final class EtcdCluster implements Cluster {
     }
 
     /** Starts the nodes so that they reach each other through a proxy. */
-    void startBehind(DelayProxy proxy) throws IOException, InterruptedException {
+    void startBehind(TcpProxy proxy) throws IOException, InterruptedException {
         int[] advertised = new int[NODES];
         for (int i = 0; i < NODES; i++) {
             advertised[i] = proxy.forwardTo(FIRST_PEER_PORT + i);

@@ -11,7 +11,7 @@ import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.process.StoreRound;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.RatioTable;
-import kvstore.ports.DelayProxy;
+import kvstore.ports.TcpProxy;
 
 /**
  * {@code benchmarks/run cluster-latency [ROUNDS]}: compares the failover gap, and the latency of writes between distant
@@ -63,7 +63,7 @@ public final class LatencyMain {
     private static void distantNodes(Path parent, int rounds, RatioTable table)
             throws IOException, InterruptedException {
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "clusters");
-                DelayProxy proxy = new DelayProxy(ROUND_TRIP);
+                TcpProxy proxy = new TcpProxy(ROUND_TRIP);
                 OurCluster ours = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.USUAL);
                 EtcdCluster etcd = new EtcdCluster(scratch.path().resolve("etcd"))) {
             ours.startBehind(proxy);

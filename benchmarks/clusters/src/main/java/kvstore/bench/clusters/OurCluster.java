@@ -23,7 +23,7 @@ import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
 import kvstore.net.Address;
 import kvstore.net.KvClient;
-import kvstore.ports.DelayProxy;
+import kvstore.ports.TcpProxy;
 import kvstore.production.settings.SettingsClient;
 import org.jspecify.annotations.Nullable;
 
@@ -127,7 +127,7 @@ final class OurCluster implements Cluster {
     }
 
     /** Starts the nodes so that their Raft traffic passes through a proxy. */
-    void startBehind(DelayProxy proxy) throws IOException, InterruptedException {
+    void startBehind(TcpProxy proxy) throws IOException, InterruptedException {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
             members.add(Member.newBuilder()

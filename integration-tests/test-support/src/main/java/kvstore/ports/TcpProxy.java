@@ -10,15 +10,18 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
-/** A TCP proxy on loopback that adds latency without limiting throughput, like a link between distant zones. */
-public final class DelayProxy implements Closeable {
+/**
+ * A TCP proxy on loopback that injects network faults. It can drop connections, stall either direction, or add latency
+ * without limiting throughput, like a link between distant zones.
+ */
+public final class TcpProxy implements Closeable {
     private final long oneWayNanos;
-    private final ExecutorService threads = Executors.newCachedThreadPool();
+    private final Gate requests = new Gate();
+    private final Gate replies = new Gate();
     private final List<ServerSocket> listeners = new CopyOnWriteArrayList<>();
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
 
@@ -26,15 +29,43 @@ public final class DelayProxy implements Closeable {
         void run() throws IOException;
     }
 
-    public DelayProxy(Duration roundTrip) {
+    /** Blocks one direction of all connections while it is held. */
+    private static final class Gate {
+        private boolean held;
+
+        synchronized void setHeld(boolean held) {
+            this.held = held;
+            notifyAll();
+        }
+
+        synchronized void pass() throws InterruptedException {
+            while (held) {
+                wait();
+            }
+        }
+    }
+
+    public TcpProxy(Duration roundTrip) {
         this.oneWayNanos = roundTrip.toNanos() / 2;
+    }
+
+    /** Starts a proxy for one port, without added latency. */
+    public static TcpProxy to(int port) throws IOException {
+        TcpProxy proxy = new TcpProxy(Duration.ZERO);
+        proxy.forwardTo(port);
+        return proxy;
+    }
+
+    /** Returns the address that leads to the first forwarded port. */
+    public String address() {
+        return "127.0.0.1:" + listeners.get(0).getLocalPort();
     }
 
     /** Returns a new port whose connections are forwarded to the given one. */
     public int forwardTo(int port) throws IOException {
         ServerSocket listening = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         listeners.add(listening);
-        threads.execute(() -> {
+        start(() -> {
             while (!listening.isClosed()) {
                 accept(listening, port);
             }
@@ -49,8 +80,8 @@ public final class DelayProxy implements Closeable {
             try {
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
                 sockets.add(server);
-                threads.execute(() -> relay(client, server));
-                threads.execute(() -> relay(server, client));
+                start(() -> relay(client, server, requests));
+                start(() -> relay(server, client, replies));
             } catch (IOException notListeningYet) {
                 client.close();
             }
@@ -62,17 +93,24 @@ public final class DelayProxy implements Closeable {
     }
 
     /** Copies one direction of a connection. The single thread of the timer keeps the bytes in order. */
-    private void relay(Socket from, Socket to) {
+    private void relay(Socket from, Socket to, Gate gate) {
         ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
         try {
             to.setTcpNoDelay(true);
             byte[] buffer = new byte[64 << 10];
             for (int read; (read = from.getInputStream().read(buffer)) >= 0; ) {
                 byte[] bytes = Arrays.copyOf(buffer, read);
-                later(timer, () -> to.getOutputStream().write(bytes));
+                gate.pass();
+                if (oneWayNanos == 0) {
+                    to.getOutputStream().write(bytes); // without a queue, the sender sees the receiver's backpressure
+                } else {
+                    later(timer, () -> to.getOutputStream().write(bytes));
+                }
             }
         } catch (IOException reset) {
             // Forwarded like an orderly close, below.
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         } finally {
             later(timer, to::close);
             timer.shutdown();
@@ -90,12 +128,30 @@ public final class DelayProxy implements Closeable {
                 TimeUnit.NANOSECONDS);
     }
 
+    private static void start(Runnable work) {
+        Thread thread = new Thread(work, "tcp-proxy");
+        thread.setDaemon(true);
+        thread.start();
+    }
+
+    /** Stops forwarding to the servers until the next {@link #cut}. */
+    public void holdRequests() {
+        requests.setHeld(true);
+    }
+
+    /** Stops forwarding to the clients until the next {@link #cut}. */
+    public void holdReplies() {
+        replies.setHeld(true);
+    }
+
     /** Closes all current connections, which loses the bytes in transit. New connections still work. */
     public void cut() throws IOException {
         for (Socket socket : List.copyOf(sockets)) {
             sockets.remove(socket);
             socket.close();
         }
+        requests.setHeld(false);
+        replies.setHeld(false);
     }
 
     @Override
@@ -104,6 +160,5 @@ public final class DelayProxy implements Closeable {
             listening.close();
         }
         cut();
-        threads.shutdown();
     }
 }
