@@ -1,42 +1,47 @@
 package kvstore.bench.compare;
 
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import kvstore.bench.compare.ComparisonResult.Entrant;
 
-/** Pairs each contender with its closest relative, so that a verdict shows the effect of one change. */
+/** Pairs each contender with its closest relatives, so that a verdict shows the effect of one change. */
 final class Baselines {
     private Baselines() {}
 
-    /** Maps each contender's name to that of its baseline, in the order given. One contender has no baseline. */
-    static Map<String, String> of(List<Entrant> all) {
-        Map<String, String> baselines = new LinkedHashMap<>();
-        String root = null;
-        for (Entrant entrant : all) {
-            Optional<Entrant> relative = relative(entrant, all);
-            if (relative.isPresent()) {
-                baselines.put(entrant.name(), relative.get().name());
-            } else if (root == null) {
-                root = entrant.name();
-            } else {
-                baselines.put(entrant.name(), root);
+    record Pair(Entrant contender, Entrant baseline) {}
+
+    /** Returns the pairs to compare. A contender without relatives is paired with the first other one. */
+    static List<Pair> of(List<Entrant> all) {
+        List<Pair> pairs = new ArrayList<>();
+        all.forEach(own -> relatives(own, all).forEach(relative -> pairs.add(new Pair(own, relative))));
+        for (int i = 0; i < all.size() && all.size() > 1; i++) {
+            Entrant own = all.get(i);
+            if (pairs.stream()
+                    .noneMatch(pair ->
+                            pair.contender().equals(own) || pair.baseline().equals(own))) {
+                pairs.add(new Pair(all.get(Math.max(i, 1)), all.get(0)));
             }
         }
-        return baselines;
+        return pairs;
     }
 
-    private static Optional<Entrant> relative(Entrant own, List<Entrant> all) {
-        return closest(all, other -> own.isLearners() && own.name().equals("my-" + other.name()))
+    private static Stream<Entrant> relatives(Entrant own, List<Entrant> all) {
+        Optional<Entrant> original = closest(all, other -> own.name().equals("my-" + other.name()))
                 .or(() -> closest(all, other -> other.plainName().equals(own.plainName()))
                         .filter(other -> !other.equals(own)))
-                .or(() -> closest(
-                        all, other -> own.isLearners() && own.plainName().equals("my-" + other.plainName())))
-                .or(() -> closest(all, other -> own.isSimple() && !other.isSimple() && other.week() == own.week()))
-                .or(() -> closest(all, other -> other.isSimple() == own.isSimple() && other.week() < own.week()));
+                .or(() -> closest(all, other -> own.plainName().equals("my-" + other.plainName())));
+        if (original.isPresent()) {
+            return original.stream();
+        }
+        Optional<Entrant> weekBefore =
+                closest(all, other -> other.isSimple() == own.isSimple() && other.week() < own.week());
+        Optional<Entrant> tuned =
+                closest(all, other -> own.isSimple() && !other.isSimple() && other.week() == own.week());
+        return Stream.concat(weekBefore.stream(), tuned.stream());
     }
 
     /** Prefers the latest week, then the project's own code, then unchanged settings, then the order given. */

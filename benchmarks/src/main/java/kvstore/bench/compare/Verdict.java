@@ -3,7 +3,6 @@ package kvstore.bench.compare;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import kvstore.bench.report.Sample;
 
 /**
@@ -17,13 +16,14 @@ record Verdict(ComparisonResult outcome, String figure, String base, String othe
 
     private static final double SAME = 0.05;
 
-    /** Returns the verdicts that compare each contender with its baseline, for every workload. */
+    /** Returns the verdicts that compare each contender with its baselines, for every workload. */
     static List<Verdict> of(ComparisonResult outcome) {
         List<Verdict> verdicts = new ArrayList<>();
-        Map<String, String> baselines =
+        List<Baselines.Pair> pairs =
                 Baselines.of(outcome.names().stream().map(outcome::entrant).toList());
         for (String figure : outcome.figures()) {
-            baselines.forEach((other, base) -> verdicts.add(new Verdict(outcome, figure, base, other)));
+            pairs.forEach(pair -> verdicts.add(new Verdict(
+                    outcome, figure, pair.baseline().name(), pair.contender().name())));
         }
         return verdicts;
     }

@@ -172,6 +172,7 @@ class VerdictTest {
     @ParameterizedTest
     @CsvSource({
         "map lsm leveled, lsm/map leveled/lsm",
+        "simple-lsm simple-leveled leveled, simple-leveled/simple-lsm simple-leveled/leveled",
         "leveled map, leveled/map",
         "simple-map simple-lsm simple-leveled, simple-lsm/simple-map simple-leveled/simple-lsm",
         "my-simple-lsm simple-lsm my-lsm lsm, my-simple-lsm/simple-lsm simple-lsm/lsm my-lsm/lsm",
