@@ -14,11 +14,13 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import kvstore.Snapshot;
+import kvstore.net.client.WriteAttempts;
 import kvstore.net.client.WriteNumbers;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
@@ -35,17 +37,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * A retrying wrapper for clients that do not retry themselves, such as Redis clients. Requests that fail as
  * unavailable, for example during a leader election, are retried for some seconds. Writes get sequence numbers, so the
- * service deduplicates them.
+ * service deduplicates them. A write fails as {@code UNAVAILABLE} only if none of its attempts can have been applied.
  *
  * <p><b>Threads.</b> Any.
  */
 public final class PatientService implements StoreService, Closeable {
     private static final long PAUSE_MILLIS = 50;
+    private static final Failure DROPPED =
+            Failures.of(Reason.UNAVAILABLE, "the client closed its connection while the cluster was unavailable");
 
     private final StoreService service;
     private final Duration timeout;
     private final Supplier<Moment> clock;
     private final Client client;
+    private final Connection connection;
 
     /**
      * Wraps a service, which must assign client IDs.
@@ -57,14 +62,16 @@ public final class PatientService implements StoreService, Closeable {
     }
 
     PatientService(StoreService service, Duration timeout, Supplier<Moment> clock) {
-        this(service, timeout, clock, new Client(service));
+        this(service, timeout, clock, new Client(service), new Connection(() -> false));
     }
 
-    private PatientService(StoreService service, Duration timeout, Supplier<Moment> clock, Client client) {
+    private PatientService(
+            StoreService service, Duration timeout, Supplier<Moment> clock, Client client, Connection connection) {
         this.service = service;
         this.timeout = timeout;
         this.clock = clock;
         this.client = client;
+        this.connection = connection;
     }
 
     /**
@@ -77,7 +84,16 @@ public final class PatientService implements StoreService, Closeable {
                 service.as(new Caller(caller.host(), caller.isNode(), caller.isUser() ? Claim.NODE : caller.claim())),
                 timeout,
                 clock,
-                client);
+                client,
+                connection);
+    }
+
+    /**
+     * Returns a view for one connection, which stops retrying once that is closed. A late retry could overwrite what
+     * the client has since written over another connection.
+     */
+    public StoreService untilClosed(BooleanSupplier isClosed) {
+        return new PatientService(service, timeout, clock, client, new Connection(isClosed));
     }
 
     @Override
@@ -110,13 +126,17 @@ public final class PatientService implements StoreService, Closeable {
                 List<Request> rest = gets.stream()
                         .filter(get -> unavailable.contains(get.getId()))
                         .toList();
-                later(() -> getAtomically(rest, workers, answer, endNanos));
+                retry(() -> getAtomically(rest, workers, answer, endNanos), () -> fail(rest, DROPPED, answer));
             }
         });
     }
 
     @Override
     public void ask(List<Request> requests, Consumer<Reply> answer) {
+        if (connection.hasDroppedRequest) {
+            fail(requests, DROPPED, answer);
+            return;
+        }
         long endNanos = System.nanoTime() + timeout.toNanos();
         List<Request> writes = requests.stream().filter(Request::hasWrite).toList();
         if (!writes.isEmpty()) {
@@ -134,12 +154,21 @@ public final class PatientService implements StoreService, Closeable {
         Map<Long, Request> byId = requests.stream().collect(Collectors.toMap(Request::getId, Function.identity()));
         service.ask(requests, reply -> {
             Request request = Objects.requireNonNull(byId.get(reply.getId()));
-            if (isFailure(reply, Reason.UNAVAILABLE) && System.nanoTime() - endNanos < 0) {
-                later(() -> ask(List.of(request), answer, endNanos));
-            } else {
-                answer.accept(request, reply);
-            }
+            settle(request, reply, new WriteAttempts(), answer, endNanos);
         });
+    }
+
+    private void settle(
+            Request request, Reply reply, WriteAttempts attempts, BiConsumer<Request, Reply> answer, long endNanos) {
+        attempts.record(reply, null);
+        Runnable finish = () -> answer.accept(request, request.hasWrite() ? attempts.outcome(reply) : reply);
+        if (isFailure(reply, Reason.UNAVAILABLE) && System.nanoTime() - endNanos < 0) {
+            retry(
+                    () -> service.ask(List.of(request), next -> settle(request, next, attempts, answer, endNanos)),
+                    finish);
+        } else {
+            finish.run();
+        }
     }
 
     private void write(List<Request> requests, Consumer<Reply> answer, long endNanos) {
@@ -147,10 +176,9 @@ public final class PatientService implements StoreService, Closeable {
             if (failure == null) {
                 write(requests, hello.getClient(), answer, endNanos);
             } else if (System.nanoTime() - endNanos < 0) {
-                later(() -> write(requests, answer, endNanos));
+                retry(() -> write(requests, answer, endNanos), () -> fail(requests, DROPPED, answer));
             } else {
-                Failure told = Failures.of(failure);
-                requests.forEach(request -> answer.accept(Failures.reply(request.getId(), told)));
+                fail(requests, Failures.of(failure), answer);
             }
         });
     }
@@ -182,14 +210,38 @@ public final class PatientService implements StoreService, Closeable {
         return reply.hasFailure() && reply.getFailure().getReason() == reason;
     }
 
-    private void later(Runnable work) {
-        var unused = client.timer.schedule(work, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+    private static void fail(List<Request> requests, Failure failure, Consumer<Reply> answer) {
+        requests.forEach(request -> answer.accept(Failures.reply(request.getId(), failure)));
+    }
+
+    /** Runs the next attempt after a pause, or gives up if the connection is closed by then. */
+    private void retry(Runnable attempt, Runnable giveUp) {
+        Runnable next = () -> {
+            if (connection.isClosed.getAsBoolean()) {
+                connection.hasDroppedRequest = true;
+                giveUp.run();
+            } else {
+                attempt.run();
+            }
+        };
+        var unused = client.timer.schedule(next, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Stops retrying; pending retries never get a reply. Close all users of this service first. */
     @Override
     public void close() {
         client.timer.shutdownNow();
+    }
+
+    private static final class Connection {
+        private final BooleanSupplier isClosed;
+
+        /** If set, the rest of the pipeline fails too, because it has waited just as long. */
+        private volatile boolean hasDroppedRequest;
+
+        Connection(BooleanSupplier isClosed) {
+            this.isClosed = isClosed;
+        }
     }
 
     /** The client session that all callers share. */

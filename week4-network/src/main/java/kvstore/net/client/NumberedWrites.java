@@ -103,13 +103,19 @@ public final class NumberedWrites {
             Function<Reply, T> read) {
         Request request = Request.newBuilder().setWrite(write).build();
         AtomicBoolean sent = new AtomicBoolean();
-        return RetryLoop.begin(route, firstKey(request.getWrite()), repeatable, connection -> {
+        WriteAttempts attempts = new WriteAttempts();
+        CompletableFuture<T> last = RetryLoop.begin(route, firstKey(request.getWrite()), repeatable, connection -> {
             if (!mayHave.test(connection)) {
                 return CompletableFuture.failedFuture(ofAnotherCluster(sent.get()));
             }
             sent.set(true);
-            return ReplyDecoder.result(connection.ask(request), look, read);
+            return ReplyDecoder.result(connection.ask(request).whenComplete(attempts::record), look, read);
         });
+        return repeatable
+                ? ReplyDecoder.abandonTogether(
+                        last,
+                        last.exceptionallyCompose(failure -> CompletableFuture.failedFuture(attempts.outcome(failure))))
+                : last;
     }
 
     private static RefusedException ofAnotherCluster(boolean sent) {

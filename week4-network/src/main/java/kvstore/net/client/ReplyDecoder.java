@@ -8,11 +8,13 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import kvstore.Entry;
@@ -160,15 +162,17 @@ public final class ReplyDecoder {
     }
 
     /**
-     * Abandons {@code source} when {@code dependent} is abandoned after an interrupt or a timeout, which stops its
-     * retries.
+     * Abandons {@code source} when {@code dependent} is abandoned after an interrupt, a timeout or a cancellation,
+     * which stops its retries.
      *
      * @return {@code dependent}
      */
     public static <T extends @Nullable Object> CompletableFuture<T> abandonTogether(
             CompletableFuture<?> source, CompletableFuture<T> dependent) {
         Callbacks.whenDone(dependent, (value, failure) -> {
-            if (failure instanceof InterruptedIOException) {
+            if (failure instanceof InterruptedIOException
+                    || failure instanceof CancellationException
+                    || failure instanceof TimeoutException) {
                 source.completeExceptionally(failure);
             }
         });

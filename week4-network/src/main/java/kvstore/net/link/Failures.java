@@ -42,6 +42,8 @@ public class Failures {
         Failure.Builder failure = Failure.newBuilder().setReason(reason).setMessage(message);
         if (reason == Reason.INVALID) {
             failure.setCrossSlot(crossSlot);
+        } else if (reason == Reason.UNAVAILABLE) {
+            failure.setMaybeApplied(false);
         }
         return failure.build();
     }

@@ -66,7 +66,8 @@ final class OptimisticBatch {
         }
         OptimisticBatch first = runs.get(0);
         List<OnEntries> all = runs.stream().flatMap(run -> run.actions.stream()).toList();
-        return new OptimisticBatch(first.shared, first.loop, all, answers -> distribute(answers, runs));
+        return new OptimisticBatch(
+                first.shared.with(first.shared.detached()), first.loop, all, answers -> distribute(answers, runs));
     }
 
     private static void distribute(List<Answer> answers, List<OptimisticBatch> runs) {

@@ -28,6 +28,7 @@ import kvstore.net.Caller;
 import kvstore.net.Claim;
 import kvstore.net.ClientLimit;
 import kvstore.net.KvServer;
+import kvstore.net.PatientService;
 import kvstore.net.Protection;
 import kvstore.net.StoreService;
 import kvstore.net.link.Listeners;
@@ -70,9 +71,14 @@ public final class RedisServer implements Closeable {
      */
     static final WriteBufferWaterMark UNSENT = new WriteBufferWaterMark(MAX_HELD_BYTES / 4, MAX_HELD_BYTES);
 
-    /** The state shared by all connections. */
+    /**
+     * The state shared by all connections.
+     *
+     * @param detached like {@code service}, but unaffected when one connection closes
+     */
     record Shared(
             StoreService service,
+            StoreService detached,
             Interpreter interpreter,
             ServerInfo info,
             ClientMemory memory,
@@ -80,7 +86,19 @@ public final class RedisServer implements Closeable {
             Executor readers,
             Claim claim) {
         Shared as(Caller caller) {
-            return new Shared(service.as(caller), interpreter, info, memory, contended, readers, caller.claim());
+            return new Shared(
+                    service.as(caller),
+                    detached.as(caller),
+                    interpreter,
+                    info,
+                    memory,
+                    contended,
+                    readers,
+                    caller.claim());
+        }
+
+        Shared with(StoreService other) {
+            return new Shared(other, detached, interpreter, info, memory, contended, readers, claim);
         }
     }
 
@@ -99,8 +117,10 @@ public final class RedisServer implements Closeable {
         this.protection = protection;
         this.host = address.getHostString();
         ServerInfo info = new ServerInfo(new KeyCount(service, workers));
+        StoreService guarded = guarded(service);
         this.shared = new Shared(
-                protection.guard().around(service, "redis"),
+                guarded,
+                guarded,
                 new Interpreter(commands(info)),
                 info,
                 new ClientMemory(maxClientBytes),
@@ -110,7 +130,8 @@ public final class RedisServer implements Closeable {
         this.loops =
                 new MultiThreadIoEventLoopGroup(NETWORK_THREADS, Workers.named("kv-redis"), NioIoHandler.newFactory());
         try {
-            this.listening = Listeners.forClients(address, loops, protection.encryption(), this::accept);
+            this.listening =
+                    Listeners.forClients(address, loops, protection.encryption(), channel -> accept(channel, service));
         } catch (IOException e) {
             stopThreads();
             throw e;
@@ -159,7 +180,11 @@ public final class RedisServer implements Closeable {
         return table;
     }
 
-    private void accept(SocketChannel channel) {
+    private StoreService guarded(StoreService service) {
+        return protection.guard().around(service, "redis");
+    }
+
+    private void accept(SocketChannel channel, StoreService service) {
         if (!limit.enter()) {
             ByteBuf refusal = Unpooled.copiedBuffer("-ERR max number of clients reached\r\n", US_ASCII);
             channel.writeAndFlush(refusal).addListener(ChannelFutureListener.CLOSE);
@@ -169,8 +194,11 @@ public final class RedisServer implements Closeable {
         channel.config().setWriteBufferWaterMark(UNSENT);
         connections.add(channel);
         CommandDecoder decoder = new CommandDecoder(Limits.MAX_VALUE_BYTES, MAX_COMMAND_BYTES);
+        // TCP does not tell a client that has gone from one that has only half-closed, so both end the retries.
         AuthState access = new AuthState(
-                shared,
+                service instanceof PatientService patient
+                        ? shared.with(guarded(patient.untilClosed(channel::isInputShutdown)))
+                        : shared,
                 protection,
                 () -> Caller.at(channel.remoteAddress(), false, TlsAcceptor.claimOf(channel, protection.encryption())));
         channel.pipeline().addLast(decoder, new ClientConnection(shared, access, channel, decoder));

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import kvstore.net.client.WriteAttempts;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
@@ -22,6 +23,7 @@ public final class ScatterGather {
     private final List<Request> done = new ArrayList<>();
     private int missing;
     private long version;
+    private boolean maybeApplied;
     private @Nullable Failure failure;
 
     public ScatterGather(long id, int replies, Consumer<Reply> answer) {
@@ -45,6 +47,7 @@ public final class ScatterGather {
         } else if (failure == null || weight(reply.getFailure()) > weight(failure)) {
             failure = reply.getFailure();
         }
+        maybeApplied |= !reply.hasFailure() || isInDoubt(reply.getFailure());
         version = Math.max(version, reply.getWritten().getVersion());
         return --missing == 0;
     }
@@ -58,6 +61,10 @@ public final class ScatterGather {
             return 0;
         }
         return saysNotDone(failure) ? 1 : 2;
+    }
+
+    private static boolean isInDoubt(Failure failure) {
+        return failure.getReason() == Reason.UNAVAILABLE ? WriteAttempts.leavesDoubt(failure) : !saysNotDone(failure);
     }
 
     /** Excludes {@code UNAVAILABLE}, after which the client safely retries with the same request number. */
@@ -79,6 +86,9 @@ public final class ScatterGather {
     }
 
     private Failure withWhatWasDone(Failure ofPart) {
+        if (ofPart.getReason() == Reason.UNAVAILABLE) {
+            return ofPart.toBuilder().setMaybeApplied(maybeApplied).build();
+        }
         List<ByteString> keys = done.stream()
                 .flatMap(part -> part.getWrite().getChangesList().stream())
                 .map(Change::getKey)

@@ -81,7 +81,9 @@ public final class Forwarder implements Closeable {
                 || (cause instanceof ConnectionLostException lost && !lost.sent());
         boolean repeatable = !request.hasWrite() || request.getWrite().getClient() != 0 || notSent;
         Failure told = repeatable
-                ? Failures.of(Reason.UNAVAILABLE, why)
+                ? Failures.of(Reason.UNAVAILABLE, why).toBuilder()
+                        .setMaybeApplied(request.hasWrite() && !notSent)
+                        .build()
                 : Failures.of(
                         Reason.FAILED,
                         "it is not known whether the write was applied; read the key to find out: " + why);

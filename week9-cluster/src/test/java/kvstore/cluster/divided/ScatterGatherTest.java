@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import kvstore.net.link.Failures;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
@@ -47,6 +48,15 @@ class ScatterGatherTest {
         assertThat(gather(failed(Reason.DISK_FULL), failed(Reason.CLIENT_FORGOTTEN))
                         .getReason())
                 .isEqualTo(Reason.DISK_FULL);
+    }
+
+    @Test
+    void unavailableWriteMayHaveBeenAppliedIfAnyPartMayHave() {
+        Reply rejected = Failures.reply(1, Failures.of(Reason.UNAVAILABLE, "no leader"));
+
+        assertThat(gather(rejected, rejected).getMaybeApplied()).isFalse();
+        assertThat(gather(rejected, DONE).getMaybeApplied()).isTrue();
+        assertThat(gather(rejected, failed(Reason.FAILED)).getMaybeApplied()).isTrue();
     }
 
     private static Failure gather(Reply... ofGroups) {
