@@ -5,11 +5,13 @@ import static kvstore.etcd.testing.Requests.grant;
 import static kvstore.etcd.testing.Requests.lock;
 import static kvstore.etcd.testing.Requests.put;
 import static kvstore.etcd.testing.Requests.revoke;
+import static kvstore.etcd.testing.Requests.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,23 +25,28 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import kvstore.cluster.node.TestCluster;
 import kvstore.etcd.mvcc.EtcdError;
+import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
+import kvstore.etcd.testing.WatchClient;
 import kvstore.etcd.v3.LeaseGrantResponse;
 import kvstore.etcd.v3.LeaseRevokeResponse;
 import kvstore.etcd.v3.LockResponse;
 import kvstore.etcd.v3.RangeResponse;
 import kvstore.etcd.v3.ResponseHeader;
+import kvstore.etcd.v3.WatchResponse;
+import kvstore.net.KvClient;
 import kvstore.net.link.Encryption;
 import kvstore.repeat.LongTest;
+import kvstore.repeat.Setting;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,6 +57,8 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Clients with short deadlines retry on random nodes, while those are partitioned and crash. A lock must stay with its
  * holder, a node's revision must never decrease, and a write that fails with a definite error must not be applied.
+ * Redis and native clients take part, and so does a watcher that reads nothing during a fault. The seed determines each
+ * client's choices, but not the timing.
  */
 @LongTest
 @Timeout(900)
@@ -67,10 +76,16 @@ class RetryingHistoryIT {
     private final AtomicLong holder = new AtomicLong();
     private final AtomicInteger acquisitions = new AtomicInteger();
     private final AtomicInteger calls = new AtomicInteger();
+    private final ImpatientClaims claims = new ImpatientClaims();
+    private final Random seeds = new Random(Setting.seed());
+    private final ThreadLocal<Random> choices = ThreadLocal.withInitial(() -> seeds);
     private volatile boolean isOver;
 
     @AutoClose
     private EtcdCluster cluster;
+
+    @AutoClose
+    private KvClient impatient;
 
     @BeforeEach
     void start(@TempDir Path directory) throws Exception {
@@ -80,6 +95,16 @@ class RetryingHistoryIT {
         for (EtcdCluster.Running node : cluster.nodes()) {
             cluster.flush(node);
         }
+        for (EtcdCluster.Running node : cluster.nodes()) {
+            claims.serveRedisOn(node.node());
+        }
+        impatient = Eventually.present(() -> {
+            try {
+                return Optional.of(KvClient.connect(cluster.leader().node().address(), Duration.ofMillis(200)));
+            } catch (IOException tooSlow) {
+                return Optional.empty();
+            }
+        });
     }
 
     @Test
@@ -87,9 +112,11 @@ class RetryingHistoryIT {
         List<CompletableFuture<Void>> clients =
                 new ArrayList<>(List.of(repeat(this::write), repeat(this::readRevision)));
         IntStream.range(0, CONTENDERS).forEach(i -> clients.add(repeat(this::holdLock)));
+        clients.add(repeat(() -> claims.claimOverRedis(anyNode().node(), anyDeadline())));
+        clients.add(repeat(() -> claims.claimNatively(impatient, anyDeadline())));
         try {
             for (int i = 0; i < FAULTS && violations.isEmpty(); i++) {
-                injectFault(i % 2 == 0 ? cluster.follower() : cluster.leader(), i % 3 != 1);
+                injectFaultBesideStalledWatcher(i % 2 == 0 ? cluster.follower() : cluster.leader(), i % 3 != 1);
             }
         } finally {
             isOver = true;
@@ -102,12 +129,43 @@ class RetryingHistoryIT {
                 .extracting(pair -> pair.getKey().toStringUtf8())
                 .containsAll(acknowledged)
                 .noneMatch(rejected::contains);
+        try (KvClient patient = TestCluster.connect(cluster.leader().node().address())) {
+            claims.verify(patient);
+        }
+    }
+
+    /** The watcher reads only after the fault, and must then get every revision in order. */
+    private void injectFaultBesideStalledWatcher(EtcdCluster.Running node, boolean crashes) throws Exception {
+        EtcdCluster.Running other = cluster.nodes().stream()
+                .filter(one -> !one.equals(node))
+                .findFirst()
+                .orElseThrow();
+        Eventually.isTrue(() -> other.node().control().notReady().isEmpty());
+        try (WatchClient stalled = other.client().watches()) {
+            WatchResponse created =
+                    stalled.create(watch("any").setKey(KeySpan.ALL.key()).setRangeEnd(KeySpan.ALL.end()));
+            for (int i = 0; i < 3; i++) {
+                retry(put("ballast", "x".repeat(1 << 20))); // fills the stream's flow-control window
+            }
+
+            injectFault(node, crashes);
+
+            long last = stalled.awaitProgress();
+            assertThat(stalled.eventsOf(created.getWatchId()))
+                    .extracting(event -> event.getKv().getModRevision())
+                    .isEqualTo(LongStream.rangeClosed(created.getHeader().getRevision() + 1, last)
+                            .boxed()
+                            .toList());
+        }
     }
 
     private void injectFault(EtcdCluster.Running node, boolean crashes) throws Exception {
         awaitMore(acquisitions, 10);
         cluster.isolate(node, true);
         EtcdCluster.Running isolated = crashes ? cluster.crashAndRestart(node) : node;
+        if (crashes) {
+            claims.serveRedisOn(isolated.node());
+        }
         awaitMore(calls, CALLS_PER_PHASE);
         cluster.isolate(isolated, false);
     }
@@ -118,8 +176,10 @@ class RetryingHistoryIT {
     }
 
     private CompletableFuture<Void> repeat(Runnable step) {
+        Random own = new Random(seeds.nextLong());
         return CompletableFuture.runAsync(
                 () -> {
+                    choices.set(own);
                     while (!isOver) {
                         step.run();
                     }
@@ -180,17 +240,24 @@ class RetryingHistoryIT {
 
     /** Calls a random node with a random deadline. Some calls require a leader, and so get definite errors. */
     private Optional<Message> attempt(Message.Builder request, Consumer<Status> onFailure) {
-        Random random = ThreadLocalRandom.current();
-        List<EtcdCluster.Running> nodes = cluster.nodes();
-        EtcdClient client = nodes.get(random.nextInt(nodes.size()))
+        EtcdClient client = anyNode()
                 .client()
-                .withHeader("hasleader", String.valueOf(random.nextInt(4) == 0));
+                .withHeader("hasleader", String.valueOf(choices.get().nextInt(4) == 0));
         calls.incrementAndGet();
         try {
-            return Optional.of(client.callWithin(DEADLINES_MILLIS[random.nextInt(DEADLINES_MILLIS.length)], request));
+            return Optional.of(client.callWithin(anyDeadline(), request));
         } catch (StatusRuntimeException e) {
             onFailure.accept(e.getStatus());
             return Optional.empty();
         }
+    }
+
+    private EtcdCluster.Running anyNode() {
+        List<EtcdCluster.Running> nodes = cluster.nodes();
+        return nodes.get(choices.get().nextInt(nodes.size()));
+    }
+
+    private int anyDeadline() {
+        return DEADLINES_MILLIS[choices.get().nextInt(DEADLINES_MILLIS.length)];
     }
 }
