@@ -4,15 +4,10 @@ import io.grpc.Status;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import kvstore.cluster.node.ClusterNode;
-import kvstore.cluster.node.NodeControl;
 import kvstore.cluster.node.NodeName;
-import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.etcd.mvcc.EtcdError;
@@ -41,23 +36,16 @@ final class AdminService {
      */
     static final String VERSION = "3.6.0";
 
-    private static final long REFRESH_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private final ClusterNode node;
-    private final ExtensionHost host;
     private final Backend backend;
     private final Identity identity;
+    private final Health health;
+    private final ClientUrls urls;
 
-    /** The last known client URL of each member, by ID; empty for one that does not serve etcd clients. */
-    private final Map<String, String> urls = new ConcurrentHashMap<>();
-
-    // Guarded by this.
-    private CompletableFuture<?> refresh = CompletableFuture.completedFuture(true);
-    private long refreshedNanos = System.nanoTime() - REFRESH_NANOS;
-
-    AdminService(ClusterNode node, Backend backend, Identity identity) {
+    AdminService(ClusterNode node, Backend backend, Identity identity, Health health, ClientUrls urls) {
         this.node = node;
-        this.host = node.control().extension();
+        this.health = health;
+        this.urls = urls;
         this.backend = backend;
         this.identity = identity;
     }
@@ -66,7 +54,7 @@ final class AdminService {
         methods.unary(
                 ClusterGrpc.getMemberListMethod(),
                 (request, call) -> (request.getLinearizable() ? backend.awaitReadable(true) : backend.awaitCaughtUp())
-                        .thenCompose(current -> refreshUrls())
+                        .thenCompose(current -> urls.refresh())
                         .thenApplyAsync(refreshed -> members(), backend.scans()));
         methods.unary(
                 MaintenanceGrpc.getStatusMethod(),
@@ -101,28 +89,18 @@ final class AdminService {
         return KeySpace.header(backend.revision());
     }
 
-    /** Queries the members for their URLs. Callers share a recent query, because it may wait for unreachable nodes. */
-    private synchronized CompletableFuture<?> refreshUrls() {
-        if (refresh.isDone() && System.nanoTime() - refreshedNanos >= REFRESH_NANOS) {
-            refreshedNanos = System.nanoTime();
-            refresh = CompletableFuture.runAsync(
-                    () -> host.statuses().forEach((id, status) -> urls.put(id, status.getEtcdUrl())), backend.scans());
-        }
-        return refresh.copy().completeOnTimeout(null, 1, TimeUnit.SECONDS);
-    }
-
     private MemberListResponse members() {
         NodeStatus self = node.status();
         GroupStatus group = self.getGroups(0);
         MemberListResponse.Builder response = MemberListResponse.newBuilder().setHeader(header());
+        String scheme = URI.create(self.getEtcdUrl()).getScheme();
         for (kvstore.cluster.v1.Member member : group.getMembersList()) {
-            String url =
-                    member.getId().equals(self.getNode()) ? self.getEtcdUrl() : urls.getOrDefault(member.getId(), "");
+            boolean isSelf = member.getId().equals(self.getNode());
             response.addMembers(Member.newBuilder()
                     .setID(Identity.idOf(member.getId()))
                     .setName(NodeName.of(member.getId()))
-                    .addPeerURLs(URI.create(self.getEtcdUrl()).getScheme() + "://" + member.getLogAddress())
-                    .addAllClientURLs(url.isEmpty() ? List.of() : List.of(url))
+                    .addPeerURLs(scheme + "://" + member.getLogAddress())
+                    .addAllClientURLs(isSelf ? List.of(self.getEtcdUrl()) : urls.of(member, scheme))
                     .setIsLearner(group.getSparesList().contains(member.getId())));
         }
         return response.build();
@@ -153,13 +131,7 @@ final class AdminService {
 
     /** Alarms reflect the node's current state, so they cannot be raised or cleared by hand. */
     private AlarmResponse alarm(AlarmRequest request) {
-        List<AlarmType> active = new ArrayList<>();
-        if (host.isDiskFull()) {
-            active.add(AlarmType.NOSPACE);
-        }
-        if (node.control().groups().stream().anyMatch(NodeControl.Group::differs)) {
-            active.add(AlarmType.CORRUPT);
-        }
+        List<AlarmType> active = new ArrayList<>(health.alarms());
         active.removeIf(type -> request.getAlarm() != AlarmType.NONE && type != request.getAlarm());
         boolean isClearAlready = request.getAction() == AlarmRequest.AlarmAction.DEACTIVATE && active.isEmpty();
         if (request.getAction() != AlarmRequest.AlarmAction.GET && !isClearAlready) {

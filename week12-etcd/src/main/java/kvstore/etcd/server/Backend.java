@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import kvstore.cluster.requests.ExtensionHost;
 import kvstore.etcd.mvcc.Budget;
@@ -47,11 +48,17 @@ final class Backend implements Replica, Closeable {
     /** With the default failover timeout this gives etcd's request timeout of 7 seconds. */
     private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(4);
 
+    private static final long RECHECK_LEADER_MILLIS = 500;
+
     private final ExtensionHost host;
     private final BooleanSupplier hasCaughtUp;
+    private final long failoverNanos;
     private final Retries retries;
     private final ServedRevision revision;
     private final CountCache counts = new CountCache();
+
+    /** When a write through this node was last acknowledged. */
+    private volatile long acknowledgedNanos = System.nanoTime();
 
     /** Separate pools, so that long scans do not delay gets. */
     private final ExecutorService gets = Workers.few("kv-etcd-get");
@@ -62,6 +69,7 @@ final class Backend implements Replica, Closeable {
     Backend(ExtensionHost host, BooleanSupplier hasCaughtUp) {
         this.host = host;
         this.hasCaughtUp = hasCaughtUp;
+        this.failoverNanos = host.timing().failoverTimeout().toNanos();
         this.retries = new Retries(
                 host.timing().failoverTimeout().plus(COMMIT_TIMEOUT),
                 () -> host.leader().isPresent());
@@ -97,7 +105,18 @@ final class Backend implements Replica, Closeable {
         if (revision() == 0) { // either the API is disabled, or this node has not replayed its log yet
             return retries.read(host::readBarrier).thenRun(this::requireEnabled);
         }
-        return retries.read(linearizable || !hasCaughtUp.getAsBoolean() ? host::readBarrier : host::ownWrites);
+        return retries.read(linearizable || !hasCaughtUp.getAsBoolean() ? host::readBarrier : this::ownWrites);
+    }
+
+    /**
+     * A follower acknowledges a write before it applies it, and cannot apply it without a leader. Once a failover is
+     * overdue, serializable reads get the older state instead of an error.
+     */
+    private CompletableFuture<Void> ownWrites() {
+        boolean isOverdue = System.nanoTime() - acknowledgedNanos > failoverNanos;
+        return isOverdue && host.leader().isEmpty()
+                ? CompletableFuture.completedFuture(null)
+                : host.ownWrites().orTimeout(RECHECK_LEADER_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Completes when this replica, which starts from its last flush, is at least as recent as before the restart. */
@@ -191,7 +210,10 @@ final class Backend implements Replica, Closeable {
                 || command.hasGrant()
                 || (command.hasTxn() && RequestValidator.anyOperation(command.getTxn(), RequestOp::hasRequestPut));
         Retries.Attempt<R> attempt =
-                isAbandoned -> host.propose(bytes, addsData, isAbandoned).thenApply(result -> parse(result, response));
+                isAbandoned -> host.propose(bytes, addsData, isAbandoned).thenApply(result -> {
+                    acknowledgedNanos = System.nanoTime();
+                    return parse(result, response);
+                });
         return revision() == 0
                 ? awaitReadable(true).thenCompose(enabled -> retries.write(attempt, isCanceled))
                 : retries.write(attempt, isCanceled);

@@ -65,7 +65,9 @@ public final class EtcdServer implements Closeable {
         new WatchService(backend, hub).addTo(dispatcher);
         new LeaseService(backend).addTo(dispatcher);
         new CoordinationService(backend, hub).addTo(dispatcher);
-        new AdminService(clusterNode, backend, identity).addTo(dispatcher);
+        Health health = new Health(node);
+        ClientUrls urls = new ClientUrls(host, backend.scans());
+        new AdminService(clusterNode, backend, identity, health, urls).addTo(dispatcher);
         host.whenAdvanced(hub::advanced);
 
         Encryption encryption = supervision.protection().encryption();
@@ -78,11 +80,12 @@ public final class EtcdServer implements Closeable {
                         dispatcher,
                         MAX_MESSAGE_BYTES,
                         Dispatcher.OPEN_METHODS,
-                        connection -> JsonGateway.serve(connection, dispatcher, memory, node::notReady)));
+                        connection -> JsonGateway.serve(connection, dispatcher, memory, health)));
         this.url = (encryption.certificates().isPresent() ? "https://" : "http://")
                 + new Address(Address.parse(clusterNode.address()).host(), port.port());
         node.servesEtcdAt(url);
         node.counts("etcd", port::connections);
+        housekeeping.repeat("cannot query the etcd URLs of the other nodes", urls::discover);
         housekeeping.repeat("cannot compact the history of the etcd API", this::compactOldHistory);
     }
 

@@ -25,8 +25,6 @@ import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateHandler;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.etcd.mvcc.EtcdError;
@@ -46,7 +44,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves one HTTP/1.1 connection of the JSON gateway: {@code /version}, {@code /health}, and a POST path for each gRPC
+ * Serves one HTTP/1.1 connection of the JSON gateway: {@code /version}, the probes, and a POST path for each gRPC
  * method. Requests are served one at a time.
  *
  * <p><b>Threads.</b> Confined to the connection's network thread.
@@ -89,7 +87,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
 
     private final Channel connection;
     private final Dispatcher dispatcher;
-    private final Supplier<Optional<String>> notReady;
+    private final Health health;
     private final CallMemory.Reservation bodyMemory;
 
     private @Nullable HttpCall<?, ?> call;
@@ -100,16 +98,15 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     private int maxBodyBytes;
 
     private JsonGateway(
-            Channel connection, Dispatcher dispatcher, CallMemory memory, Supplier<Optional<String>> notReady) {
+            Channel connection, Dispatcher dispatcher, CallMemory memory, Health health) {
         this.connection = connection;
         this.dispatcher = dispatcher;
-        this.notReady = notReady;
+        this.health = health;
         this.bodyMemory = memory.open(() -> connection.close());
     }
 
-    /** @param notReady returns why the node is unhealthy, if it is */
     static void serve(
-            Channel connection, Dispatcher dispatcher, CallMemory memory, Supplier<Optional<String>> notReady) {
+            Channel connection, Dispatcher dispatcher, CallMemory memory, Health health) {
         connection
                 .pipeline()
                 .addLast(
@@ -117,7 +114,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
                         new HttpServerCodec(),
                         new HttpServerKeepAliveHandler(),
                         new HttpServerExpectContinueHandler(),
-                        new JsonGateway(connection, dispatcher, memory, notReady));
+                        new JsonGateway(connection, dispatcher, memory, health));
     }
 
     @Override
@@ -147,13 +144,8 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
             // Otherwise any web page could write to a cluster on the machine of its visitor.
             reject(Status.PERMISSION_DENIED.withDescription("requests from web pages are not accepted"));
-        } else if (path.equals("/version") || path.equals("/health")) {
-            connection.writeAndFlush(path.equals("/version") ? version() : health());
         } else if (method == null) {
-            connection.writeAndFlush(HttpCall.error(
-                    api.matches()
-                            ? UnsupportedMethods.status(path)
-                            : Status.NOT_FOUND.withDescription("this port serves /version, /health and POST /v3/…")));
+            connection.writeAndFlush(api.matches() ? HttpCall.error(UnsupportedMethods.status(path)) : page(path, request.uri()));
         } else if (!request.method().equals(HttpMethod.POST)) {
             connection.writeAndFlush(HttpCall.error(Status.INVALID_ARGUMENT.withDescription("this path needs POST")));
         } else {
@@ -216,12 +208,11 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         return HttpCall.response(HttpResponseStatus.OK, HttpCall.bytes(version.toString()));
     }
 
-    /** Gives no details, because the caller is not authenticated. */
-    private FullHttpResponse health() {
-        boolean isHealthy = notReady.get().isEmpty();
-        return HttpCall.response(
-                isHealthy ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE,
-                HttpCall.bytes("{\"health\":\"" + isHealthy + "\"}"));
+    private FullHttpResponse page(String path, String uri) {
+        FullHttpResponse page = path.equals("/version") ? version() : health.probe(uri);
+        return page != null
+                ? page
+                : HttpCall.error(Status.NOT_FOUND.withDescription("this port serves /version, /health, /livez, /readyz and POST /v3/…"));
     }
 
     @Override

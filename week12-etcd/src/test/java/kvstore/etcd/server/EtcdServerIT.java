@@ -12,6 +12,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Message;
+import io.grpc.health.v1.HealthCheckRequest;
+import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
+import io.grpc.health.v1.HealthGrpc;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -192,6 +195,12 @@ class EtcdServerIT {
                 .flatExtracting(Member::getClientURLsList)
                 .contains(url);
         assertThat(status.getHeader().getMemberId()).isEqualTo(status.getLeader());
+    }
+
+    @Test
+    void grpcHealthServiceReportsServing() {
+        assertThat(HealthGrpc.newBlockingStub(follower.channel()).check(HealthCheckRequest.getDefaultInstance()).getStatus())
+                .isEqualTo(ServingStatus.SERVING);
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.grpc.ServerTransportFilter;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
+import io.grpc.protobuf.services.HealthStatusManager;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -26,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A port that serves both gRPC and HTTP/1.1, with the same TLS as the other ports. Calls and requests are handled on
- * the connection's network thread. The handlers authorize them, using {@link #caller}.
+ * the connection's network thread. The handlers authorize them, using {@link #caller}. gRPC's health service needs no
+ * credentials.
  */
 public final class GrpcHttpPort implements Closeable {
     /** The attribute of a gRPC call that holds its connection. */
@@ -46,6 +48,7 @@ public final class GrpcHttpPort implements Closeable {
     private final Consumer<Channel> http;
     private final EventLoopGroup loops;
     private final Server server;
+    private final HealthStatusManager health = new HealthStatusManager();
 
     /** Connections by their two addresses, which are all that gRPC exposes of them. */
     private final Map<List<@Nullable SocketAddress>, Channel> connections = new ConcurrentHashMap<>();
@@ -85,6 +88,8 @@ public final class GrpcHttpPort implements Closeable {
                 .maxInboundMessageSize(protocol.maxMessageBytes)
                 .maxConcurrentCallsPerConnection(Listeners.MAX_CALLS)
                 .addTransportFilter(new ConnectionFilter())
+                .addService(health.getHealthService())
+                .addStreamTracerFactory(new UnauthenticatedCallLimits(call -> call.get(CONNECTION)))
                 .fallbackHandlerRegistry(protocol.grpc)
                 .directExecutor();
         for (String methods : protocol.openMethods) {
@@ -142,6 +147,9 @@ public final class GrpcHttpPort implements Closeable {
     /** Stops accepting calls, allows a moment for those in flight, and closes all connections. */
     @Override
     public void close() {
+        if (!server.isShutdown()) {
+            health.enterTerminalState(); // logs a warning if it is repeated
+        }
         server.shutdown();
         if (!Workers.awaitEnd(server::awaitTermination, SECONDS_TO_DRAIN)) {
             server.shutdownNow();

@@ -162,6 +162,10 @@ public final class ExtensionHost {
         return member.leader();
     }
 
+    public List<Member> members() {
+        return member.members();
+    }
+
     public long term() {
         return member.term();
     }

@@ -15,8 +15,14 @@ public final class FollowerDisks implements AutoCloseable {
 
     /** Delays the acknowledgement of all further log entries. */
     public void slowDown(Duration latency) {
+        slowDown("", latency);
+    }
+
+    /** Like {@link #slowDown(Duration)}, for the followers whose ID has a prefix. */
+    public void slowDown(String idPrefix, Duration latency) {
         CodeInjectionForTesting.put(BEFORE_APPEND, (local, remote, more) -> {
-            if (((AppendEntriesRequestProto) more[1]).getEntriesCount() == 0) {
+            if (((AppendEntriesRequestProto) more[1]).getEntriesCount() == 0
+                    || !local.toString().startsWith(idPrefix)) {
                 return false;
             }
             hasDelayed = true;

@@ -1,0 +1,94 @@
+package kvstore.etcd.server;
+
+import com.google.gson.JsonObject;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import kvstore.cluster.node.NodeControl;
+import kvstore.etcd.v3.AlarmType;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * etcd's alarms and HTTP probes. The probes need no login, so they name a failed check but give no details.
+ *
+ * <p>Thread-safe; no method blocks.
+ */
+final class Health {
+    private final NodeControl node;
+
+    Health(NodeControl node) {
+        this.node = node;
+    }
+
+    List<AlarmType> alarms() {
+        List<AlarmType> active = new ArrayList<>();
+        if (node.extension().isDiskFull()) {
+            active.add(AlarmType.NOSPACE);
+        }
+        if (node.groups().stream().anyMatch(NodeControl.Group::differs)) {
+            active.add(AlarmType.CORRUPT);
+        }
+        return active;
+    }
+
+    /** Returns the response of a probe, or {@code null} if the URI is not one. */
+    @Nullable
+    FullHttpResponse probe(String uri) {
+        String[] parts = uri.split("\\?", 2);
+        List<String> options = parts.length == 1 ? List.of() : List.of(parts[1].split("&", -1));
+        return switch (parts[0]) {
+            case "/health" -> health(options);
+            case "/livez" -> text(List.of()); // a restart restores neither a quorum nor free space
+            case "/readyz" -> readiness(options);
+            default -> null;
+        };
+    }
+
+    private FullHttpResponse health(List<String> options) {
+        Optional<String> reason = alarms().stream()
+                .filter(alarm -> !options.contains("exclude=" + alarm))
+                .map(alarm -> "ALARM " + alarm)
+                .findFirst();
+        if (reason.isEmpty()
+                && !options.contains("serializable=true")
+                && node.notReady().isPresent()) {
+            reason = Optional.of(node.extension().leader().isEmpty() ? "RAFT NO LEADER" : "NOT CAUGHT UP");
+        }
+        JsonObject json = new JsonObject();
+        json.addProperty("health", String.valueOf(reason.isEmpty()));
+        reason.ifPresent(text -> json.addProperty("reason", text));
+        return response(reason.isEmpty(), json.toString());
+    }
+
+    /** Full disks leave a node ready, because clients must reach it to delete keys. */
+    private FullHttpResponse readiness(List<String> options) {
+        Map<String, Boolean> passes = Map.of(
+                "data_corruption",
+                !alarms().contains(AlarmType.CORRUPT),
+                "serializable_read",
+                node.knowsSettings() && node.extension().revision() > 0,
+                "linearizable_read",
+                node.notReady().isEmpty());
+        return text(passes.entrySet().stream()
+                .filter(check -> !check.getValue() && !options.contains("exclude=" + check.getKey()))
+                .map(check -> "[-]" + check.getKey() + " failed\n")
+                .sorted()
+                .toList());
+    }
+
+    private static FullHttpResponse text(List<String> failures) {
+        FullHttpResponse response =
+                response(failures.isEmpty(), failures.isEmpty() ? "ok\n" : String.join("", failures));
+        response.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
+        return response;
+    }
+
+    private static FullHttpResponse response(boolean passes, String body) {
+        return HttpCall.response(
+                passes ? HttpResponseStatus.OK : HttpResponseStatus.SERVICE_UNAVAILABLE, HttpCall.bytes(body));
+    }
+}

@@ -1,0 +1,113 @@
+package kvstore.etcd.server;
+
+import static kvstore.etcd.testing.Requests.describe;
+import static kvstore.etcd.testing.Requests.get;
+import static kvstore.etcd.testing.Requests.put;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
+import java.time.Duration;
+import kvstore.cluster.node.TestCluster;
+import kvstore.cluster.ratis.FollowerDisks;
+import kvstore.etcd.testing.EtcdCluster;
+import kvstore.etcd.v3.Member;
+import kvstore.etcd.v3.MemberListRequest;
+import kvstore.etcd.v3.MemberListResponse;
+import kvstore.net.link.Encryption;
+import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What probes and health checks report about a cluster that is not healthy. */
+@LongTest
+class HealthIT {
+    private static final HttpClient HTTP =
+            HttpClient.newBuilder().proxy(HttpClient.Builder.NO_PROXY).build();
+
+    @TempDir
+    Path directory;
+
+    private EtcdCluster start(int size) throws Exception {
+        return new EtcdCluster(directory, Encryption.NONE, TestCluster.FAST).create(size);
+    }
+
+    private static String probe(EtcdCluster.Running node, String path) throws Exception {
+        HttpResponse<String> response = HTTP.send(
+                HttpRequest.newBuilder(URI.create(node.server().url() + path)).build(), BodyHandlers.ofString());
+        return response.statusCode() + " " + response.body().strip();
+    }
+
+    @Test
+    void deadMemberIsListedWithAUrlByANodeThatNeverReachedIt() throws Exception {
+        try (EtcdCluster cluster = start(3)) {
+            cluster.stop("n3");
+            cluster.flush(cluster.node("n1"));
+
+            MemberListResponse members =
+                    (MemberListResponse) cluster.node("n1").client().call(MemberListRequest.newBuilder());
+
+            assertThat(members.getMembersList())
+                    .filteredOn(member -> member.getName().equals("n3"))
+                    .flatExtracting(Member::getClientURLsList)
+                    .containsExactly("http://127.0.0.1:0");
+        }
+    }
+
+    @Test
+    void fullDisksFailTheHealthCheckUnlessTheAlarmIsExcluded() throws Exception {
+        try (EtcdCluster cluster = start(1).enable()) {
+            EtcdCluster.Running node = cluster.leader();
+
+            cluster.fillDisks();
+            Eventually.isTrue(node.node().control().extension()::isDiskFull);
+
+            assertThat(probe(node, "/health")).startsWith("503").contains("ALARM NOSPACE");
+            assertThat(probe(node, "/health?exclude=NOSPACE")).isEqualTo("200 {\"health\":\"true\"}");
+            assertThat(probe(node, "/readyz")).isEqualTo("200 ok");
+        }
+    }
+
+    @Test
+    void nodeIsNotReadyWhileTheApiIsDisabled() throws Exception {
+        try (EtcdCluster cluster = start(1)) {
+            assertThat(probe(cluster.leader(), "/readyz")).isEqualTo("503 [-]serializable_read failed");
+        }
+    }
+
+    @Test
+    void nodeWithoutAQuorumIsAliveButNotReady() throws Exception {
+        try (EtcdCluster cluster = start(3).enable()) {
+            EtcdCluster.Running node = cluster.follower();
+
+            cluster.isolate(node, true);
+            Eventually.isTrue(() -> probe(node, "/health").startsWith("503"));
+
+            assertThat(probe(node, "/readyz")).isEqualTo("503 [-]linearizable_read failed");
+            assertThat(probe(node, "/readyz?exclude=linearizable_read")).isEqualTo("200 ok");
+            assertThat(probe(node, "/livez")).isEqualTo("200 ok");
+            assertThat(probe(node, "/health?serializable=true&exclude=NOSPACE")).startsWith("200");
+        }
+    }
+
+    @Test
+    void followerThatLostItsQuorumBeforeApplyingAWriteServesSerializableReads() throws Exception {
+        try (EtcdCluster cluster = start(3).enable();
+                FollowerDisks disks = new FollowerDisks()) {
+            EtcdCluster.Running node = cluster.follower();
+            node.client().call(put("key", "applied"), get("key"));
+            disks.slowDown(node.node().status().getNode(), Duration.ofMinutes(1));
+            node.client().call(put("key", "acknowledged"));
+
+            cluster.isolate(node, true);
+
+            assertThat(describe(node.client().range(get("key").setSerializable(true))))
+                    .containsExactly("key=applied");
+        }
+    }
+}
