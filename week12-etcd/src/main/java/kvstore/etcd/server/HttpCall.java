@@ -1,14 +1,6 @@
 package kvstore.etcd.server;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonPrimitive;
-import com.google.gson.JsonStreamParser;
-import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.grpc.Attributes;
@@ -25,6 +17,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultHttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.FullHttpResponse;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpContent;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpHeaderNames;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponse;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
@@ -35,46 +28,50 @@ import java.io.IOException;
 import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.io.Writer;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.net.link.GrpcHttpPort;
 
 /**
  * Presents one HTTP request as a gRPC call, so that the JSON gateway shares every service with gRPC. The body is one
- * JSON object per request message. A streaming response is chunked, with one line {@code {"result":…}} per message.
+ * JSON object per request message. A streaming response has one line {@code {"result":…}} per message.
  *
  * <p><b>Threads.</b> Confined to the connection's network thread.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a write fails only if the client is gone
 final class HttpCall<Q, R> extends ServerCall<Q, R> {
-    private static final JsonFormat.Parser PARSER = JsonFormat.parser().ignoringUnknownFields();
     private static final JsonFormat.Printer PRINTER =
             JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
 
-    /** Bounds the memory of the parsed body, in which a value takes fifty times the space of its shortest text. */
-    private static final int MAX_JSON_VALUES = 100_000;
-
-    private static final int CJSON_DIGITS = 14;
-
     private final Channel connection;
     private final MethodDescriptor<Q, R> method;
+    private final RequestBody body;
+    private final boolean supportsChunks;
+    private final Dispatcher dispatcher;
     private final Runnable onFinished;
     private final Queue<Q> requests = new ArrayDeque<>();
     private Listener<Q> listener = new Listener<>() {};
 
     private int requested;
-    private boolean needsHalfClose;
+    private boolean isHalfClosed;
     private boolean hasSentHead;
     private boolean isClosed;
 
     /** @param onFinished runs when the response is complete, and the connection is free for the next request */
-    HttpCall(Channel connection, MethodDescriptor<Q, R> method, Runnable onFinished) {
+    HttpCall(
+            Channel connection,
+            MethodDescriptor<Q, R> method,
+            RequestBody body,
+            boolean supportsChunks,
+            Dispatcher dispatcher,
+            Runnable onFinished) {
         this.connection = connection;
         this.method = method;
+        this.body = body;
+        this.supportsChunks = supportsChunks;
+        this.dispatcher = dispatcher;
         this.onFinished = onFinished;
     }
 
@@ -82,64 +79,18 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
         listener = service.startCall(this, headers);
     }
 
-    /** Parses the complete body, and delivers its messages as the service requests them. */
-    void onBody(String body) {
-        if (body.chars().filter(c -> c == ',' || c == '{' || c == '[').count() > MAX_JSON_VALUES) {
-            throw EtcdError.TOO_LARGE.exception();
-        }
+    /** Receives a part of the body. Its messages are delivered as the service requests them. */
+    void onContent(HttpContent content) {
         try {
-            JsonStreamParser values = new JsonStreamParser(body.isBlank() ? "{}" : body);
-            while (values.hasNext()) {
-                requests.add(parse(values.next()));
-            }
-        } catch (JsonParseException | InvalidProtocolBufferException e) {
-            throw new EtcdException(
-                    Status.Code.INVALID_ARGUMENT,
-                    "the body must be a JSON object with Base64 keys and values, such as {\"key\":\"Zm9v\"}");
+            body.append(content.content(), content instanceof LastHttpContent);
+        } catch (EtcdException e) {
+            close(dispatcher.report(e), new Metadata());
         }
-        needsHalfClose = true;
         deliver();
     }
 
-    @SuppressWarnings("unchecked") // the prototype has the request's type
-    private Q parse(JsonElement json) throws InvalidProtocolBufferException {
-        Object prototype =
-                ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype();
-        Message.Builder request = ((Message) prototype).newBuilderForType();
-        PARSER.merge(json.toString(), request);
-        rejectRoundedRevisions(json, request.getDescriptorForType());
-        return (Q) request.build();
-    }
-
-    /** Lua's cjson prints 14 digits, and a restored cluster's revisions have 16. A watch would silently skip events. */
-    private static void rejectRoundedRevisions(JsonElement json, Descriptor type) {
-        if (json instanceof JsonArray messages) {
-            messages.forEach(message -> rejectRoundedRevisions(message, type));
-        } else if (json instanceof JsonObject message) {
-            for (FieldDescriptor field : type.getFields()) {
-                JsonElement value = message.get(message.has(field.getName()) ? field.getName() : field.getJsonName());
-                if (value != null && field.getType() == FieldDescriptor.Type.MESSAGE) {
-                    rejectRoundedRevisions(value, field.getMessageType());
-                } else if (value instanceof JsonPrimitive number && isRevision(field) && isRounded(number)) {
-                    throw new EtcdException(
-                            Status.Code.INVALID_ARGUMENT,
-                            "the revision has been rounded; send all its digits, as a string: " + field.getName() + "="
-                                    + number);
-                }
-            }
-        }
-    }
-
-    private static boolean isRevision(FieldDescriptor field) {
-        return field.getName().endsWith("revision") || field.getName().equals("rev");
-    }
-
-    /** Returns whether a number is too long for cjson, and has an exponent in place of its last digits. */
-    private static boolean isRounded(JsonPrimitive json) {
-        BigDecimal number = json.getAsBigDecimal();
-        return number.scale() < 0
-                && number.precision() <= CJSON_DIGITS
-                && number.precision() - number.scale() > CJSON_DIGITS;
+    boolean awaitsClient() {
+        return body.awaitsClient();
     }
 
     @Override
@@ -149,14 +100,30 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
     }
 
     private void deliver() {
-        while (!isClosed && requested > 0 && !requests.isEmpty()) {
+        while (!isClosed && requested > 0 && hasRequest()) {
             requested--;
             listener.onMessage(requests.remove());
         }
-        if (!isClosed && needsHalfClose && requests.isEmpty()) {
-            needsHalfClose = false;
+        if (!isClosed && !isHalfClosed && requests.isEmpty() && body.isExhausted()) {
+            isHalfClosed = true;
             listener.onHalfClose();
         }
+    }
+
+    /** Parses the next request if necessary, and fails the call if that is malformed. */
+    @SuppressWarnings("unchecked") // the prototype has the request's type
+    private boolean hasRequest() {
+        String text = requests.isEmpty() ? body.poll() : null;
+        if (text != null) {
+            Object prototype =
+                    ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller()).getMessagePrototype();
+            try {
+                JsonRequests.parse(text, (Message) prototype).forEach(request -> requests.add((Q) request));
+            } catch (RuntimeException e) {
+                close(dispatcher.report(e), new Metadata());
+            }
+        }
+        return !requests.isEmpty();
     }
 
     /** Does nothing: the head is sent with the first message, so that an early error still gets its HTTP status. */
@@ -165,6 +132,9 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
 
     @Override
     public void sendMessage(R message) {
+        if (isClosed) {
+            return; // a malformed request has ended the stream, and the service has not been notified yet
+        }
         boolean isStream = !method.getType().serverSendsOneMessage();
         ByteBuf json = connection.alloc().buffer();
         try (Writer text = new OutputStreamWriter(new ByteBufOutputStream(json), StandardCharsets.UTF_8)) {
@@ -180,7 +150,7 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
         } else {
             if (!hasSentHead) {
                 HttpResponse head = withType(new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK));
-                HttpUtil.setTransferEncodingChunked(head, true);
+                HttpUtil.setTransferEncodingChunked(head, supportsChunks);
                 connection.write(head);
             }
             connection.writeAndFlush(new DefaultHttpContent(json));

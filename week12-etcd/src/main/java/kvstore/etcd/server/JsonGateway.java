@@ -19,16 +19,12 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerCodec;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerExpectContinueHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpServerKeepAliveHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
-import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
+import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateEvent;
 import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateHandler;
-import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kvstore.etcd.mvcc.EtcdError;
-import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.EtcdLimits;
 import kvstore.etcd.v3.AuthGrpc;
 import kvstore.etcd.v3.ClusterGrpc;
@@ -44,7 +40,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves one HTTP/1.1 connection of the JSON gateway: {@code /version}, the probes, and a POST path for each gRPC
+ * Serves one HTTP/1 connection of the JSON gateway: {@code /version}, the probes, and a POST path for each gRPC
  * method. Requests are served one at a time.
  *
  * <p><b>Threads.</b> Confined to the connection's network thread.
@@ -92,11 +88,6 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
 
     private @Nullable HttpCall<?, ?> call;
 
-    /** The body received so far; {@code null} if it is complete, or is being discarded. */
-    private @Nullable ByteArrayOutputStream body;
-
-    private int maxBodyBytes;
-
     private JsonGateway(
             Channel connection, Dispatcher dispatcher, CallMemory memory, Health health) {
         this.connection = connection;
@@ -112,9 +103,24 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
                 .addLast(
                         new IdleStateHandler(0, 0, IDLE_SECONDS),
                         new HttpServerCodec(),
-                        new HttpServerKeepAliveHandler(),
+                        new KeepAlive(),
                         new HttpServerExpectContinueHandler(),
                         new JsonGateway(connection, dispatcher, memory, health));
+    }
+
+    /** Closes an HTTP/1.0 connection after its response, which is the only way to end a stream without chunks. */
+    private static final class KeepAlive extends HttpServerKeepAliveHandler {
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object message) throws Exception {
+            if (message instanceof HttpRequest request && isHttp10(request)) {
+                HttpUtil.setKeepAlive(request, false);
+            }
+            super.channelRead(context, message);
+        }
+    }
+
+    private static boolean isHttp10(HttpRequest request) {
+        return request.protocolVersion().equals(HttpVersion.HTTP_1_0);
     }
 
     @Override
@@ -126,8 +132,8 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
             reject(Status.INVALID_ARGUMENT.withDescription("this port serves etcd's API over gRPC and HTTP/1.1"));
         } else if (message instanceof HttpRequest request) {
             start(request);
-        } else if (message instanceof HttpContent content) {
-            receive(content);
+        } else if (message instanceof HttpContent content && call != null) {
+            call.onContent(content);
         }
     }
 
@@ -149,9 +155,6 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         } else if (!request.method().equals(HttpMethod.POST)) {
             connection.writeAndFlush(HttpCall.error(Status.INVALID_ARGUMENT.withDescription("this path needs POST")));
         } else {
-            boolean isOpen = Dispatcher.isOpen(method.getFullMethodName());
-            maxBodyBytes = isOpen ? GrpcHttpPort.MAX_OPEN_REQUEST_BYTES : MAX_BODY_BYTES;
-            body = new ByteArrayOutputStream();
             start(dispatcher.lookupMethod(method.getFullMethodName(), null), request);
         }
     }
@@ -165,40 +168,17 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         if ("true".equals(request.headers().get("grpc-metadata-hasleader"))) {
             headers.put(Dispatcher.REQUIRE_LEADER, "true");
         }
-        HttpCall<Q, R> started = new HttpCall<>(connection, method.getMethodDescriptor(), this::finished);
+        MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
+        int maxBytes = Dispatcher.isOpen(descriptor.getFullMethodName()) ? GrpcHttpPort.MAX_OPEN_REQUEST_BYTES : MAX_BODY_BYTES;
+        RequestBody body = new RequestBody(!descriptor.getType().clientSendsOneMessage(), maxBytes, bodyMemory);
+        HttpCall<Q, R> started = new HttpCall<>(connection, descriptor, body, !isHttp10(request), dispatcher, this::finished);
         call = started;
         started.start(method.getServerCallHandler(), headers);
     }
 
     private void finished() {
         call = null;
-        body = null;
         bodyMemory.release();
-    }
-
-    private void receive(HttpContent content) {
-        HttpCall<?, ?> current = call;
-        ByteArrayOutputStream received = body;
-        if (current == null || received == null) {
-            return;
-        }
-        try {
-            byte[] bytes = new byte[content.content().readableBytes()];
-            content.content().readBytes(bytes);
-            if (received.size() + bytes.length > maxBodyBytes) {
-                throw EtcdError.TOO_LARGE.exception();
-            }
-            bodyMemory.hold(2L * bytes.length); // the buffer grows by doubling
-            bodyMemory.awaitClient();
-            received.writeBytes(bytes);
-            if (content instanceof LastHttpContent) {
-                body = null;
-                bodyMemory.release();
-                current.onBody(received.toString(StandardCharsets.UTF_8));
-            }
-        } catch (EtcdException e) {
-            current.close(dispatcher.report(e), new Metadata());
-        }
     }
 
     private static FullHttpResponse version() {
@@ -225,7 +205,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (event instanceof IdleStateEvent && (call == null || body != null)) {
+        if (event instanceof IdleStateEvent && (call == null || call.awaitsClient())) {
             connection.close();
         }
     }

@@ -15,6 +15,10 @@ import com.google.protobuf.Message;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
 import io.grpc.health.v1.HealthGrpc;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -199,7 +203,9 @@ class EtcdServerIT {
 
     @Test
     void grpcHealthServiceReportsServing() {
-        assertThat(HealthGrpc.newBlockingStub(follower.channel()).check(HealthCheckRequest.getDefaultInstance()).getStatus())
+        assertThat(HealthGrpc.newBlockingStub(follower.channel())
+                        .check(HealthCheckRequest.getDefaultInstance())
+                        .getStatus())
                 .isEqualTo(ServingStatus.SERVING);
     }
 
@@ -265,6 +271,40 @@ class EtcdServerIT {
                         unknown -> assertThat(unknown).doesNotContain("TTL"));
     }
 
+    private static Socket sendRaw(String request) throws IOException {
+        Socket socket = new Socket("127.0.0.1", URI.create(url).getPort());
+        socket.setSoTimeout(30_000);
+        socket.getOutputStream().write(request.getBytes(UTF_8));
+        return socket;
+    }
+
+    @Test
+    void gatewayServesStreamedRequestsBeforeTheBodyEnds() throws Exception {
+        follower.call(grant(51, 600));
+        try (Socket socket = sendRaw("POST /v3/lease/keepalive HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n")) {
+            Iterator<String> responses = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))
+                    .lines()
+                    .filter(line -> line.startsWith("{"))
+                    .iterator();
+            for (int i = 0; i < 3; i++) {
+                socket.getOutputStream().write("9\r\n{\"ID\":51}\r\n".getBytes(UTF_8));
+
+                assertThat(responses.next()).contains("\"TTL\":\"600\"");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"keepalive, close", "keepalive, keep-alive", "timetolive, keep-alive"})
+    void gatewaySendsPlainJsonToAnHttp10ClientAndCloses(String method, String connection) throws Exception {
+        try (Socket socket = sendRaw("POST /v3/lease/" + method + " HTTP/1.0\r\nConnection: " + connection
+                + "\r\nContent-Length: 9\r\n\r\n{\"ID\":52}")) {
+            assertThat(new String(socket.getInputStream().readAllBytes(), UTF_8).strip())
+                    .contains("\r\n\r\n{")
+                    .endsWith("}");
+        }
+    }
+
     @Test
     void gatewayRejectsRequestsFromWebPages() throws Exception {
         HttpRequest request = request("/v3/kv/put", "{\"key\":\"YQ==\"}")
@@ -294,7 +334,11 @@ class EtcdServerIT {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             /v3/kv/put                 | {}                          | 400 | etcdserver: key is not provided
-            /v3/kv/put                 | {"key": "not Base64!"}      | 400 | Base64 keys and values
+            /v3/kv/put                 | {"key": "not Base64!"}      | 400 | the field key must be Base64
+            /v3/lease/grant            | {"TTL": "30s"}              | 400 | the field TTL must be an integer
+            /v3/kv/txn                 | {"compare":[{"lease":"x"}]} | 400 | the field lease must be an integer
+            /v3/kv/txn                 | {"success": {}}             | 400 | the field success must be an array
+            /v3/watch                  | {"create_request": 1}       | 400 | the field create_request must be an object
             /v3/kv/put                 | [1,                         | 400 | must be a JSON object
             /v3/lease/revoke           | {"ID": 404}                 | 404 | requested lease not found
             /v3/auth/authenticate      | {"name": "a"}               | 400 | authentication is not enabled
