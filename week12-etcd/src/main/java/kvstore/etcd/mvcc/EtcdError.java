@@ -20,6 +20,8 @@ public enum EtcdError {
     NO_SPACE(Status.RESOURCE_EXHAUSTED, "mvcc: database space exceeded"),
     TOO_MANY_REQUESTS(Status.RESOURCE_EXHAUSTED, "too many requests"),
     NO_LEADER(Status.UNAVAILABLE, "no leader"),
+    NOT_LEADER(Status.FAILED_PRECONDITION, "not leader"),
+    BAD_TRANSFEREE(Status.FAILED_PRECONDITION, "bad leader transferee"),
     TIMEOUT(Status.UNAVAILABLE, "request timed out"),
     LEADER_FAILED(Status.UNAVAILABLE, "request timed out, possibly due to previous leader failure"),
     STOPPED(Status.UNAVAILABLE, "server stopped"),

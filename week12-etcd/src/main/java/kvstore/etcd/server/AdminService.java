@@ -1,13 +1,16 @@
 package kvstore.etcd.server;
 
 import io.grpc.Status;
+import java.io.IOException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.etcd.mvcc.EtcdError;
@@ -25,8 +28,11 @@ import kvstore.etcd.v3.DefragmentResponse;
 import kvstore.etcd.v3.MaintenanceGrpc;
 import kvstore.etcd.v3.Member;
 import kvstore.etcd.v3.MemberListResponse;
+import kvstore.etcd.v3.MoveLeaderResponse;
 import kvstore.etcd.v3.ResponseHeader;
 import kvstore.etcd.v3.StatusResponse;
+import kvstore.net.Audit;
+import kvstore.net.Caller;
 
 /** The supported methods of the {@code Cluster}, {@code Maintenance} and {@code Auth} services. */
 final class AdminService {
@@ -60,6 +66,11 @@ final class AdminService {
                 MaintenanceGrpc.getStatusMethod(),
                 (request, call) -> backend.awaitCaughtUp().thenApplyAsync(current -> status(), backend.scans()));
         methods.unary(MaintenanceGrpc.getAlarmMethod(), (request, call) -> whenCaughtUp(() -> alarm(request)));
+        methods.unary(MaintenanceGrpc.getMoveLeaderMethod(), (request, call) -> {
+            Permissions.require(call.permissions().rights().isAdmin());
+            return backend.awaitCaughtUp()
+                    .thenApplyAsync(current -> moveLeader(request.getTargetID(), call.caller()), backend.scans());
+        });
         // The LSM tree returns free space by itself, so there is nothing to do.
         methods.unary(
                 MaintenanceGrpc.getDefragmentMethod(),
@@ -127,6 +138,27 @@ final class AdminService {
             response.addErrors(group.getTrouble());
         }
         return response.build();
+    }
+
+    private MoveLeaderResponse moveLeader(long targetId, Caller caller) {
+        ExtensionHost host = node.control().extension();
+        if (!host.leads()) {
+            throw EtcdError.NOT_LEADER.exception();
+        }
+        String target = host.members().stream()
+                .map(kvstore.cluster.v1.Member::getId)
+                .filter(id -> Identity.idOf(id) == targetId)
+                .findFirst()
+                .orElseThrow(EtcdError.BAD_TRANSFEREE::exception);
+        String action = "MoveLeader " + NodeName.of(target);
+        try {
+            node.control().moveLeader(target);
+        } catch (IllegalArgumentException | IOException e) {
+            Audit.act(caller, action, "failed: " + e.getMessage());
+            throw e instanceof IOException ? new CompletionException(e) : EtcdError.BAD_TRANSFEREE.exception();
+        }
+        Audit.act(caller, action, "done");
+        return MoveLeaderResponse.newBuilder().setHeader(header()).build();
     }
 
     /** Alarms reflect the node's current state, so they cannot be raised or cleared by hand. */

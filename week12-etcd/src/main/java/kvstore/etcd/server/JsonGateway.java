@@ -78,6 +78,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
             Map.entry("maintenance/alarm", MaintenanceGrpc.getAlarmMethod()),
             Map.entry("maintenance/status", MaintenanceGrpc.getStatusMethod()),
             Map.entry("maintenance/defragment", MaintenanceGrpc.getDefragmentMethod()),
+            Map.entry("maintenance/transfer-leadership", MaintenanceGrpc.getMoveLeaderMethod()),
             Map.entry("auth/status", AuthGrpc.getAuthStatusMethod()),
             Map.entry("auth/authenticate", AuthGrpc.getAuthenticateMethod()));
 
@@ -88,16 +89,14 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
 
     private @Nullable HttpCall<?, ?> call;
 
-    private JsonGateway(
-            Channel connection, Dispatcher dispatcher, CallMemory memory, Health health) {
+    private JsonGateway(Channel connection, Dispatcher dispatcher, CallMemory memory, Health health) {
         this.connection = connection;
         this.dispatcher = dispatcher;
         this.health = health;
         this.bodyMemory = memory.open(() -> connection.close());
     }
 
-    static void serve(
-            Channel connection, Dispatcher dispatcher, CallMemory memory, Health health) {
+    static void serve(Channel connection, Dispatcher dispatcher, CallMemory memory, Health health) {
         connection
                 .pipeline()
                 .addLast(
@@ -151,7 +150,8 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
             // Otherwise any web page could write to a cluster on the machine of its visitor.
             reject(Status.PERMISSION_DENIED.withDescription("requests from web pages are not accepted"));
         } else if (method == null) {
-            connection.writeAndFlush(api.matches() ? HttpCall.error(UnsupportedMethods.status(path)) : page(path, request.uri()));
+            connection.writeAndFlush(
+                    api.matches() ? HttpCall.error(UnsupportedMethods.status(path)) : page(path, request.uri()));
         } else if (!request.method().equals(HttpMethod.POST)) {
             connection.writeAndFlush(HttpCall.error(Status.INVALID_ARGUMENT.withDescription("this path needs POST")));
         } else {
@@ -169,9 +169,12 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
             headers.put(Dispatcher.REQUIRE_LEADER, "true");
         }
         MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
-        int maxBytes = Dispatcher.isOpen(descriptor.getFullMethodName()) ? GrpcHttpPort.MAX_OPEN_REQUEST_BYTES : MAX_BODY_BYTES;
+        int maxBytes = Dispatcher.isOpen(descriptor.getFullMethodName())
+                ? GrpcHttpPort.MAX_OPEN_REQUEST_BYTES
+                : MAX_BODY_BYTES;
         RequestBody body = new RequestBody(!descriptor.getType().clientSendsOneMessage(), maxBytes, bodyMemory);
-        HttpCall<Q, R> started = new HttpCall<>(connection, descriptor, body, !isHttp10(request), dispatcher, this::finished);
+        HttpCall<Q, R> started =
+                new HttpCall<>(connection, descriptor, body, !isHttp10(request), dispatcher, this::finished);
         call = started;
         started.start(method.getServerCallHandler(), headers);
     }
@@ -192,7 +195,8 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         FullHttpResponse page = path.equals("/version") ? version() : health.probe(uri);
         return page != null
                 ? page
-                : HttpCall.error(Status.NOT_FOUND.withDescription("this port serves /version, /health, /livez, /readyz and POST /v3/…"));
+                : HttpCall.error(Status.NOT_FOUND.withDescription(
+                        "this port serves /version, /health, /livez, /readyz and POST /v3/…"));
     }
 
     @Override

@@ -23,8 +23,6 @@ final class UnsupportedMethods {
             Map.entry("memberpromote", "learners are promoted automatically; see 'kv cluster status'"),
             Map.entry("snapshot", "take a backup with 'kv backup'"),
             Map.entry("hash", "compare the replicas with 'kv cluster check'"),
-            Map.entry("moveleader", "transfer leadership with 'kv cluster move-leader'"),
-            Map.entry("transferleadership", "transfer leadership with 'kv cluster move-leader'"),
             Map.entry("downgrade", "check whether a release can read a node's data with 'kv node --check'"),
             Map.entry("rangestream", "use Range with a limit"));
 

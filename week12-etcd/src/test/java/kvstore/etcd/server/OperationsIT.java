@@ -39,6 +39,7 @@ import kvstore.etcd.testing.EtcdCluster;
 import kvstore.etcd.testing.WatchClient;
 import kvstore.etcd.v3.AlarmRequest;
 import kvstore.etcd.v3.AlarmResponse;
+import kvstore.etcd.v3.MoveLeaderRequest;
 import kvstore.etcd.v3.RangeResponse;
 import kvstore.io.RealDisk;
 import kvstore.net.link.Encryption;
@@ -211,6 +212,23 @@ class OperationsIT {
             cluster.isolate(cluster.follower(), true);
 
             assertThatThrownBy(() -> watches.await(id, 1)).hasMessageContaining("etcdserver: no leader");
+        }
+    }
+
+    @Test
+    void leaderTransfersLeadershipToTheRequestedMember() throws Exception {
+        try (EtcdCluster cluster = EtcdCluster.enabled(3, directory)) {
+            EtcdClient leader = cluster.leader().client();
+            EtcdCluster.Running next = cluster.follower();
+            MoveLeaderRequest.Builder request = MoveLeaderRequest.newBuilder()
+                    .setTargetID(next.client().range(all()).getHeader().getMemberId());
+            assertThatThrownBy(() -> next.client().call(request)).hasMessageEndingWith("not leader");
+            assertThatThrownBy(() -> leader.call(request.clone().setTargetID(1)))
+                    .hasMessageEndingWith("bad leader transferee");
+
+            leader.call(request);
+
+            assertThat(cluster.leader()).isEqualTo(next);
         }
     }
 

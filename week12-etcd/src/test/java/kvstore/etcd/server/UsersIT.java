@@ -34,6 +34,7 @@ import kvstore.etcd.v3.AuthenticateResponse;
 import kvstore.etcd.v3.Compare;
 import kvstore.etcd.v3.LeaseTimeToLiveRequest;
 import kvstore.etcd.v3.LockRequest;
+import kvstore.etcd.v3.MoveLeaderRequest;
 import kvstore.io.RealDisk;
 import kvstore.net.Login;
 import kvstore.net.link.BasicLogin;
@@ -106,6 +107,7 @@ class UsersIT {
             assertDenied(ann, all());
             assertDenied(ann, delete("ann/").setRangeEnd(KeySpan.ALL.end()));
             assertDenied(ann, compact(1));
+            assertDenied(ann, MoveLeaderRequest.newBuilder());
             assertDenied(ann, LockRequest.newBuilder().setName(bytes("shared")));
             assertDenied(ann, txn(put("ann/1", "x")).addFailure(op(txn(put("other", "x")))));
             assertDenied(ann, txn().addCompare(compare("other", Compare.CompareTarget.VALUE)));

@@ -106,7 +106,7 @@ public final class ClusterNode implements Closeable {
         leadership.warmUp();
         this.status = new StatusReport(
                 directory, disk, identity, groups, leadership, experiments, shared.room(), clones.start());
-        this.control = new NodeControl(groups, status, shared.room());
+        this.control = new NodeControl(groups, status, shared.room(), leadership);
         ClusterSettings settings = new ClusterSettings(first, identity, directory, disk);
         status.setJoining(joining);
         NodeRights rights = new NodeRights(first.neighbours()::mayHaveOlderNode);

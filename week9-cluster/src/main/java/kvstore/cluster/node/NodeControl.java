@@ -17,10 +17,12 @@ import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.peers.Neighbour;
+import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.placement.ShutdownLeadershipTransfer;
 import kvstore.cluster.ratis.NoMetrics;
 import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.state.GroupStore;
+import kvstore.cluster.v1.MoveLeaderRequest;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.Durations;
 
@@ -30,6 +32,7 @@ public final class NodeControl {
     private final HostedGroups groups;
     private final StatusReport status;
     private final DiskFullState room;
+    private final LeadershipTransfer leadership;
     private final ExtensionHost extension;
     private final Map<String, IntSupplier> servers = new ConcurrentHashMap<>();
 
@@ -41,10 +44,11 @@ public final class NodeControl {
      */
     public record Group(String id, long term, long behind, long waitingBytes, boolean differs, Durations commits) {}
 
-    NodeControl(HostedGroups groups, StatusReport status, DiskFullState room) {
+    NodeControl(HostedGroups groups, StatusReport status, DiskFullState room, LeadershipTransfer leadership) {
         this.groups = groups;
         this.status = status;
         this.room = room;
+        this.leadership = leadership;
         this.extension = groups.first().service().extensionHost();
     }
 
@@ -161,6 +165,16 @@ public final class NodeControl {
     /** Sets a callback that adds fields to each status report. */
     public void addToStatus(Consumer<NodeStatus.Builder> more) {
         status.add(more);
+    }
+
+    /**
+     * Transfers leadership to the node with an ID or a name. Blocks.
+     *
+     * @throws IllegalArgumentException if that node cannot lead now
+     */
+    public void moveLeader(String node) throws IOException {
+        var unused =
+                leadership.move(MoveLeaderRequest.newBuilder().setNode(node).build());
     }
 
     /** Transfers all leadership to other nodes before shutdown, so that clients do not wait for an election. */
