@@ -6,17 +6,23 @@ import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
 import kvstore.etcd.server.EtcdServer;
 import kvstore.net.Login;
+import kvstore.net.link.Encryption;
 import kvstore.production.node.Supervision;
 import kvstore.production.settings.SettingsClient;
 import org.jspecify.annotations.Nullable;
 
 /** The etcd server of {@code kv node}, if it has one. Thread-safe, because a shutdown hook may close it. */
 final class EtcdPort implements Closeable {
+    private final Encryption encryption;
     private @Nullable EtcdServer server;
+
+    EtcdPort(Encryption encryption) {
+        this.encryption = encryption;
+    }
 
     /** Starts the server and returns its URL. */
     synchronized String start(ClusterNode node, Supervision supervision, int port) throws IOException {
-        server = EtcdServer.start(node, supervision, port);
+        server = EtcdServer.start(node, supervision, port, encryption);
         return server.url();
     }
 

@@ -194,11 +194,12 @@ public final class NodeCommand extends Subcommand {
     @SuppressWarnings("try") // the shutdown hook is never referenced in the body
     private int run(Path directory, PersistentOption kept, Optional<String> certificates, Encryption encryption)
             throws IOException, InterruptedException {
+        Encryption etcdEncryption = ports.etcdEncryption(encryption);
         Future<?> overdue = Systemd.notifyReadyAfter(context, Duration.ofSeconds(Long.getLong(READY_AFTER, 60)));
         boolean isNewCluster = begin && !ClusterNode.isNode(directory, RealDisk.instance());
         try (Supervision supervision = new Supervision(encryption);
                 ClusterNode node = open(directory, options(), supervision);
-                EtcdPort etcd = new EtcdPort();
+                EtcdPort etcd = new EtcdPort(etcdEncryption);
                 ShutdownHook ignored = ShutdownHook.closes(
                         () -> end(node, etcd), context.environment().err())) {
             if (certificates.isPresent()) {

@@ -9,6 +9,8 @@ import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeOptions;
 import kvstore.cluster.v1.Member;
 import kvstore.io.Disk;
+import kvstore.net.link.Certificates;
+import kvstore.net.link.Encryption;
 import kvstore.production.node.Supervision;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -45,6 +47,14 @@ final class NodePortFlags {
     @Nullable
     Integer etcdPort;
 
+    @Option(
+            names = "--etcd-client-ca",
+            paramLabel = "FILE",
+            description = "On the etcd port, also accept client certificates of the CAs in this file. Their common name"
+                    + " is the user. Needed at each start.")
+    @Nullable
+    Path etcdClientCa;
+
     @Option(names = "--no-etcd", description = "Stop serving etcd clients. Their keys are kept.")
     boolean noEtcd;
 
@@ -57,6 +67,17 @@ final class NodePortFlags {
         ServeCommand.checkPort("--redis-port", redisPort == null ? 0 : redisPort);
         ServeCommand.checkPort("--etcd-port", etcdPort == null ? 0 : etcdPort);
         ServeCommand.checkPort("--http-port", httpPort == null ? 0 : httpPort);
+    }
+
+    /** Returns the encryption of the etcd port, given that of the node. */
+    Encryption etcdEncryption(Encryption node) throws IOException {
+        if (etcdClientCa == null) {
+            return node;
+        }
+        if (node.certificates().isEmpty()) {
+            throw new IllegalArgumentException("--etcd-client-ca needs TLS; add --certs DIR");
+        }
+        return node.andClientCa(Certificates.in(etcdClientCa));
     }
 
     /** Starts the Redis listener if a port is configured, and returns its address. */

@@ -51,7 +51,8 @@ public final class EtcdServer implements Closeable {
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
     private final HistoryRetention retention = new HistoryRetention();
 
-    private EtcdServer(ClusterNode clusterNode, Supervision supervision, int portNumber, long heapBytes)
+    private EtcdServer(
+            ClusterNode clusterNode, Supervision supervision, int portNumber, Encryption encryption, long heapBytes)
             throws IOException {
         this.node = clusterNode.control();
         ExtensionHost host = node.extension();
@@ -70,7 +71,6 @@ public final class EtcdServer implements Closeable {
         new AdminService(clusterNode, backend, identity, health, urls).addTo(dispatcher);
         host.whenAdvanced(hub::advanced);
 
-        Encryption encryption = supervision.protection().encryption();
         this.port = new GrpcHttpPort(
                 clusterNode.listeningHost(),
                 portNumber,
@@ -96,7 +96,14 @@ public final class EtcdServer implements Closeable {
      * @param port 0 for any free port
      */
     public static EtcdServer start(ClusterNode node, Supervision supervision, int port) throws IOException {
-        return new EtcdServer(node, supervision, port, Runtime.getRuntime().maxMemory());
+        return start(node, supervision, port, supervision.protection().encryption());
+    }
+
+    /** Starts serving with the node's encryption, to which {@linkplain Encryption#andClientCa a client CA} may be added. */
+    public static EtcdServer start(ClusterNode node, Supervision supervision, int port, Encryption encryption)
+            throws IOException {
+        return new EtcdServer(
+                node, supervision, port, encryption, Runtime.getRuntime().maxMemory());
     }
 
     /** Returns the URL for clients, such as {@code http://127.0.0.1:2379}. */

@@ -27,10 +27,13 @@ public final class CertificateSubject {
      * Returns the common name, {@code node} or a user name; empty if the certificate was not issued for this program.
      */
     public static Optional<String> nameIn(X509Certificate certificate) {
+        return parts(certificate, "O").contains(ORGANISATION) ? commonNameIn(certificate) : Optional.empty();
+    }
+
+    /** Returns the common name, if there is exactly one. */
+    static Optional<String> commonNameIn(X509Certificate certificate) {
         List<String> names = parts(certificate, "CN");
-        return parts(certificate, "O").contains(ORGANISATION) && names.size() == 1
-                ? Optional.of(names.get(0))
-                : Optional.empty();
+        return names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty();
     }
 
     private static List<String> parts(X509Certificate certificate, String type) {

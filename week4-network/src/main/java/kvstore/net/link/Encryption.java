@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Any.
  */
 public final class Encryption {
-    public static final Encryption NONE = new Encryption(null, true);
+    public static final Encryption NONE = new Encryption(null, null, true);
 
     /** The first byte of a TLS handshake. No other protocol served here starts with it. */
     static final int HANDSHAKE = 22;
@@ -40,21 +40,28 @@ public final class Encryption {
             "this server speaks only TLS; name a directory of certificates with --certs or KV_CERTS, or give redis-cli --tls");
 
     private final @Nullable Certificates certificates;
+    private final @Nullable Certificates clientCa;
     private final boolean takesPlain;
 
-    private Encryption(@Nullable Certificates certificates, boolean takesPlain) {
+    private Encryption(@Nullable Certificates certificates, @Nullable Certificates clientCa, boolean takesPlain) {
         this.certificates = certificates;
+        this.clientCa = clientCa;
         this.takesPlain = takesPlain;
     }
 
     /** Requires TLS on all connections. */
     public static Encryption with(Certificates certificates) {
-        return new Encryption(certificates, false);
+        return new Encryption(certificates, null, false);
     }
 
     /** Also allows plaintext, incoming and outgoing, while a running cluster migrates to TLS. */
     public Encryption andPlain() {
-        return new Encryption(certificates, true);
+        return new Encryption(certificates, clientCa, true);
+    }
+
+    /** Also accepts client certificates of other CAs. Their common name is a user, but never a node or the admin. */
+    public Encryption andClientCa(Certificates authorities) {
+        return new Encryption(certificates, authorities, takesPlain);
     }
 
     public Optional<Certificates> certificates() {
@@ -77,7 +84,15 @@ public final class Encryption {
 
     /** Returns the claim of a client that has completed the handshake. */
     Claim claimOf(SSLSession session) {
-        return loaded().trust().ofClient(session);
+        Claim own = loaded().trust().ofClient(session);
+        if (clientCa == null || !(own instanceof Claim.Invalid rejected)) {
+            return own;
+        }
+        Claim user = clientCa.current().trust().ofUser(session);
+        return user instanceof Claim.Invalid invalid
+                ? new Claim.Invalid(
+                        rejected.reason() + "; the client CA does not accept it either: " + invalid.reason())
+                : user;
     }
 
     private Certificates.Loaded loaded() {

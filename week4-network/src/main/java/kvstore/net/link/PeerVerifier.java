@@ -52,15 +52,33 @@ final class PeerVerifier extends X509ExtendedTrustManager {
     /** Validates the client's certificate after the handshake, and returns the resulting claim. */
     Claim ofClient(SSLSession session) {
         try {
-            X509Certificate[] chain = Stream.of(session.getPeerCertificates())
-                    .map(X509Certificate.class::cast)
-                    .toArray(X509Certificate[]::new);
-            return new Claim.Certificate(check(chain, CLIENT, "the client's certificate"));
+            return new Claim.Certificate(check(chainOf(session), CLIENT, "the client's certificate"));
         } catch (SSLPeerUnverifiedException none) {
             return Claim.ANONYMOUS;
         } catch (CertificateException e) {
             return new Claim.Invalid(String.valueOf(e.getMessage()));
         }
+    }
+
+    /** Like {@link #ofClient}, for a CA that may only vouch for users. The subject needs no organisation. */
+    Claim ofUser(SSLSession session) {
+        try {
+            X509Certificate[] chain = chainOf(session);
+            chain[0].checkValidity(); // the JDK skips this for a certificate that is itself trusted
+            java.checkClientTrusted(chain, ANY_EXCHANGE);
+            return CertificateSubject.commonNameIn(chain[0])
+                    .<Claim>map(Claim.Certificate::new)
+                    .filter(claim -> !claim.equals(Claim.NODE) && !claim.equals(Claim.ADMIN))
+                    .orElseGet(() -> new Claim.Invalid("it must have one CN, which is neither node nor admin"));
+        } catch (SSLPeerUnverifiedException | CertificateException e) {
+            return new Claim.Invalid(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static X509Certificate[] chainOf(SSLSession session) throws SSLPeerUnverifiedException {
+        return Stream.of(session.getPeerCertificates())
+                .map(X509Certificate.class::cast)
+                .toArray(X509Certificate[]::new);
     }
 
     /** Validates a server certificate, except for its host name. */
