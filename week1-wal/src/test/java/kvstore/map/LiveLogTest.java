@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.Map;
 import kvstore.WriteBatch;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.TestData;
 import kvstore.wal.LogReader;
 import kvstore.wal.ReadResult;
 import org.junit.jupiter.api.Test;
@@ -118,6 +119,20 @@ class LiveLogTest {
                                     .as("operations in the first record; the header of each takes 32 bytes")
                                     .isEqualTo(2));
         }
+    }
+
+    @Test
+    void binaryKeysAndValuesAreIncluded() throws IOException {
+        TestData.entries().forEach((key, value) -> live.write(new WriteBatch().put(key, value)));
+
+        writeAsOf(live.map.visibleSequence());
+
+        LogOfMapHarness replayed = new LogOfMapHarness();
+        replayed.replay(disk);
+        TestData.entries()
+                .forEach((key, value) -> assertThat(replayed.map.newest(key))
+                        .extracting(VersionedMap.Version::value)
+                        .isEqualTo(value));
     }
 
     private void writeAsOf(long moment) throws IOException {

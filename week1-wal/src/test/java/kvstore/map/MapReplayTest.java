@@ -12,6 +12,7 @@ import kvstore.KeyRange;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.TestData;
 import kvstore.wal.LogWriter;
 import kvstore.wal.ReadResult;
 import org.junit.jupiter.api.BeforeEach;
@@ -108,6 +109,18 @@ class MapReplayTest {
                         ReadResult.TornTail.class,
                         tail -> assertThat(tail.bytes()).isEqualTo(17));
         assertThat(replayed.contents()).isEqualTo(Map.of("a", "1"));
+    }
+
+    @Test
+    void longLogDoesNotOverflowTheStack() throws IOException {
+        for (byte[] value : TestData.longRun()) {
+            log.append(WriteBatchInternal.operations(new WriteBatch().put(bytes("a"), value)));
+        }
+        log.write();
+
+        replayed.replay(disk);
+
+        assertThat(replayed.map.visibleSequence()).isEqualTo(TestData.LONG_RUN);
     }
 
     private void append(WriteBatch batch) throws IOException {

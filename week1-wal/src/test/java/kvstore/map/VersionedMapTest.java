@@ -26,6 +26,7 @@ import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
 import kvstore.directory.ReadTime;
 import kvstore.repeat.Setting;
+import kvstore.repeat.TestData;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
@@ -328,6 +329,27 @@ class VersionedMapTest {
 
         assertThat(reader.get(30, TimeUnit.SECONDS)).isBetween(1, 50_000);
         pool.shutdown();
+    }
+
+    @Test
+    void longChainOfVersionsDoesNotOverflowTheStack() {
+        WriteBatch batch = new WriteBatch().put(bytes("a"), bytes("first"));
+        TestData.longRun().forEach(value -> batch.put(bytes("a"), value));
+
+        apply(batch);
+
+        assertThat(value(map.at(bytes("a"), 1))).isEqualTo(bytes("first"));
+    }
+
+    @Test
+    void binaryKeysAndEmptyValuesAreStored() {
+        WriteBatch batch = new WriteBatch();
+        TestData.entries().forEach(batch::put);
+
+        long last = apply(batch);
+
+        TestData.entries()
+                .forEach((key, value) -> assertThat(value(map.at(key, last))).isEqualTo(value));
     }
 
     private void assertNoInvisibleVersionIsKept(Set<Long> moments, long seed) {

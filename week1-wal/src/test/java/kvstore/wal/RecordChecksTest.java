@@ -6,7 +6,9 @@ import java.io.IOException;
 import java.util.stream.IntStream;
 import kvstore.CorruptionException;
 import kvstore.Limits;
+import kvstore.codec.Operations;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -100,6 +102,17 @@ class RecordChecksTest {
 
         assertThat(firstOf(image.withInt(LogHarness.NUMBER, RECORD, LogFormat.PAYLOAD_LENGTH_OFFSET, length)))
                 .isEqualTo(Outcome.NOT_BELIEVED);
+    }
+
+    @Test
+    void binaryPayloadIsAccepted() throws IOException {
+        Operations batch = new Operations();
+        TestData.entries().forEach(batch::put);
+        LogHarness log = LogHarness.begin();
+        log.writer.append(batch);
+        log.writer.write();
+
+        assertThat(firstOf(log.image())).isEqualTo(Outcome.BELIEVED);
     }
 
     /** Returns a record verified to be accepted unmodified; otherwise rejecting a modified copy would prove nothing. */

@@ -19,8 +19,10 @@ import kvstore.KeyValueStore;
 import kvstore.Reader;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.WriteBatch;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +154,19 @@ class LsmStoreTest {
                         .verify(directory, StoreOptions.defaults())
                         .sound())
                 .isFalse();
+    }
+
+    @Test
+    void longRunOfTombstonesDoesNotOverflowTheStack() throws IOException {
+        WriteBatch batch = new WriteBatch();
+        TestData.longRun().forEach(batch::delete);
+        batch.put("live".getBytes(UTF_8), new byte[0]);
+
+        try (KeyValueStore store = StorageEngine.named("lsm").open(directory, StoreOptions.defaults())) {
+            store.write(batch);
+
+            assertThat(contents(store)).containsExactly("live=");
+        }
     }
 
     private static List<String> contents(Reader reader) throws IOException {

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import kvstore.KeyRange;
 import kvstore.Limits;
+import kvstore.repeat.TestData;
 import kvstore.sorted.Tombstone;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -222,6 +224,18 @@ class MemtableTest {
         assertThatThrownBy(() -> memtable.delete(1, key, 0, length)).isInstanceOf(IllegalArgumentException.class);
         assertThat(memtable.isEmpty()).isTrue();
         assertThat(memtable.memoryBytes()).isEqualTo(512);
+    }
+
+    @Test
+    void binaryKeysAndValuesAreReadBack() {
+        long sequence = 0;
+        for (Map.Entry<byte[], byte[]> entry : TestData.entries().entrySet()) {
+            memtable.put(
+                    ++sequence, entry.getKey(), 0, entry.getKey().length, entry.getValue(), 0, entry.getValue().length);
+        }
+
+        TestData.entries()
+                .forEach((key, value) -> assertThat(memtable.get(key, NOW)).isEqualTo(value));
     }
 
     private static byte[] bytes(String text) {

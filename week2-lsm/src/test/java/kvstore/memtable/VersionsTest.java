@@ -9,6 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import kvstore.repeat.LongTest;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -80,6 +81,17 @@ class VersionsTest {
         for (int i = 0; i < found.size(); i++) {
             assertThat(found.get(i)).isEqualTo(found.size() - 1L - i);
         }
+    }
+
+    @Test
+    void longChainOfVersionsDoesNotOverflowTheStack() {
+        for (int sequence = 2; sequence <= TestData.LONG_RUN; sequence++) {
+            insert(sequence);
+        }
+
+        insert(1);
+
+        assertThat(newest(1)).isEqualTo(1);
     }
 
     private void insertAll(long... sequences) {

@@ -11,10 +11,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import kvstore.KeyRange;
+import kvstore.memtable.Memtable;
 import kvstore.repeat.Sample;
+import kvstore.repeat.TestData;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MergingCursorTest {
@@ -118,6 +122,28 @@ class MergingCursorTest {
 
         assertThat(sources).allSatisfy(source -> assertThat(source.closed).isEqualTo(1));
         assertThatThrownBy(cursor::next).isInstanceOf(IllegalStateException.class);
+    }
+
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#collisions")
+    void similarKeysDoNotHideEachOther(TestData.Collision keys) throws IOException {
+        List<byte[]> found = new ArrayList<>();
+
+        try (MergingCursor cursor =
+                MergingCursor.ascending(List.of(tombstoneOf(keys.second()), tombstoneOf(keys.first())))) {
+            while (cursor.next()) {
+                found.add(Arrays.copyOfRange(
+                        cursor.keyArray(), cursor.keyOffset(), cursor.keyOffset() + cursor.keyLength()));
+            }
+        }
+
+        assertThat(found).containsExactly(keys.first(), keys.second());
+    }
+
+    private static EntryCursor tombstoneOf(byte[] key) {
+        Memtable memtable = new Memtable();
+        memtable.delete(1, key, 0, key.length);
+        return memtable.ascending(KeyRange.all(), 1);
     }
 
     /** Up to nine sources, so that the tree is complete in some rounds and not in others. */

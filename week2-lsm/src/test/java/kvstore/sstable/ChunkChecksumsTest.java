@@ -19,6 +19,7 @@ import kvstore.io.ReadFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests chunk checksums on arbitrary bytes. Only the end of the table format is involved. */
@@ -96,6 +97,20 @@ class ChunkChecksumsTest {
                     .isNotInstanceOf(CorruptionException.class)
                     .hasMessage("could not be read");
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#largeOffsets")
+    void chunkAtALargeOffsetIsVerified(long offset) throws IOException {
+        long start = SsTableFormat.chunkStart(offset);
+        byte[] chunk = Arrays.copyOf(bytes, CHUNK);
+        byte[] found = new byte[CHUNK];
+
+        try (ChecksummedFile chunks = SparseTableFile.open(start, chunk)) {
+            chunks.read(start, found, 0, CHUNK, new Crc32c());
+        }
+
+        assertThat(found).isEqualTo(chunk);
     }
 
     private void write(int length) throws IOException {

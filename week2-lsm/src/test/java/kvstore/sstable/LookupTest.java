@@ -7,11 +7,18 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
 import kvstore.CorruptionException;
 import kvstore.io.AppendFile;
+import kvstore.repeat.TestData;
 import kvstore.sorted.ReadCounts;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the search of a single run, which is written without an index so that its lengths can be invalid. */
@@ -52,6 +59,32 @@ class LookupTest {
                     .isInstanceOfSatisfying(
                             CorruptionException.class,
                             e -> assertThat(e.offset()).isEqualTo(valueLengthOffset));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#largeOffsets")
+    void searchesARunAtALargeOffset(long offset) throws IOException {
+        put("a", 1);
+        put("b", 2);
+        long start = SsTableFormat.chunkStart(offset);
+        long end = start + run.position();
+
+        try (ChecksummedFile file = SparseTableFile.open(start, Arrays.copyOf(run.array(), run.position()))) {
+            assertThat(lookup.find(file, start, end, Tables.bytes("b"))).hasSize(2);
+            assertThat(lookup.find(file, start, end, Tables.bytes("c"))).isNull();
+        }
+    }
+
+    @Test
+    void findsBinaryKeysAndValues() throws IOException {
+        NavigableMap<byte[], Optional<byte[]>> model = Tables.model();
+        TestData.entries().forEach((key, value) -> model.put(key, Optional.of(value)));
+
+        try (SsTable table = SsTable.open(Tables.DISK, Tables.write(directory.resolve("table"), model))) {
+            for (Map.Entry<byte[], byte[]> entry : TestData.entries().entrySet()) {
+                assertThat(table.get(entry.getKey())).isEqualTo(entry.getValue());
+            }
         }
     }
 

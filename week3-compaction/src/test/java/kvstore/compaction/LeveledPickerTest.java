@@ -240,6 +240,17 @@ class LeveledPickerTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#largeOffsets")
+    void overlapOfSeveralGigabytesDoesNotOverflow(long bytes) {
+        TableInfo expensive = Tables.table(1, 1, 0, 10);
+        TableInfo cheap = Tables.table(2, 1, 20, 30);
+        Levels levels = Levels.of(List.of(
+                expensive, cheap, sized(Tables.table(3, 2, 3, 5), bytes), sized(Tables.table(4, 2, 21, 22), 1_000)));
+
+        assertThat(LeveledPicker.cheapest(levels, 1)).isEqualTo(cheap);
+    }
+
     private static TableInfo sized(TableInfo table, long bytes) {
         return new TableInfo(
                 table.number(),

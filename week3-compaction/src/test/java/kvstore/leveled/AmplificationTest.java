@@ -18,6 +18,8 @@ import kvstore.compaction.TableInfo;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.table.CacheStats;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Tests the three amplification ratios, in percent, on cases that can be computed by hand. */
 class AmplificationTest {
@@ -90,6 +92,13 @@ class AmplificationTest {
         counters.written(6, 200);
 
         assertThat(stat(stats(counters), "write_amplification")).isEqualTo(225);
+    }
+
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#largeOffsets")
+    void runsOfSeveralGigabytesDoNotOverflow(long bytes) {
+        assertThat(stat(stats(table(1, 0, bytes), table(2, 1, 2 * bytes)), "space_amplification"))
+                .isEqualTo(150);
     }
 
     private static StoreStats stats(TableInfo... tables) {

@@ -12,6 +12,7 @@ import kvstore.repeat.Setting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ManifestStateTest {
@@ -123,6 +124,16 @@ class ManifestStateTest {
                                 0,
                                 WriteBatchInternal.operations(changes).byteSize() - 1)))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("kvstore.repeat.TestData#largeOffsets")
+    void largeNumbersAreReadBack(long number) {
+        ManifestState state = STATE.with(List.of(entry(number, 1)), List.of())
+                .withNextLog(number + 1)
+                .withLastOperation(number);
+
+        assertThat(STATE.after(cursor(state.changesSince(STATE)))).contains(state);
     }
 
     private static ManifestEntry entry(long number, int level) {

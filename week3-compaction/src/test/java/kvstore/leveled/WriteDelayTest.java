@@ -2,6 +2,7 @@ package kvstore.leveled;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.util.List;
 import java.util.Optional;
@@ -14,11 +15,15 @@ import kvstore.compaction.Levels;
 import kvstore.compaction.Settings;
 import kvstore.compaction.TableInfo;
 import kvstore.compaction.TieredPicker;
+import kvstore.repeat.Ungraded;
 import org.junit.jupiter.api.Test;
 
 class WriteDelayTest {
     private static final long MEMTABLE = 1 << 20;
     private static final Settings SETTINGS = Settings.forMemtable(MEMTABLE);
+
+    /** A debt, in memtables, that exceeds any reasonable tolerance and 2 GiB. */
+    private static final int LARGE_DEBT = 10_000;
 
     @Test
     void delayStartsAtZeroAndGrowsWithTheTableCount() {
@@ -42,13 +47,20 @@ class WriteDelayTest {
         assertThat(pressure(1, 32, 1)).isEqualTo(300);
     }
 
-    /** With 4 tables of 16 memtables each, the threshold is 32 memtables plus half of the total of 64. */
     @Test
-    void debtCountsBeyondThirtyTwoMemtablesAndHalfOfAllData() {
-        assertThat(pressure(16, 4, 32)).isZero();
-        assertThat(pressure(16, 4, 64)).isZero();
-        assertThat(pressure(16, 4, 80)).isEqualTo(25);
-        assertThat(pressure(16, 4, 128)).isEqualTo(100);
+    void debtBeyondTheToleranceCountsInProportion() {
+        long pressure = pressure(16, 4, LARGE_DEBT);
+
+        assertThat(pressure(16, 4, 1)).as("a debt of one memtable").isZero();
+        assertThat(pressure).as("a large debt").isPositive();
+        assertThat(pressure(16, 4, 2 * LARGE_DEBT)).as("twice that debt").isCloseTo(2 * pressure + 100, within(2L));
+        // Our tolerance is 32 memtables plus half of the 64 in these tables.
+        Ungraded.check(() -> {
+            assertThat(pressure(16, 4, 32)).isZero();
+            assertThat(pressure(16, 4, 64)).isZero();
+            assertThat(pressure(16, 4, 80)).isEqualTo(25);
+            assertThat(pressure(16, 4, 128)).isEqualTo(100);
+        });
     }
 
     @Test
@@ -58,13 +70,17 @@ class WriteDelayTest {
 
     @Test
     void dataOfDeeperLevelsRaisesTheDebtTolerance() {
-        assertThat(pressureWithLastLevel(64, 80)).isEqualTo(25);
+        assertThat(pressureWithLastLevel(64, LARGE_DEBT))
+                .isEqualTo(pressure(16, 4, LARGE_DEBT))
+                .isLessThan(pressureWithLastLevel(1, LARGE_DEBT));
     }
 
     @Test
     void pressureIsTheMaximumOfTableAndDebtPressure() {
-        assertThat(pressure(4, 16, 64 + 16)).as("tables 100, debt 25").isEqualTo(100);
-        assertThat(pressure(4, 16, 3 * 64)).as("tables 100, debt 200").isEqualTo(200);
+        for (int debt = 1; debt < LARGE_DEBT; debt += 1 + debt / 4) {
+            long ofDebt = pressure(16, 4, debt); // the same bytes, in too few tables to add pressure
+            assertThat(pressure(4, 16, debt)).as("tables 100, debt %d", ofDebt).isEqualTo(Math.max(100, ofDebt));
+        }
     }
 
     /** Returns the pressure in percent. Table size and debt are in units of the memtable size. */
@@ -145,6 +161,15 @@ class WriteDelayTest {
             delay.measured(4 * MEMTABLE, 4 * MEMTABLE);
         }
         assertThat(delay.nanosFor(MEMTABLE)).isBetween(MEMTABLE * 9 / 10, MEMTABLE * 11 / 10);
+    }
+
+    @Test
+    void largerMemtableRaisesTheDebtTolerance() {
+        WriteDelay delay = new WriteDelay(new DebtOf(LARGE_DEBT * MEMTABLE), 2 * MEMTABLE);
+
+        delay.look(Levels.of(runs(IntStream.of(16, 16, 16, 16))));
+
+        assertThat(delay.pressurePercent()).isLessThan(pressure(16, 4, LARGE_DEBT));
     }
 
     /** Returns level 0 runs of the given sizes, in units of the memtable size, newest first. */

@@ -10,6 +10,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Random;
 import kvstore.repeat.Setting;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.Test;
 
 /** Tests the search within one block, without a file or table. */
@@ -63,6 +64,13 @@ class BlockSearchTest {
                     .as("%s, seed %d", Arrays.toString(key), seed)
                     .isEqualTo(expected(key));
         }
+    }
+
+    @Test
+    void findsBinaryKeysWithLongSharedPrefixes() {
+        TestData.keys().forEach(key -> model.put(key, Optional.of(key)));
+
+        assertThat(TestData.keys()).allSatisfy(key -> assertThat(find(key)).isEqualTo(expected(key)));
     }
 
     /** Returns a random key from a small alphabet, so keys often share a prefix. */

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.OperationKind;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.Test;
 
 class NaiveStoreTest {
@@ -125,6 +127,21 @@ class NaiveStoreTest {
 
         try (NaiveStore store = new NaiveStore(disk, LOG)) {
             assertThat(store.get("alice")).as("alice, never put").isNull();
+        }
+    }
+
+    @Test
+    void replayKeepsSpacesSeparatorsAndNonAsciiText() throws IOException {
+        Map<String, String> entries = TestData.textEntries("=\r\n", "\r\n");
+        try (NaiveStore store = new NaiveStore(disk, LOG)) {
+            for (Map.Entry<String, String> entry : entries.entrySet()) {
+                store.put(entry.getKey(), entry.getValue());
+            }
+        }
+
+        try (NaiveStore store = new NaiveStore(disk, LOG)) {
+            entries.forEach((key, value) ->
+                    assertThat(store.get(key)).as("the key '%s'", key).isEqualTo(value));
         }
     }
 }

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.OperationKind;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.TestData;
 import org.junit.jupiter.api.Test;
 
 class NaiveLsmTest {
@@ -84,6 +86,22 @@ class NaiveLsmTest {
 
         assertThat(reopened.get("empty")).as("an empty value").isEmpty();
         assertThat(reopened.get("sum")).as("a value that contains '='").isEqualTo("1+1=2");
+    }
+
+    @Test
+    void tablesKeepSpacesSeparatorsAndNonAsciiText() throws IOException {
+        Map<String, String> entries = TestData.textEntries("=\r\n", "\r\n");
+        NaiveLsm store = storeWith();
+        for (Map.Entry<String, String> entry : entries.entrySet()) {
+            store.put(entry.getKey(), entry.getValue());
+        }
+        store.put("last", "flushes any remaining entry");
+
+        for (Map.Entry<String, String> entry : entries.entrySet()) {
+            assertThat(store.get(entry.getKey()))
+                    .as("the key '%s'", entry.getKey())
+                    .isEqualTo(entry.getValue());
+        }
     }
 
     /** Opens a store whose memtable holds two keys, and puts the pairs in order. */
