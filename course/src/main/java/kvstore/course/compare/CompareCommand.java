@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
 /** {@code kv compare}. */
 @Command(
         name = "compare",
-        description = "Benchmarks engines side by side, and explains the differences.",
+        description = "Benchmarks engines side by side, and reports the differences.",
         footer = {
             "",
             "Workloads: fillseq, fillsync, fillrandom, readrandom, readhot, readmissing, readseq, seekrandom, "
