@@ -202,7 +202,7 @@ class SimpleEnginesIT {
         for (FaultScenario scenario : List.of(FaultScenario.COMMITS, FaultScenario.COMPACTION)) {
             FaultLaboratory laboratory = new FaultLaboratory(engine, scenario, Setting.seed());
             for (Fault.Effect effect : Fault.Effect.values()) {
-                int operation = 1 + effect.ordinal() % Sample.of(3, 1);
+                int operation = 1 + Math.floorMod(effect.name().hashCode(), Sample.of(3, 1));
                 while (laboratory.strike(Fault.at(operation).with(effect))) {
                     operation += Sample.of(3, 1);
                 }

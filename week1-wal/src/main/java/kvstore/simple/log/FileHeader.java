@@ -16,6 +16,7 @@ import kvstore.simple.Bytes;
  * [magic u32][version u32][log number u64][first sequence u64][synced_to u64][checksum of all these u32]
  * </pre>
  */
+@SuppressWarnings("ByteBufferBackingArray") // the buffers of Bytes wrap whole arrays
 record FileHeader(long logNumber, long firstSequence) {
     static final int BYTES = 36;
 

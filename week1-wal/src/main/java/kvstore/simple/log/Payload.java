@@ -16,6 +16,7 @@ import kvstore.simple.KeyValue;
  * delete  [2 u8][key length varint][key]
  * </pre>
  */
+@SuppressWarnings("ByteBufferBackingArray") // the buffers of Bytes wrap whole arrays
 final class Payload {
     private static final byte PUT = 1;
     private static final byte DELETE = 2;

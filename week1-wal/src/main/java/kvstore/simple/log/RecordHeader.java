@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param sequence the sequence number of the first operation
  * @param syncedTo the sequence number of the last operation that was durable when this record was written
  */
+@SuppressWarnings("ByteBufferBackingArray") // the buffers of Bytes wrap whole arrays
 record RecordHeader(int payloadChecksum, int payloadLength, int count, long sequence, long syncedTo) {
     static final int BYTES = 32;
 

@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A store calls {@link #replay} and {@link #rewrite} before its first {@link #append}. It never continues the old
  * file, whose tail may be torn, or readable but not yet durable.
  */
+@SuppressWarnings("ByteBufferBackingArray") // the buffers of Bytes wrap whole arrays
 public final class WriteAheadLog implements Closeable {
     private final DataDirectory directory;
     private final Path path;

@@ -16,6 +16,7 @@ import kvstore.simple.Bytes;
 import kvstore.simple.KeyValue;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("ByteBufferBackingArray") // the buffers of Bytes wrap whole arrays
 class SimpleReadTest {
     @Test
     void batchesAndMarksAreReadInOrder() throws IOException {

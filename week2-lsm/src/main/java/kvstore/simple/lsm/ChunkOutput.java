@@ -17,6 +17,7 @@ import kvstore.simple.Bytes;
  * tail       [4096 u32][checksum u32 of the checksums, the 4096 and the footer][footer, 16 bytes]
  * </pre>
  */
+@SuppressWarnings("ByteBufferBackingArray") // the buffers of Bytes wrap whole arrays
 final class ChunkOutput {
     static final int CHUNK_BYTES = 4096;
     static final int FOOTER_BYTES = 16;

@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  * footer  [offset of the index u64][number of entries u32][magic u32]
  * </pre>
  */
+@SuppressWarnings("ByteBufferBackingArray") // the buffers of Bytes wrap whole arrays
 public final class SSTable implements Closeable {
     private static final int MAGIC = 0x5453564B; // "KVST"
     private static final int TOMBSTONE = -1;

@@ -18,6 +18,7 @@ import kvstore.io.sim.SimulatedDisk;
 import kvstore.simple.Bytes;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("ByteBufferBackingArray") // the buffers of Bytes wrap whole arrays
 class SimpleChunkReadTest {
     private static final byte[] CONTENTS = SimpleChunkWriteTest.randomBytes(13_000);
 

@@ -13,6 +13,7 @@ import kvstore.io.sim.SimulatedDisk;
 import kvstore.simple.Bytes;
 import org.junit.jupiter.api.Test;
 
+@SuppressWarnings("ByteBufferBackingArray") // the buffers of Bytes wrap whole arrays
 class SimpleChunkWriteTest {
     static final byte[] FOOTER = bytes("a 16-byte footer");
 
