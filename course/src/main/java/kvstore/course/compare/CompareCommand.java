@@ -263,7 +263,7 @@ public final class CompareCommand extends Subcommand {
                     ? List.of(
                             code.latest().name(), Engines.tunedOf(code.latest()).name())
                     : List.of(named(engines));
-            return Contenders.withOwn(Contenders.parse(names, options), code);
+            return Contenders.withOwn(Contenders.parse(names, options), code, context::note);
         }
         return engines == null
                 ? StorageEngine.all().stream()

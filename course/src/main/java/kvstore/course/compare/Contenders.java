@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.bench.compare.Contender;
@@ -60,19 +61,23 @@ final class Contenders {
      * Inserts the student's version before each engine that the student has finished. If there is none, the exception
      * explains what the first engine lacks.
      */
-    static List<Contender> withOwn(List<Contender> ours, StudentCode code) throws IOException {
+    static List<Contender> withOwn(List<Contender> ours, StudentCode code, Consumer<String> notes) throws IOException {
         List<Contender> all = new ArrayList<>();
+        List<String> omitted = new ArrayList<>();
         for (Contender contender : ours) {
             if (code.isFinished(contender.engine())) {
                 StudentCode.Compiled own = code.compile(contender.engine());
                 all.add(new Contender(
                         StudentCode.label(contender.name()), own.engine(), contender.options(), own.classPath()));
+            } else if (Engines.isSimple(contender.engine())) {
+                omitted.add(StudentCode.label(contender.name()));
             }
             all.add(contender);
         }
         if (all.size() == ours.size()) {
             code.requireFinished(ours.get(0).engine());
         }
+        omitted.forEach(name -> notes.accept("kv: " + name + " is left out, because it is not finished"));
         return all;
     }
 

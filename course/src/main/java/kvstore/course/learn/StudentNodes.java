@@ -55,7 +55,9 @@ public final class StudentNodes {
                 Files.createDirectories(to.getParent());
                 Files.copy(copy.module().resolve(file), to);
             }
-            WorkingCopy complete = WorkingCopy.in(scratch.path(), week, exercises.root());
+            // Only the temporary copy is updated, because the week of the student's directory may be a guess.
+            Checksums.ofCopy(copy, week).writeTo(scratch.path());
+            WorkingCopy complete = CopyUpdate.open(exercises, scratch.path(), note -> {});
             for (Task task : exercises.tasks()) {
                 if (complete.isOpen(task, exercises.solution(task))) {
                     new SolutionInserter(exercises, complete).of(task);

@@ -157,10 +157,16 @@ class StudentCodeTest {
         solve(Week.WEEK1, Track.MAIN);
         edit(LOG, APPEND, FAILING_APPEND);
 
-        run.kv("compare", "--mine", "--engines=simple-map", "--runs=1", "--num=100", "--workloads=fillrandom");
+        run.kv(
+                "compare",
+                "--mine",
+                "--engines=simple-map,simple-lsm",
+                "--runs=1",
+                "--num=100",
+                "--workloads=fillrandom");
 
         assertThat(run.output() + run.errors())
-                .contains("my-simple-map in run 1", "marker")
+                .contains("my-simple-map in run 1", "marker", "my-simple-lsm is left out")
                 .doesNotContainPattern("(?<!my-)simple-map in run");
     }
 
