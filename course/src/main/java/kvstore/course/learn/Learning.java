@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import kvstore.bench.process.ScratchDirectory;
+import kvstore.cli.command.Engines;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.cli.terminal.WordWrap;
 import kvstore.lab.bugs.SourceTree;
@@ -114,7 +115,10 @@ public final class Learning {
             lines.add("All exercises of the tuned engine of " + week + " are done.");
         } else {
             lines.add("All exercises of the main path of " + week + " are done.");
-            lines.add("Run your engine: ./kv --mine, ./kv crash-lab --mine, ./kv compare --mine");
+            String engine =
+                    Engines.simple().get(Week.withEngines().indexOf(week)).name();
+            lines.add("Run your engine: ./kv --mine -e " + engine);
+            lines.add("Cut its power:   ./kv crash-lab --mine -e " + engine);
             if (!copy.hasStarted(exercises, Track.TUNED)) {
                 lines.add("Deeper track, the tuned engine: ./kv learn check " + week + " "
                         + exercises.required(Track.TUNED).get(0).name());
