@@ -135,7 +135,7 @@ class StoreClockTest {
     }
 
     @Test
-    void aScanOverADayOfOldDeadlinesWritesTheFileRarely() {
+    void readingManyExpiredKeysRarelyRewritesTheClockFile() {
         long first = clock.now();
         time.pass(100_000_000);
         int writes = 0;

@@ -382,6 +382,7 @@ class LayersIT {
                     "kvstore.course..",
                     "kvstore.bench..",
                     "kvstore.site..",
+                    "kvstore.repeat", // for tests
                     "kvstore.suite", // for tests
                     "kvstore.programs") // for tests
             .should()

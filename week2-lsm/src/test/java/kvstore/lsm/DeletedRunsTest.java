@@ -53,7 +53,7 @@ class DeletedRunsTest {
     }
 
     @Test
-    void aPutDuringTheConfirmingScanTruncatesTheRun() {
+    void keyWrittenBetweenTwoScansIsNotSkippedAsDeleted() {
         runs.scanned(FIRST_50, at(0));
         put(key(20), 1);
         runs.scanned(FIRST_50, at(0));

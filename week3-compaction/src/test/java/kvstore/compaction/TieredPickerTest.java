@@ -45,7 +45,7 @@ class TieredPickerTest {
     }
 
     @Test
-    void olderRunsAreMergedThoughNewerOnesAreTooFew() {
+    void similarOlderRunsAreMergedWithoutASmallNewestRun() {
         assertThat(picked(runs(1, 10, 11, 9, 12, 5000))).containsExactly(10L, 11L, 9L, 12L);
     }
 

@@ -56,7 +56,7 @@ class BlockTableDamageTest {
     @ParameterizedTest
     @EnumSource(Compression.class)
     @LongTest
-    void everyFlippedByteOfATableOfManyBlocksIsNeverReadAsData(Compression compression) throws IOException {
+    void corruptionInAnyBlockIsDetected(Compression compression) throws IOException {
         writeTableOfManyBlocks(compression);
         for (int at = 0; at < sound.length; at += 61) {
             byte[] damaged = sound.clone();

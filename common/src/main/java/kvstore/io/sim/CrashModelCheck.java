@@ -36,8 +36,8 @@ public record CrashModelCheck(List<String> objections, long asWritten, long lost
 
     private static final class Judge {
         private final Path directory;
-        private final SimulatedTree durable;
-        private final SimulatedTree all;
+        private final FileTree durable;
+        private final FileTree all;
         private final Map<String, Set<OptionalLong>> namesPending = new HashMap<>();
         private final Map<Long, List<DiskOperation.Append>> appendsPending = new HashMap<>();
         private final Map<Long, Integer> shortest = new HashMap<>();
@@ -77,7 +77,7 @@ public record CrashModelCheck(List<String> objections, long asWritten, long lost
         private void noteName(Path path, OptionalLong file) {
             if (directory.equals(path.getParent())) {
                 namesPending
-                        .computeIfAbsent(SimulatedTree.nameOf(path), name -> new HashSet<>())
+                        .computeIfAbsent(FileTree.nameOf(path), name -> new HashSet<>())
                         .add(file);
             }
         }

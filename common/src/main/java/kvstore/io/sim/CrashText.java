@@ -12,7 +12,7 @@ final class CrashText {
     private final List<String> lines = new ArrayList<>();
 
     /** @param left the disk's contents after the crash */
-    CrashText(CrashState state, List<DiskOperation> operations, SimulatedTree left) {
+    CrashText(CrashState state, List<DiskOperation> operations, FileTree left) {
         lines.add(state.toString());
         describeOperations(state, operations);
         describeFiles(left);
@@ -31,12 +31,12 @@ final class CrashText {
         }
     }
 
-    private void describeFiles(SimulatedTree left) {
+    private void describeFiles(FileTree left) {
         List<Path> files = left.files();
         lines.add(files.isEmpty() ? "Nothing is left on the disk." : "Left on the disk:");
         for (Path file : files.subList(0, Math.min(files.size(), FILES_SHOWN))) {
             int length = left.body(left.file(file).orElseThrow()).length();
-            lines.add("  " + SimulatedTree.nameOf(file) + ", " + length + " bytes");
+            lines.add("  " + FileTree.nameOf(file) + ", " + length + " bytes");
         }
         if (files.size() > FILES_SHOWN) {
             lines.add("  and " + (files.size() - FILES_SHOWN) + " more");

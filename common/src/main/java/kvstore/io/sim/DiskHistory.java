@@ -42,16 +42,16 @@ public final class DiskHistory {
     private static final int NEVER = Integer.MAX_VALUE;
     private static final Object NOTHING_CAN_FORCE = new Object();
 
-    private final SimulatedTree base;
+    private final FileTree base;
     private final List<DiskOperation> operations;
     private final int[] durableFrom;
 
     /**
      * Lazily cached trees at every {@link #MILESTONE} operations. Most states differ only in the last few operations.
      */
-    private final List<SimulatedTree> milestones = new ArrayList<>();
+    private final List<FileTree> milestones = new ArrayList<>();
 
-    DiskHistory(SimulatedTree base, List<DiskOperation> operations) {
+    DiskHistory(FileTree base, List<DiskOperation> operations) {
         this.base = base;
         this.operations = List.copyOf(operations);
         this.durableFrom = durableFrom(this.operations);
@@ -103,9 +103,9 @@ public final class DiskHistory {
     }
 
     /** Applies the first {@code count} operations, including only the surviving parts of the pending ones. */
-    SimulatedTree treeAfter(int count, Survivals pending) {
+    FileTree treeAfter(int count, Survivals pending) {
         int milestone = pending.wholePrefix(count) / MILESTONE;
-        SimulatedTree tree = copyOfMilestone(milestone);
+        FileTree tree = copyOfMilestone(milestone);
         for (int i = milestone * MILESTONE; i < count; i++) {
             SurvivingData survival = pending.of(i).orElse(SurvivingData.WHOLE);
             if (!survival.lost()) {
@@ -115,13 +115,13 @@ public final class DiskHistory {
         return tree;
     }
 
-    private SimulatedTree copyOfMilestone(int number) {
+    private FileTree copyOfMilestone(int number) {
         synchronized (milestones) {
             if (milestones.isEmpty()) {
                 milestones.add(base.copy());
             }
             while (milestones.size() <= number) {
-                SimulatedTree next = milestones.get(milestones.size() - 1).copy();
+                FileTree next = milestones.get(milestones.size() - 1).copy();
                 int from = (milestones.size() - 1) * MILESTONE;
                 for (DiskOperation operation : operations.subList(from, from + MILESTONE)) {
                     operation.applyTo(next, SurvivingData.WHOLE);

@@ -14,7 +14,7 @@ public sealed interface DiskOperation {
     Set<Object> needs();
 
     /** Applies the surviving part of the operation. Directory changes are atomic. */
-    void applyTo(SimulatedTree tree, SurvivingData survival);
+    void applyTo(FileTree tree, SurvivingData survival);
 
     /** A directory was created. */
     record CreateDirectory(Path directory) implements DiskOperation {
@@ -25,11 +25,11 @@ public sealed interface DiskOperation {
 
         @Override
         public Set<Object> needs() {
-            return Set.of(SimulatedTree.parentOf(directory));
+            return Set.of(FileTree.parentOf(directory));
         }
 
         @Override
-        public void applyTo(SimulatedTree tree, SurvivingData survival) {
+        public void applyTo(FileTree tree, SurvivingData survival) {
             tree.addDirectory(directory);
         }
     }
@@ -43,11 +43,11 @@ public sealed interface DiskOperation {
 
         @Override
         public Set<Object> needs() {
-            return Set.of(SimulatedTree.parentOf(path));
+            return Set.of(FileTree.parentOf(path));
         }
 
         @Override
-        public void applyTo(SimulatedTree tree, SurvivingData survival) {
+        public void applyTo(FileTree tree, SurvivingData survival) {
             tree.setName(path, file);
         }
     }
@@ -95,7 +95,7 @@ public sealed interface DiskOperation {
         }
 
         @Override
-        public void applyTo(SimulatedTree tree, SurvivingData survival) {
+        public void applyTo(FileTree tree, SurvivingData survival) {
             byte[] survivors = survival.of(bytes);
             tree.body(file).write(offset, survivors, 0, survivors.length);
         }
@@ -119,7 +119,7 @@ public sealed interface DiskOperation {
         }
 
         @Override
-        public void applyTo(SimulatedTree tree, SurvivingData survival) {
+        public void applyTo(FileTree tree, SurvivingData survival) {
             tree.body(file).truncate(length);
         }
     }
@@ -137,7 +137,7 @@ public sealed interface DiskOperation {
         }
 
         @Override
-        public void applyTo(SimulatedTree tree, SurvivingData survival) {
+        public void applyTo(FileTree tree, SurvivingData survival) {
             // An fsync changes no visible state.
         }
     }
@@ -151,13 +151,13 @@ public sealed interface DiskOperation {
 
         @Override
         public Set<Object> needs() {
-            Path source = SimulatedTree.parentOf(from);
-            Path target = SimulatedTree.parentOf(to);
+            Path source = FileTree.parentOf(from);
+            Path target = FileTree.parentOf(to);
             return source.equals(target) ? Set.of(source) : Set.of(source, target);
         }
 
         @Override
-        public void applyTo(SimulatedTree tree, SurvivingData survival) {
+        public void applyTo(FileTree tree, SurvivingData survival) {
             tree.removeName(from);
             tree.setName(to, file);
         }
@@ -172,11 +172,11 @@ public sealed interface DiskOperation {
 
         @Override
         public Set<Object> needs() {
-            return Set.of(SimulatedTree.parentOf(link));
+            return Set.of(FileTree.parentOf(link));
         }
 
         @Override
-        public void applyTo(SimulatedTree tree, SurvivingData survival) {
+        public void applyTo(FileTree tree, SurvivingData survival) {
             tree.setName(link, file);
         }
     }
@@ -190,11 +190,11 @@ public sealed interface DiskOperation {
 
         @Override
         public Set<Object> needs() {
-            return Set.of(SimulatedTree.parentOf(path));
+            return Set.of(FileTree.parentOf(path));
         }
 
         @Override
-        public void applyTo(SimulatedTree tree, SurvivingData survival) {
+        public void applyTo(FileTree tree, SurvivingData survival) {
             tree.removeName(path);
         }
     }
@@ -212,7 +212,7 @@ public sealed interface DiskOperation {
         }
 
         @Override
-        public void applyTo(SimulatedTree tree, SurvivingData survival) {
+        public void applyTo(FileTree tree, SurvivingData survival) {
             // An fsync changes no visible state.
         }
     }

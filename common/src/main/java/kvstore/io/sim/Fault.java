@@ -119,6 +119,6 @@ public record Fault(
 
     boolean matches(OperationKind operation, Path path) {
         return kind.map(only -> only == operation).orElse(operation.changing())
-                && fileName.map(only -> only.equals(SimulatedTree.nameOf(path))).orElse(true);
+                && fileName.map(only -> only.equals(FileTree.nameOf(path))).orElse(true);
     }
 }

@@ -44,8 +44,8 @@ import kvstore.io.WindowsFiles;
 public final class SimulatedDisk implements Disk {
     private static final boolean WINDOWS = Boolean.getBoolean("kvstore.sim.windows");
 
-    private final SimulatedTree base;
-    private final SimulatedTree now;
+    private final FileTree base;
+    private final FileTree now;
     private final List<DiskOperation> operations;
     private final Set<Path> locked = new HashSet<>();
     private final PlannedFaults faults = new PlannedFaults();
@@ -60,18 +60,18 @@ public final class SimulatedDisk implements Disk {
 
     /** Creates an empty disk. */
     public SimulatedDisk() {
-        this(SimulatedTree.empty(Path.of("").toAbsolutePath().getRoot()));
+        this(FileTree.empty(Path.of("").toAbsolutePath().getRoot()));
     }
 
     /** Creates a disk whose durable contents are the given tree. */
-    SimulatedDisk(SimulatedTree base) {
+    SimulatedDisk(FileTree base) {
         this(base, base.copy(), List.of());
     }
 
     /**
      * Creates a disk with the durable contents {@code base}, on which the given operations have produced {@code now}.
      */
-    SimulatedDisk(SimulatedTree base, SimulatedTree now, List<DiskOperation> operations) {
+    SimulatedDisk(FileTree base, FileTree now, List<DiskOperation> operations) {
         this.base = base;
         this.now = now;
         this.operations = new ArrayList<>(operations);
@@ -247,7 +247,7 @@ public final class SimulatedDisk implements Disk {
         Path source = absolute(from);
         Path target = absolute(to);
         long file = requireFile(source);
-        if (now.isDirectory(target) || !now.isDirectory(SimulatedTree.parentOf(target))) {
+        if (now.isDirectory(target) || !now.isDirectory(FileTree.parentOf(target))) {
             throw new FileSystemException(source.toString(), target.toString(), "cannot be renamed to that");
         }
         requireNotInUse(source);
@@ -410,11 +410,11 @@ public final class SimulatedDisk implements Disk {
         if (now.isDirectory(path) || now.file(path).isPresent()) {
             throw new FileAlreadyExistsException(path.toString());
         }
-        if (!now.isDirectory(SimulatedTree.parentOf(path))) {
+        if (!now.isDirectory(FileTree.parentOf(path))) {
             throw new NoSuchFileException(path.toString());
         }
         if (WINDOWS) {
-            rules.checkNewName(path, now.list(SimulatedTree.parentOf(path)));
+            rules.checkNewName(path, now.list(FileTree.parentOf(path)));
         }
     }
 

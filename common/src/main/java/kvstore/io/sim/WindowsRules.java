@@ -19,7 +19,7 @@ final class WindowsRules {
     /** Rejects reserved device names, and names that collide with another when case is ignored. */
     void checkNewName(Path path, List<String> others) throws FileSystemException {
         WindowsFiles.checkName(path);
-        if (others.stream().anyMatch(SimulatedTree.nameOf(path)::equalsIgnoreCase)) {
+        if (others.stream().anyMatch(FileTree.nameOf(path)::equalsIgnoreCase)) {
             throw new FileAlreadyExistsException(path.toString());
         }
     }

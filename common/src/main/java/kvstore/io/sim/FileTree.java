@@ -17,20 +17,20 @@ import java.util.TreeSet;
  * subset of them may survive a crash, such as the deletion of a name that was never created. Guarded by the disk's
  * monitor.
  */
-final class SimulatedTree {
+final class FileTree {
     private final Map<Path, TreeMap<String, Long>> directories = new HashMap<>();
     private final Map<Long, FileContents> bodies = new HashMap<>();
     private long nameChanges;
 
     /** Returns a tree with only the root directory. */
-    static SimulatedTree empty(Path root) {
-        SimulatedTree tree = new SimulatedTree();
+    static FileTree empty(Path root) {
+        FileTree tree = new FileTree();
         tree.directories.put(root, new TreeMap<>());
         return tree;
     }
 
-    SimulatedTree copy() {
-        SimulatedTree copy = new SimulatedTree();
+    FileTree copy() {
+        FileTree copy = new FileTree();
         directories.forEach((path, names) -> copy.directories.put(path, new TreeMap<>(names)));
         bodies.forEach((file, body) -> copy.bodies.put(file, body.copy()));
         return copy;
