@@ -12,6 +12,8 @@ import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
+import kvstore.etcd.v3.AuthenticateRequest;
+import kvstore.etcd.v3.AuthenticateResponse;
 import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
 import kvstore.net.Login;
@@ -43,6 +45,7 @@ class ClientCaIT {
 
     private static EtcdServer server;
     private static Path ownCertificates;
+    private static String password;
 
     @BeforeAll
     static void start() throws Exception {
@@ -54,7 +57,7 @@ class ClientCaIT {
         Encryption tls = Login.certificates(ownCertificates).encryption();
         cluster = new EtcdCluster(directory, tls, TestCluster.FAST).create(1).enable();
         try (NodeClient admin = cluster.admin()) {
-            new Users(new SettingsClient(admin))
+            password = new Users(new SettingsClient(admin))
                     .add(new Rights("kube", List.of(), List.of(), false, List.of(), List.of(bytes("kube/"))));
         }
         for (String authority : List.of("trusted", "other")) {
@@ -114,6 +117,8 @@ class ClientCaIT {
         "trusted, /CN=kube/CN=admin, clientAuth, must have one CN",
         "trusted, /CN=stranger, clientAuth, permission denied",
         "trusted, /CN=kube, serverAuth, does not accept it either",
+        "trusted, /O=gateway, clientAuth, user name is empty",
+        "other, /O=gateway, clientAuth, does not accept it either",
         "other, /CN=kube, clientAuth, does not accept it either"
     })
     void otherCertificatesAreRejected(String authority, String subject, String usage, String error) throws Exception {
@@ -128,5 +133,15 @@ class ClientCaIT {
 
         assertThatThrownBy(() -> KvClient.connect(cluster.leader().node().address(), login))
                 .hasMessageContaining("another authority");
+    }
+
+    @Test
+    void clientWhoseCertificateHasNoCommonNameLogsInWithAPassword() throws Exception {
+        try (EtcdClient client = EtcdClient.to(server.url(), issue("trusted", "/O=gateway", "clientAuth"))) {
+            AuthenticateResponse login = (AuthenticateResponse)
+                    client.call(AuthenticateRequest.newBuilder().setName("kube").setPassword(password));
+
+            client.withHeader("token", login.getToken()).call(put("kube/a", "1"));
+        }
     }
 }

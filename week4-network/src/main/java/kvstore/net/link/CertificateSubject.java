@@ -36,6 +36,10 @@ public final class CertificateSubject {
         return names.size() == 1 ? Optional.of(names.get(0)) : Optional.empty();
     }
 
+    static boolean hasCommonName(X509Certificate certificate) {
+        return !parts(certificate, "CN").isEmpty();
+    }
+
     private static List<String> parts(X509Certificate certificate, String type) {
         try {
             return new LdapName(certificate.getSubjectX500Principal().getName())

@@ -66,6 +66,9 @@ final class PeerVerifier extends X509ExtendedTrustManager {
             X509Certificate[] chain = chainOf(session);
             chain[0].checkValidity(); // the JDK skips this for a certificate that is itself trusted
             java.checkClientTrusted(chain, ANY_EXCHANGE);
+            if (!CertificateSubject.hasCommonName(chain[0])) {
+                return Claim.ANONYMOUS; // etcd's gateway requires such a certificate, along with a password
+            }
             return CertificateSubject.commonNameIn(chain[0])
                     .<Claim>map(Claim.Certificate::new)
                     .filter(claim -> !claim.equals(Claim.NODE) && !claim.equals(Claim.ADMIN))
