@@ -190,6 +190,17 @@ class UsersIT {
         assertThat(curl("Authorization;")).contains("user name is empty");
     }
 
+    @Test
+    void gatewayNegotiatesHttp10OverTls() throws Exception {
+        Programs.require("curl", "the JSON gateway with TLS");
+        String authorities = certificates.of("127.0.0.1").resolve("ca.crt").toString();
+
+        String version = Programs.run(
+                directory, "curl", "-sS", "--http1.0", "--noproxy", "*", "--cacert", authorities, url + "/version");
+
+        assertThat(version).contains("etcdserver");
+    }
+
     private static String curl(String header) throws Exception {
         String authorities = certificates.of("127.0.0.1").resolve("ca.crt").toString();
         return Programs.run(

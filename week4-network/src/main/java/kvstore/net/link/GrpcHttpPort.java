@@ -40,8 +40,8 @@ public final class GrpcHttpPort implements Closeable {
     private static final int MAX_CLIENTS = 20_000;
     private static final int SECONDS_TO_DRAIN = 2;
 
-    /** In order of preference: a client that offers both is an HTTP client, because gRPC offers only HTTP/2. */
-    private static final String[] PROTOCOLS = {"http/1.1", Listeners.HTTP_2};
+    /** In order of preference: a client that offers several is an HTTP client, because gRPC offers only HTTP/2. */
+    private static final String[] PROTOCOLS = {"http/1.1", "http/1.0", Listeners.HTTP_2};
 
     private final Encryption encryption;
     private final ClientLimit limit;
