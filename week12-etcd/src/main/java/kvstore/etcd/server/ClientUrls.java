@@ -72,8 +72,7 @@ final class ClientUrls {
     }
 
     private void query() {
-        Map<String, NodeStatus> statuses = host.statuses();
-        statuses.forEach((id, status) -> urls.put(id, status.getEtcdUrl()));
+        Map<String, NodeStatus> statuses = host.statuses(status -> urls.put(status.getNode(), status.getEtcdUrl()));
         urls.entrySet().removeIf(url -> url.getValue().isEmpty() && !statuses.containsKey(url.getKey()));
     }
 }

@@ -5,6 +5,8 @@ import static kvstore.etcd.testing.Requests.get;
 import static kvstore.etcd.testing.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -12,12 +14,15 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.ratis.FollowerDisks;
+import kvstore.cluster.requests.ExtensionHost;
 import kvstore.etcd.testing.EtcdCluster;
 import kvstore.etcd.v3.Member;
 import kvstore.etcd.v3.MemberListRequest;
 import kvstore.etcd.v3.MemberListResponse;
+import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -108,6 +113,27 @@ class HealthIT {
 
             assertThat(describe(node.client().range(get("key").setSerializable(true))))
                     .containsExactly("key=applied");
+        }
+    }
+
+    @Test
+    void hungMemberDoesNotDelayTheUrlsOfHealthyOnes() throws Exception {
+        try (EtcdCluster cluster = new EtcdCluster(directory, Encryption.NONE, TestCluster.STABLE).create(3);
+                ServerSocket hung = new ServerSocket()) {
+            Address address = Address.parse(cluster.node("n3").node().address());
+            cluster.stop("n3");
+            hung.bind(new InetSocketAddress(address.host(), address.port()));
+            ExtensionHost host = cluster.node("n1").node().control().extension();
+            CompletableFuture<Runnable> submitted = new CompletableFuture<>();
+            CompletableFuture<Void> query = submitted.thenAcceptAsync(Runnable::run);
+            ClientUrls urls = new ClientUrls(host, submitted::complete);
+            String healthy = cluster.node("n2").server().url();
+
+            var unused = urls.refresh();
+
+            Eventually.isTrue(() -> host.members().stream()
+                    .anyMatch(member -> urls.of(member, "http").contains(healthy)));
+            assertThat(query).isNotDone();
         }
     }
 }

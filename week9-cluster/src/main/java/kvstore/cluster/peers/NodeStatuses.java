@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.v1.GroupStatus;
@@ -24,9 +25,17 @@ public final class NodeStatuses {
 
     /** Returns the statuses of the nodes that respond. Queries run in parallel, because some may time out. */
     public static List<NodeStatus> at(Collection<String> addresses, Contacts contacts) {
+        return at(addresses, contacts, status -> {});
+    }
+
+    private static List<NodeStatus> at(Collection<String> addresses, Contacts contacts, Consumer<NodeStatus> listener) {
         return addresses.stream()
                 .filter(address -> !contacts.partitions().has(address))
                 .map(address -> CompletableFuture.supplyAsync(() -> at(address, contacts), ASKING))
+                .map(query -> query.thenApply(status -> {
+                    status.ifPresent(listener);
+                    return status;
+                }))
                 .toList()
                 .stream()
                 .map(CompletableFuture::join)
@@ -36,8 +45,14 @@ public final class NodeStatuses {
 
     /** Returns the statuses of the members that respond, by ID. */
     public static Map<String, NodeStatus> of(Collection<Member> members, Contacts contacts) {
+        return of(members, contacts, status -> {});
+    }
+
+    /** Like {@link #of(Collection, Contacts)}, but also passes each response to a thread-safe listener as it arrives. */
+    public static Map<String, NodeStatus> of(
+            Collection<Member> members, Contacts contacts, Consumer<NodeStatus> listener) {
         Set<String> ids = members.stream().map(Member::getId).collect(Collectors.toSet());
-        return at(members.stream().map(Member::getAddress).distinct().toList(), contacts).stream()
+        return at(members.stream().map(Member::getAddress).distinct().toList(), contacts, listener).stream()
                 .filter(status -> ids.contains(status.getNode())) // another node may have the address by now
                 .collect(Collectors.toMap(NodeStatus::getNode, status -> status, (one, same) -> one));
     }

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.cluster.contacts.ClusterTiming;
@@ -179,8 +180,12 @@ public final class ExtensionHost {
         return disks.isFull();
     }
 
-    /** Queries all members, and returns the statuses of those that respond, by ID. Blocks. */
-    public Map<String, NodeStatus> statuses() {
-        return NodeStatuses.of(member.members(), member.contacts());
+    /**
+     * Queries all members, and returns the statuses of those that respond, by ID. Blocks.
+     *
+     * @param listener receives each response as it arrives, on any thread
+     */
+    public Map<String, NodeStatus> statuses(Consumer<NodeStatus> listener) {
+        return NodeStatuses.of(member.members(), member.contacts(), listener);
     }
 }
