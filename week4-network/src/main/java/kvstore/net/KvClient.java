@@ -249,11 +249,11 @@ public final class KvClient implements ClusterStore {
      */
     private CompletableFuture<UpdateResult> update(Write.Builder write) {
         CompletableFuture<Written> sent = writes.send(write.clone(), Reply::getWritten);
-        CompletableFuture<UpdateResult> result =
-                sent.thenCompose(written -> written.getRefusedCondition() == 0 || written.hasCurrent()
+        CompletableFuture<CompletableFuture<UpdateResult>> next =
+                sent.thenApply(written -> written.getRefusedCondition() == 0 || written.hasCurrent()
                         ? CompletableFuture.completedFuture(new UpdateResult(written))
                         : update(write));
-        return ReplyDecoder.abandonTogether(sent, result);
+        return ReplyDecoder.chain(sent, next);
     }
 
     @Override

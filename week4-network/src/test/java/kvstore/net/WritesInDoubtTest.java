@@ -14,6 +14,7 @@ import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.Reply;
+import kvstore.net.v1.Written;
 import kvstore.ports.TcpProxy;
 import kvstore.waiting.Eventually;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a client reports and retries after the first attempt of a numbered write has failed. */
 @Timeout(300)
@@ -78,6 +80,33 @@ class WritesInDoubtTest {
             client.put(KEY, KEY);
 
             assertThat(service.asked).anyMatch(request -> request.getWrite().getWaitingFrom() == 2);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void canceledWriteIsGivenUpAfterItWasResent(boolean sessionExpired) throws Exception {
+        Reply.Builder resend = sessionExpired
+                ? Reply.newBuilder().setFailure(Failures.of(Reason.CLIENT_FORGOTTEN, "expired"))
+                : Reply.newBuilder().setWritten(Written.newBuilder().setRefusedCondition(1));
+        ScriptedService service =
+                new ScriptedService(CLUSTER.toBuilder().addFeatures("ttl").build(), request -> switch ((int)
+                        request.getWrite().getNumber()) {
+                    case 1 -> resend;
+                    case 2 -> null;
+                    default -> Reply.newBuilder();
+                });
+        try (KvServer server = KvServer.start(service, "127.0.0.1", 0);
+                KvClient client = KvClient.connect(server.address())) {
+            CompletableFuture<?> write =
+                    client.updateAsync(new Update().ifAbsent(KEY).put(KEY, KEY));
+            Eventually.isTrue(() -> service.asked.size() == 2);
+            client.put(KEY, KEY); // a round trip, so that the network thread has finished resending
+
+            write.cancel(false);
+            client.put(KEY, KEY);
+
+            assertThat(service.asked).anyMatch(request -> request.getWrite().getWaitingFrom() == 4);
         }
     }
 }

@@ -82,16 +82,16 @@ public final class NumberedWrites {
                 },
                 read);
         Callbacks.whenDone(written, (done, failure) -> numbers.answered(number));
-        CompletableFuture<T> result = written.exceptionallyCompose(failure -> wasNotDone(failure, first)
-                ? renewed(client)
-                        .thenCompose(renewed -> send(
-                                WriteNumbers.rest(
-                                        write.build(),
-                                        Objects.requireNonNull(last.get()).getFailure()),
-                                cluster,
-                                read))
-                : CompletableFuture.failedFuture(failure));
-        return ReplyDecoder.abandonTogether(written, result);
+        CompletableFuture<CompletableFuture<T>> next = written.handle((done, failure) -> {
+            if (failure == null || !wasNotDone(failure, first)) {
+                return written;
+            }
+            Write.Builder rest = WriteNumbers.rest(
+                    write.build(), Objects.requireNonNull(last.get()).getFailure());
+            CompletableFuture<?> renewed = renewed(client).copy(); // other writes share the renewal
+            return ReplyDecoder.chain(renewed, renewed.thenApply(ready -> send(rest, cluster, read)));
+        });
+        return ReplyDecoder.chain(written, next);
     }
 
     /** @param mayHave tests whether a write with this client ID may be sent to a server */

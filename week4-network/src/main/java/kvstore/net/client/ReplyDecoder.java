@@ -179,6 +179,23 @@ public final class ReplyDecoder {
         return dependent;
     }
 
+    /**
+     * Returns the result of a call with two steps. Unlike with {@code thenCompose}, abandoning the result {@linkplain
+     * #abandonTogether abandons} whichever step is running.
+     *
+     * @param second a dependent of {@code first} that starts the second step
+     */
+    public static <T extends @Nullable Object> CompletableFuture<T> chain(
+            CompletableFuture<?> first, CompletableFuture<CompletableFuture<T>> second) {
+        CompletableFuture<T> result = second.thenCompose(step -> step);
+        Callbacks.whenDone(second, (step, failure) -> {
+            if (failure == null && !step.isDone()) {
+                var unused = abandonTogether(step, result);
+            }
+        });
+        return abandonTogether(first, result);
+    }
+
     /** Like {@link #await}, but wraps an {@link IOException} in an {@link UncheckedIOException}. */
     public static <T extends @Nullable Object> T awaitUnchecked(CompletableFuture<T> result) {
         try {
