@@ -157,7 +157,7 @@ public final class BenchCommand implements Callable<Integer> {
         Results results = new Runner(plan, providers, rounds, jvmArguments, common.directory)
                 .run(common.command(), common.progress());
         String page = MarkdownReport.of(results, "", "");
-        if (!results.hasFigures()) {
+        if (!results.hasMeasurements()) {
             common.show(page);
             common.progress().accept("nothing was measured, so no file was written");
             return 1;
@@ -176,7 +176,7 @@ public final class BenchCommand implements Callable<Integer> {
             String name = subcommand.name();
             throw new IllegalArgumentException(
                     "'" + name + "' is a command of its own, and what stands before it would do"
-                            + " nothing: put it behind '" + name + "', or leave it out");
+                            + " nothing: put it after '" + name + "', or leave it out");
         }
     }
 }

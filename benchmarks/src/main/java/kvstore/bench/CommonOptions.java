@@ -92,8 +92,8 @@ public final class CommonOptions {
         }
     }
 
-    /** @param usual the default stores if none is named; unavailable ones are skipped */
-    List<SubjectProvider> providers(List<String> usual) {
+    /** @param defaults the default stores if none is named; unavailable ones are skipped */
+    List<SubjectProvider> providers(List<String> defaults) {
         if (stores.equals(List.of("all"))) {
             return Subjects.all();
         }
@@ -102,7 +102,7 @@ public final class CommonOptions {
         }
         if (stores.isEmpty()) {
             return Subjects.all().stream()
-                    .filter(provider -> usual.contains(provider.name()))
+                    .filter(provider -> defaults.contains(provider.name()))
                     .toList();
         }
         return stores.stream().map(Subjects::named).toList();

@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
                     + "reason. With --report DIR, the text in DIR/growth-notes.md stands below the plots."
         })
 final class GrowthCommand implements Callable<Integer> {
-    private static final List<String> USUAL = List.of("map", "lsm", "leveled", Subjects.ROCKSDB_FILTERED);
+    private static final List<String> DEFAULT_STORES = List.of("map", "lsm", "leveled", Subjects.ROCKSDB_FILTERED);
 
     @Parameters(paramLabel = "WHAT", description = "What grows: entries, values, threads; default all.")
     List<String> sweeps = new ArrayList<>();
@@ -62,7 +62,7 @@ final class GrowthCommand implements Callable<Integer> {
         List<Sweep> grown = sweeps.isEmpty()
                 ? Sweep.GROWN
                 : sweeps.stream().map(GrowthCommand::grown).distinct().toList();
-        steps.run(common, settings, common.providers(USUAL), grown, ReportDirectory.GROWTH);
+        steps.run(common, settings, common.providers(DEFAULT_STORES), grown, ReportDirectory.GROWTH);
         return 0;
     }
 

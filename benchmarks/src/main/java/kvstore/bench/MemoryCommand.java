@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
             "Default stores: lsm, leveled and rocksdb."
         })
 final class MemoryCommand implements Callable<Integer> {
-    private static final List<String> USUAL = List.of("lsm", "leveled", "rocksdb");
+    private static final List<String> DEFAULT_STORES = List.of("lsm", "leveled", "rocksdb");
 
     @Mixin
     CommonOptions common = new CommonOptions();
@@ -90,11 +90,11 @@ final class MemoryCommand implements Callable<Integer> {
         Plan plan = common.plan(List.of(Workload.FILLRANDOM), count, valueBytes, 1, limit);
         MachineInfo machine = MachineInfo.look(common.directory);
         Map<String, MemoryReport.Found> stores = new LinkedHashMap<>();
-        for (SubjectProvider provider : common.providers(USUAL)) {
+        for (SubjectProvider provider : common.providers(DEFAULT_STORES)) {
             List<String> failures = new ArrayList<>();
             Measurements memory = fill(provider, plan, smallHeap, failures);
             Measurements pauses = withoutPauses ? Measurements.empty() : fill(provider, plan, largeHeap, failures);
-            stores.put(provider.name(), new MemoryReport.Found(memory.figures(), pauses.figures(), failures));
+            stores.put(provider.name(), new MemoryReport.Found(memory.metrics(), pauses.metrics(), failures));
         }
         MemoryReport report = new MemoryReport(
                 common.command(), machine, plan, smallHeap, withoutPauses ? List.of() : largeHeap, stores);

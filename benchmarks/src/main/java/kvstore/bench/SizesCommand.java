@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
                     + "and rocksdb-bloom. With --report DIR, the text in DIR/sizes-notes.md stands below the plots."
         })
 final class SizesCommand implements Callable<Integer> {
-    private static final List<String> USUAL = List.of("leveled", Subjects.ROCKSDB_FILTERED);
+    private static final List<String> DEFAULT_STORES = List.of("leveled", Subjects.ROCKSDB_FILTERED);
 
     @Mixin
     CommonOptions common = new CommonOptions(16, 64);
@@ -47,7 +47,8 @@ final class SizesCommand implements Callable<Integer> {
         GrowthSettings settings = GrowthSettings.beyondCache(
                 mostTimes, common.memtable * CommonOptions.MIB, cacheBytes, steps.seconds, common.seed);
         List<Sweep> grown = List.of(Sweep.SIZES);
-        GrowthReport report = steps.run(common, settings, common.providers(USUAL), grown, ReportDirectory.SIZES);
+        GrowthReport report =
+                steps.run(common, settings, common.providers(DEFAULT_STORES), grown, ReportDirectory.SIZES);
         return report.gaps(Sweep.SIZES).isEmpty() ? 0 : 1;
     }
 }

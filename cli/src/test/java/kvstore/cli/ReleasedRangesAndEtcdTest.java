@@ -148,7 +148,7 @@ class ReleasedRangesAndEtcdTest {
                 .setRevision(revision)
                 .build();
         try (Snapshot snapshot = node.store().everything()) {
-            var keys = new kvstore.etcd.mvcc.KeySpace(snapshot, Budget.UNLIMITED);
+            var keys = new kvstore.etcd.mvcc.MvccKeys(snapshot, Budget.UNLIMITED);
             return RangeQuery.run(keys, all, new CountCache()).getKvsList().stream()
                     .map(pair -> "%s=%s %s %s %s %s"
                             .formatted(

@@ -85,7 +85,7 @@ final class AllocationSweep {
         } catch (InvocationTargetException e) {
             AssertionError failure = new AssertionError(
                     "%s, %s, %s: allocation %d failed%s"
-                            .formatted(engine, durability, beginning, number, fromThenOn ? ", and all behind it" : ""),
+                            .formatted(engine, durability, beginning, number, fromThenOn ? ", and all after it" : ""),
                     e.getCause());
             OutOfMemoryError first = Allocations.firstFailure();
             if (first != null) {
@@ -105,7 +105,7 @@ final class AllocationSweep {
                         engine,
                         durability,
                         beginning,
-                        fromThenOn ? "one and all behind it" : "one at a time",
+                        fromThenOn ? "one and all after it" : "one at a time",
                         lives,
                         outcomes.entrySet().stream()
                                 .map(entry -> entry.getKey() + " " + entry.getValue())

@@ -47,7 +47,7 @@ record MapRecovery(LogWriter log, InventoryFile inventory, long tornTailBytes) {
         boolean mostlyDead = bytes >= rewriteFrom && bytes > 2 * LiveLog.estimateBytes(map);
         boolean rewrite = !marked || mostlyDead;
         if (rewrite) {
-            writeAfresh(directory, map, number + 1);
+            rewriteLog(directory, map, number + 1);
         }
         InventoryFile inventory = new InventoryFile(directory, durable);
         inventory.reached(map.visibleSequence());
@@ -57,14 +57,14 @@ record MapRecovery(LogWriter log, InventoryFile inventory, long tornTailBytes) {
         return new MapRecovery(log, inventory, tornTailBytes);
     }
 
-    /** Opens a log written by {@link #writeAfresh} for appending. */
+    /** Opens a log written by {@link #rewriteLog} for appending. */
     static LogWriter resumeFresh(DataDirectory directory, VersionedMap map, long number) throws IOException {
         long end = directory.disk().size(directory.file(FileNames.LOG));
         return LogWriter.resume(directory, FileNames.LOG, number, map.visibleSequence() + 1, end);
     }
 
     /** Durably replaces the log with the map's current contents. There must be no concurrent writes. */
-    static void writeAfresh(DataDirectory directory, VersionedMap map, long number) throws IOException {
+    static void rewriteLog(DataDirectory directory, VersionedMap map, long number) throws IOException {
         directory.publish(
                 FileNames.LOG,
                 file -> LiveLog.write(file, number, map, map.visibleSequence()).mark());

@@ -355,7 +355,7 @@ final class MapStore implements KeyValueStore {
             LogWriter old = log;
             long number = old.number() + 1;
             if (map.visibleSequence() + 1 != old.nextSequence()) {
-                MapRecovery.writeAfresh(directory, map, number);
+                MapRecovery.rewriteLog(directory, map, number);
                 log = MapRecovery.resumeFresh(directory, map, number);
                 old.close();
             }

@@ -131,7 +131,7 @@ public final class LogChain {
         long bytes = 0;
         for (Path dropped : logs.subList(index, logs.size())) {
             try (LogReader rest = LogReader.open(disk, dropped)) {
-                bytes += rest.bytesBehind(LogFormat.FILE_HEADER_BYTES);
+                bytes += rest.bytesAfter(LogFormat.FILE_HEADER_BYTES);
             }
         }
         return bytes;

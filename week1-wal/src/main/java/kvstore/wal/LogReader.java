@@ -163,7 +163,7 @@ public final class LogReader implements Closeable {
     }
 
     /** Returns the number of record bytes from the offset on, including partial records. */
-    long bytesBehind(long offset) {
+    long bytesAfter(long offset) {
         return Math.max(0, recordsEnd() - offset);
     }
 
@@ -211,7 +211,7 @@ public final class LogReader implements Closeable {
         int storedHeader = LittleEndian.getInt(bytes, at + LogFormat.HEADER_CHECKSUM_OFFSET);
         int actualHeader = headerChecksum.of(bytes, at, position);
         if (storedHeader != actualHeader) {
-            return continuesBehindMark()
+            return continuesAfterMark()
                     ? acceptDamagedMark()
                     : tornOrDamaged("header checksum " + hex(storedHeader) + " instead of " + hex(actualHeader));
         }
@@ -281,7 +281,7 @@ public final class LogReader implements Closeable {
      * after a mark fails, the next process still reads the mark and appends after it, and a power failure then loses
      * the mark.
      */
-    private boolean continuesBehindMark() throws IOException {
+    private boolean continuesAfterMark() throws IOException {
         // exercise week1/mark
         long after = position + LogFormat.RECORD_HEADER_BYTES;
         if (!isSoundHeader(after)) {
@@ -336,10 +336,10 @@ public final class LogReader implements Closeable {
     /** Throws {@link #damaged} if a header proves that the bad record was durable; otherwise returns a torn tail. */
     private ReadResult tornOrDamaged(String what) throws IOException {
         // exercise week1/torn-or-damaged
-        if (highestSyncedToBehind(position) >= nextSequence) {
+        if (highestSyncedToAfter(position) >= nextSequence) {
             throw damaged(what);
         }
-        return new ReadResult.TornTail(position, bytesBehind(position), what);
+        return new ReadResult.TornTail(position, bytesAfter(position), what);
         // exercise ends
     }
 
@@ -354,7 +354,7 @@ public final class LogReader implements Closeable {
      * advancing.
      */
     long highestSyncedToInRest() throws IOException {
-        return Math.max(syncedTo, highestSyncedToBehind(position));
+        return Math.max(syncedTo, highestSyncedToAfter(position));
     }
 
     /**
@@ -425,7 +425,7 @@ public final class LogReader implements Closeable {
      * every byte offset: the sequence fields rule out most candidates, and the checksum, which covers the log number
      * and the offset, decides the rest.
      */
-    private long highestSyncedToBehind(long from) throws IOException {
+    private long highestSyncedToAfter(long from) throws IOException {
         // exercise week1/torn-or-damaged
         long highest = -1;
         for (long offset = from; offset < contentEnd && offset <= size - LogFormat.RECORD_HEADER_BYTES; offset++) {

@@ -78,7 +78,7 @@ final class LsmRecovery {
         LogChain.Outcome outcome =
                 LogChain.replay(directory.disk(), logs.needed(), tables.durableOperation(), new IntoMemtables());
         linking = MemtableRebuilder.begin(loaders);
-        tables.secure();
+        tables.makeDurable();
         for (long obsolete : logs.obsolete()) {
             directory.delete(FileNames.sealedLog(obsolete));
         }

@@ -25,7 +25,7 @@ final class RecoveryWithoutLog {
 
     LsmRecovery.Recovered run() throws IOException {
         check();
-        tables.secure();
+        tables.makeDurable();
         long next = tables.tables().nextLog();
         long last = tables.durableOperation();
         LogWriter log = tables.needsLogs()

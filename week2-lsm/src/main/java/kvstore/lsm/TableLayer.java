@@ -59,7 +59,7 @@ public interface TableLayer extends Closeable {
     }
 
     /** Makes the state found by {@link TableLayout#open} durable. Recovery calls this before it changes anything. */
-    default void secure() throws IOException {}
+    default void makeDurable() throws IOException {}
 
     /**
      * Flushes a frozen memtable to a table. When this method returns, the memtable's log is no longer needed.

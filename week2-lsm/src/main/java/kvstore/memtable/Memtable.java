@@ -34,24 +34,24 @@ public final class Memtable implements VersionSink {
     private final MemtableRanges ranges = new MemtableRanges();
     private final SkipList list;
     private final ReadLane lane;
-    private final KeyFilter filter;
+    private final MembershipFilter filter;
     private final AtomicInteger references = new AtomicInteger();
 
     public Memtable() {
-        this(KeyFilter.NONE);
+        this(MembershipFilter.NONE);
     }
 
     /** Creates a memtable that consults a filter before each lookup. The filter must be empty and not shared. */
-    public Memtable(KeyFilter filter) {
+    public Memtable(MembershipFilter filter) {
         this(DEFAULT_SEED, filter);
     }
 
     /** Creates a memtable whose random node heights derive from the given seed. */
     Memtable(long seed) {
-        this(seed, KeyFilter.NONE);
+        this(seed, MembershipFilter.NONE);
     }
 
-    private Memtable(long seed, KeyFilter filter) {
+    private Memtable(long seed, MembershipFilter filter) {
         this.list = new SkipList(words, seed);
         this.lane = new ReadLane(list, values);
         this.filter = filter;

@@ -149,7 +149,7 @@ final class SkipList {
                 node = next;
             }
             splice.before[level] = node;
-            splice.behind[level] = 0;
+            splice.after[level] = 0;
         }
         splice.levels = Nodes.MAX_HEIGHT;
     }
@@ -275,7 +275,7 @@ final class SkipList {
                 next = Nodes.next(chunk, at, level);
             }
             splice.before[level] = node;
-            splice.behind[level] = next;
+            splice.after[level] = next;
         }
         return stop != 0 && nodes.compare(key, keyOffset, keyLength, stop) == 0 ? stop : 0;
         // exercise ends
@@ -311,17 +311,17 @@ final class SkipList {
      */
     private boolean fits(Splice splice, int height, byte[] key, int keyOffset, int keyLength) {
         int before = splice.before[0];
-        int behind = splice.behind[0];
+        int after = splice.after[0];
         if (height > splice.levels || before == nodes.head()) {
             return false;
         }
         for (int level = 0; level < height; level++) {
-            if (nodes.next(splice.before[level], level) != splice.behind[level]) {
+            if (nodes.next(splice.before[level], level) != splice.after[level]) {
                 return false;
             }
         }
         return nodes.compare(key, keyOffset, keyLength, before) > 0
-                && (behind == 0 || nodes.compare(key, keyOffset, keyLength, behind) < 0);
+                && (after == 0 || nodes.compare(key, keyOffset, keyLength, after) < 0);
     }
 
     /**
@@ -334,15 +334,15 @@ final class SkipList {
         versions.write(version, sequence, value);
         // exercise week2/insert
         for (int level = 0; level < height; level++) {
-            nodes.setNext(node, level, splice.behind[level]);
-            while (!nodes.compareAndSetNext(splice.before[level], level, splice.behind[level], node)) {
+            nodes.setNext(node, level, splice.after[level]);
+            while (!nodes.compareAndSetNext(splice.before[level], level, splice.after[level], node)) {
                 int twin = advance(splice, level, key, keyOffset, keyLength);
                 if (twin != 0) {
                     // Another thread inserted the same key first. Its node takes the version; ours is left unlinked.
                     versions.insert(nodes.versions(twin), version);
                     return;
                 }
-                nodes.setNext(node, level, splice.behind[level]);
+                nodes.setNext(node, level, splice.after[level]);
             }
         }
         for (int level = 0; level < height; level++) {
@@ -379,7 +379,7 @@ final class SkipList {
             next = nodes.next(node, level);
         }
         splice.before[level] = node;
-        splice.behind[level] = next;
+        splice.after[level] = next;
         return next != 0 && order == 0 ? next : 0;
         // exercise ends
     }

@@ -5,7 +5,7 @@ package kvstore.memtable;
  * inserted at a splice. A writer's splice is kept as a hint for the next insert, and a reverse cursor moves one through
  * the list.
  *
- * <p>Once a search has filled the splice, each level's interval from {@code before} to {@code behind} contains that of
+ * <p>Once a search has filled the splice, each level's interval from {@code before} to {@code after} contains that of
  * the level below, regardless of concurrent inserts. A key within the interval at level 0 is therefore within it at
  * every level.
  *
@@ -13,7 +13,7 @@ package kvstore.memtable;
  */
 final class Splice {
     final int[] before = new int[Nodes.MAX_HEIGHT];
-    final int[] behind = new int[Nodes.MAX_HEIGHT];
+    final int[] after = new int[Nodes.MAX_HEIGHT];
 
     /** Number of levels filled, counting from level 0. */
     int levels;

@@ -55,8 +55,8 @@ class SearchTest {
                 assertThat(splice.before[level])
                         .as("before key %d on level %d", 2 * i, level)
                         .isEqualTo(lastBefore(i, level));
-                assertThat(splice.behind[level])
-                        .as("behind key %d on level %d", 2 * i, level)
+                assertThat(splice.after[level])
+                        .as("after key %d on level %d", 2 * i, level)
                         .isEqualTo(firstFrom(i, level));
             }
         }
@@ -68,8 +68,8 @@ class SearchTest {
             seek(2 * i + 1);
 
             for (int level = 0; level < nodes.height(sorted[i]); level++) {
-                assertThat(splice.behind[level])
-                        .as("behind key %d on level %d", 2 * i + 1, level)
+                assertThat(splice.after[level])
+                        .as("after key %d on level %d", 2 * i + 1, level)
                         .isEqualTo(sorted[i]);
             }
         }
@@ -81,7 +81,7 @@ class SearchTest {
 
         assertThat(empty.seek(splice, key(1), 0, 5)).isZero();
         assertThat(splice.before[0]).isEqualTo(empty.nodes().head());
-        assertThat(splice.behind[0]).isZero();
+        assertThat(splice.after[0]).isZero();
     }
 
     private int seek(int number) {

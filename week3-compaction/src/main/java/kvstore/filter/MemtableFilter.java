@@ -2,7 +2,7 @@ package kvstore.filter;
 
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
-import kvstore.memtable.KeyFilter;
+import kvstore.memtable.MembershipFilter;
 
 /**
  * A concurrent Bloom filter over the keys of a memtable. Most lookups are for keys that are not in the memtable. A skip
@@ -15,7 +15,7 @@ import kvstore.memtable.KeyFilter;
  *
  * <p><b>Threads.</b> Thread-safe.
  */
-public final class MemtableFilter implements KeyFilter {
+public final class MemtableFilter implements MembershipFilter {
     /** Memtable bytes per 64-bit filter word. With 100-byte values, this gives 19 bits per key. */
     private static final int MEMTABLE_BYTES_A_WORD = 512;
 

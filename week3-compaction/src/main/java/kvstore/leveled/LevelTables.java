@@ -162,8 +162,8 @@ final class LevelTables implements TableLayer {
     }
 
     @Override
-    public synchronized void secure() throws IOException {
-        manifest.secure();
+    public synchronized void makeDurable() throws IOException {
+        manifest.makeDurable();
     }
 
     @Override

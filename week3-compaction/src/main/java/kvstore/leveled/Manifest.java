@@ -156,7 +156,7 @@ final class Manifest implements Closeable {
     }
 
     /** Makes the state read by {@link #open} durable. */
-    void secure() throws IOException {
+    void makeDurable() throws IOException {
         if (writer == null && !endsInMark) {
             writer = LogWriter.salvage(directory, FileNames.MANIFEST, number, soundBytes, nextSequence);
         }
@@ -214,7 +214,7 @@ final class Manifest implements Closeable {
     }
 
     private LogWriter writer() throws IOException {
-        secure();
+        makeDurable();
         LogWriter log = writer;
         if (log == null) {
             log = LogWriter.resume(directory, FileNames.MANIFEST, number, nextSequence, soundBytes);

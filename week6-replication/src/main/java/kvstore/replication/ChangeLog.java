@@ -276,7 +276,7 @@ final class ChangeLog implements Closeable {
             }
             List<Batch> batches = read(reader, after, start.end(), maxBytes);
             remember(reader.nextSequence(), new Place(start.file(), reader.position()));
-            return new Changes(batches, start.limit() - reader.position() + start.bytesBehind());
+            return new Changes(batches, start.limit() - reader.position() + start.bytesAfter());
         }
     }
 
@@ -285,14 +285,14 @@ final class ChangeLog implements Closeable {
      *
      * @param limit the number of bytes written to the file
      * @param end the last valid operation in the file
-     * @param bytesBehind the total size of the later segments
+     * @param bytesAfter the total size of the later segments
      * @param place the position of the first requested change, if it is cached
      */
     private record Start(
             Path file,
             long limit,
             long end,
-            long bytesBehind,
+            long bytesAfter,
             @Nullable Place place) {}
 
     private synchronized Start startAfter(long after, long upTo) throws GoneException {

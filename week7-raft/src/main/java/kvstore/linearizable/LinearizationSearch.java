@@ -101,7 +101,7 @@ final class LinearizationSearch {
         StringBuilder text = new StringBuilder("the longest order that fits:\n");
         longest.forEach(event ->
                 text.append("    ").append(events.get(event).describe()).append('\n'));
-        text.append("and none of these fits behind it:\n");
+        text.append("and none of these fits after it:\n");
         for (int i = 0; i < events.size(); i++) {
             if (!longest.contains(i)) {
                 text.append("    ").append(events.get(i).describe()).append('\n');

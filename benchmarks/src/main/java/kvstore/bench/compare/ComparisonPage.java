@@ -77,7 +77,7 @@ public final class ComparisonPage {
         if (measured) {
             verdicts();
             costs();
-            for (String metric : outcome.figures()) {
+            for (String metric : outcome.metrics()) {
                 page.heading(ReportLabels.title(metric));
                 page.paragraph("Workload: " + ReportLabels.description(metric) + ".");
                 workload(metric);
@@ -93,7 +93,7 @@ public final class ComparisonPage {
     private static BarTable bars(ComparisonResult outcome) {
         List<String> names = outcome.names();
         List<Column> columns = new ArrayList<>();
-        for (String metric : outcome.figures()) {
+        for (String metric : outcome.metrics()) {
             columns.add(new Column(
                     ReportLabels.title(metric) + ", " + ReportLabels.unit(metric),
                     names.stream()

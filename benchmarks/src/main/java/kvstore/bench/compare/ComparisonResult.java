@@ -118,7 +118,7 @@ public record ComparisonResult(
     }
 
     /** Returns the names of the phases (workloads or parts of them), in execution order. */
-    List<String> figures() {
+    List<String> metrics() {
         return done.isEmpty()
                 ? List.of()
                 : done.get(0).found().phases().stream()

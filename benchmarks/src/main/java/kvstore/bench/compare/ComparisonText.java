@@ -53,7 +53,7 @@ public final class ComparisonText {
 
     private void speed() {
         row("", "ops/s", "±", "p50 µs", "p99 µs", "p99.9 µs", "heap B");
-        for (String metric : outcome.figures()) {
+        for (String metric : outcome.metrics()) {
             line(figure(metric));
             for (String name : outcome.names()) {
                 Sample rate = outcome.rate(name, metric);

@@ -61,7 +61,7 @@ final class ContenderRun implements AutoCloseable {
      */
     static ContenderRun run(Contender contender, LoadSettings load, Path parent, String name, StoreListener listener)
             throws IOException {
-        StoreOptions usual = contender.options().withListener(listener);
+        StoreOptions configured = contender.options().withListener(listener);
         ContenderRun last = null;
         List<WorkloadResult> phases = new ArrayList<>();
         for (List<Workload> ofOneStore : storesOf(load)) {
@@ -70,7 +70,7 @@ final class ContenderRun implements AutoCloseable {
             }
             Workload first = ofOneStore.get(0);
             boolean sync = first == Workload.FILLSYNC;
-            StoreOptions options = sync ? usual.withDurability(Durability.SYNC) : usual;
+            StoreOptions options = sync ? configured.withDurability(Durability.SYNC) : configured;
             last = new ContenderRun(
                     contender, load, parent.resolve(name + "-" + first.id()), options, inserted(load, ofOneStore));
             for (Workload workload : ofOneStore) {

@@ -59,7 +59,7 @@ public final class MeasuredProcess {
             Measurements peaks = Measurements.empty();
             memory.addTo(peaks, "");
             List<WorkloadResult> phases = events.mark(session.phases());
-            Files.writeString(directory.resolve(FOUND), Json.write(session.found(phases, Map.copyOf(peaks.figures()))));
+            Files.writeString(directory.resolve(FOUND), Json.write(session.found(phases, Map.copyOf(peaks.metrics()))));
             session.model().save(directory.resolve(MODEL));
             Files.writeString(directory.resolve(STORE), session.directory().toString());
             return session;

@@ -82,7 +82,7 @@ final class ReferenceModel {
 
     /** Prepares a get of an absent key that sorts right after the given entry. */
     void getMissing(Operation step, int item) {
-        Keys.missingBehind(keys.permuted(item), step.key);
+        Keys.missingAfter(keys.permuted(item), step.key);
         step.kind = Operation.Kind.GET;
         step.item = -1;
     }

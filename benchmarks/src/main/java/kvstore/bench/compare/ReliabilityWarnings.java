@@ -51,7 +51,7 @@ final class ReliabilityWarnings {
         double largest = 0;
         String worst = "";
         int others = -1;
-        for (String metric : outcome.figures()) {
+        for (String metric : outcome.metrics()) {
             for (String name : outcome.names()) {
                 double spread = outcome.rate(name, metric).spread().orElse(0);
                 others += spread > LARGE_SPREAD ? 1 : 0;
@@ -71,7 +71,7 @@ final class ReliabilityWarnings {
     }
 
     private static void length(ComparisonResult outcome, List<String> warnings) {
-        List<String> brief = outcome.figures().stream()
+        List<String> brief = outcome.metrics().stream()
                 .filter(metric -> outcome.names().stream()
                         .flatMap(name -> outcome.phases(name, metric).stream())
                         .anyMatch(phase -> phase.operations() / phase.perSecond() < SHORTEST_SECONDS))

@@ -21,7 +21,7 @@ record Verdict(ComparisonResult outcome, String figure, String base, String othe
         List<Verdict> verdicts = new ArrayList<>();
         List<Baselines.Pair> pairs =
                 Baselines.of(outcome.names().stream().map(outcome::entrant).toList());
-        for (String figure : outcome.figures()) {
+        for (String figure : outcome.metrics()) {
             pairs.forEach(pair -> verdicts.add(new Verdict(
                     outcome, figure, pair.baseline().name(), pair.contender().name())));
         }

@@ -123,6 +123,6 @@ public final class DiskMain implements Callable<Integer> {
             new ChildJob(part.name(), provider, plan, scratch.path())
                     .run(DiskWorker.class, JAVA, measured, ChildJvm.NO_LIMIT);
         }
-        return measured.figures();
+        return measured.metrics();
     }
 }

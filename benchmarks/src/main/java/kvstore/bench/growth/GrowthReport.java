@@ -26,7 +26,7 @@ public record GrowthReport(
     /** The plots, in order. */
     public List<GrowthPlot> figures() {
         return sweeps.stream()
-                .flatMap(sweep -> sweep.figures().stream().map(name -> new GrowthPlot(sweep, name)))
+                .flatMap(sweep -> sweep.metrics().stream().map(name -> new GrowthPlot(sweep, name)))
                 .toList();
     }
 

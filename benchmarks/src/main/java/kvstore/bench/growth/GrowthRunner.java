@@ -63,11 +63,11 @@ public record GrowthRunner(
                 provider.name(),
                 (own, into) ->
                         new ChildJob(sweep.id(), provider, plan, own).run(GrowthWorker.class, java, into, limit));
-        return new GrowthPoint(sweep, step, provider.name(), turn.measured().figures(), turn.failure());
+        return new GrowthPoint(sweep, step, provider.name(), turn.measured().metrics(), turn.failure());
     }
 
     private static String describe(GrowthPoint point) {
-        String rates = point.sweep().figures().stream()
+        String rates = point.sweep().metrics().stream()
                 .filter(point.figures()::containsKey)
                 .map(name -> String.format(
                         Locale.ROOT, "%s %,.0f/s", name, point.figures().get(name)))

@@ -84,7 +84,7 @@ final class GrowthWorker {
             Thread.sleep(Math.min(MAX_SETTLE_MILLIS, plan.count() / 1000)); // lets flushes finish
             measured.add("readrandom", traffic.read(Workload.READRANDOM, subject, Long.MAX_VALUE));
         }
-        if (sweep.figures().contains("fillsync")) {
+        if (sweep.metrics().contains("fillsync")) {
             Path own = Files.createDirectories(directory.resolve("sync"));
             try (Subject subject = provider.open(own, plan.settings(true))) {
                 measured.add("fillsync", traffic.fill(subject, plan.threads(), keys::shuffled, plan.mostSeconds()));

@@ -28,8 +28,8 @@ public enum Sweep {
     /** Data sizes as multiples of the cache size. */
     private static final double[] SIZE_STEPS = {0.25, 0.5, 1, 2, 5, 10, 20, 50, 100};
 
-    private static final long USUAL_ENTRIES = 1_000_000;
-    private static final int USUAL_VALUE_BYTES = 100;
+    private static final long DEFAULT_ENTRIES = 1_000_000;
+    private static final int DEFAULT_VALUE_BYTES = 100;
 
     private final String id;
     private final String axis;
@@ -49,7 +49,7 @@ public enum Sweep {
     }
 
     /** Returns the workloads measured at each step, in order. */
-    List<String> figures() {
+    List<String> metrics() {
         return switch (this) {
             case ENTRIES, VALUES -> List.of("fillrandom", "readrandom");
             case THREADS -> List.of("fillrandom", "fillsync", "readrandom");
@@ -72,8 +72,8 @@ public enum Sweep {
 
     /** Returns the plan for one step. */
     Plan plan(long step, GrowthSettings settings) {
-        long count = Math.min(USUAL_ENTRIES, settings.mostEntries());
-        int valueBytes = USUAL_VALUE_BYTES;
+        long count = Math.min(DEFAULT_ENTRIES, settings.mostEntries());
+        int valueBytes = DEFAULT_VALUE_BYTES;
         int threads = 1;
         switch (this) {
             case ENTRIES -> count = step;
@@ -97,7 +97,7 @@ public enum Sweep {
 
     /** Returns the number of key-value pairs that total {@code bytes} at the default value size. */
     static long entriesOf(long bytes) {
-        return Math.max(1, bytes / (Keys.BYTES + USUAL_VALUE_BYTES));
+        return Math.max(1, bytes / (Keys.BYTES + DEFAULT_VALUE_BYTES));
     }
 
     /** Describes the parameters that stay constant. */

@@ -8,7 +8,7 @@ import kvstore.bench.workload.OperationTimer;
  * The metrics of one store in one round, by name, such as {@code fillseq}, {@code fillseq.p999} or {@code diskBytes}. A
  * worker prints them as {@code name=number} lines.
  */
-public record Measurements(Map<String, Double> figures) {
+public record Measurements(Map<String, Double> metrics) {
     private static final String MARK = "figure ";
 
     public static Measurements empty() {
@@ -16,12 +16,12 @@ public record Measurements(Map<String, Double> figures) {
     }
 
     public void add(String name, double metric) {
-        figures.put(name, metric);
+        metrics.put(name, metric);
     }
 
     /** Adds the metrics of another process for the same store and round, keeping existing values. */
     public void addMissing(Measurements other) {
-        other.figures.forEach(figures::putIfAbsent);
+        other.metrics.forEach(metrics::putIfAbsent);
     }
 
     public void add(String name, OperationTimer.Outcome outcome) {
@@ -33,7 +33,7 @@ public record Measurements(Map<String, Double> figures) {
     }
 
     public void print() {
-        figures.forEach((name, metric) -> System.out.println(MARK + name + "=" + metric));
+        metrics.forEach((name, metric) -> System.out.println(MARK + name + "=" + metric));
         System.out.flush();
     }
 

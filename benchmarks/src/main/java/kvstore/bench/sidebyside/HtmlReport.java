@@ -21,7 +21,7 @@ public final class HtmlReport {
         page.paragraph(SettingsText.of(results));
         page.paragraph(
                 "Operations a second, median of " + results.rounds() + " rounds; the thin line runs from the worst"
-                        + " round to the best. The number behind it is the ratio to RocksDB without filters.");
+                        + " round to the best. The number after it is the ratio to RocksDB without filters.");
         page.plots(() -> Stream.concat(Metric.rates().stream(), Stream.of(Metric.RECOVERY))
                 .forEach(metric -> plot(results, metric, page)));
         return page.end();

@@ -41,7 +41,7 @@ public record Results(
 
     /** Adds a round. Must be called once per store and round, in round order. */
     void add(String store, Measurements measured) {
-        Objects.requireNonNull(stores.get(store)).rounds().add(measured.figures());
+        Objects.requireNonNull(stores.get(store)).rounds().add(measured.metrics());
     }
 
     /** Appends the rounds of another run with the same plan and a subset of the stores. */
@@ -51,7 +51,7 @@ public record Results(
     }
 
     /** Whether anything was measured at all. */
-    public boolean hasFigures() {
+    public boolean hasMeasurements() {
         return names().stream().flatMap(store -> of(store).stream()).anyMatch(metrics -> !metrics.isEmpty());
     }
 

@@ -63,7 +63,7 @@ public final class CorrectnessCheck {
         for (int i = 0; i < KEYS; i++) {
             Keys.inOrder(i, key);
             requireSame(provider, key, model.get(key), subject.get(key));
-            Keys.missingBehind(i, key);
+            Keys.missingAfter(i, key);
             requireSame(provider, key, null, subject.get(key));
             compareScan(provider, subject, key, Workload.SEEK_ENTRIES, model.tailMap(key, true));
         }

@@ -47,7 +47,7 @@ public final class Keys {
     }
 
     /** Writes the absent key that follows the i-th sorted key into {@code key}. */
-    public static void missingBehind(long i, byte[] key) {
+    public static void missingAfter(long i, byte[] key) {
         digits(2 * i + 1, key);
     }
 

@@ -63,7 +63,7 @@ public final class MixedLoops {
         if (n < plan.count()) {
             keys.shuffled(n, key);
         } else {
-            Keys.missingBehind(keys.permuted(n % plan.count()), key);
+            Keys.missingAfter(keys.permuted(n % plan.count()), key);
         }
     }
 

@@ -72,7 +72,7 @@ public record WorkloadLoops(Plan plan, Keys keys) {
         byte[] key = new byte[Keys.BYTES];
         return new OperationTimer(plan.mostSeconds())
                 .run(most, i -> {
-                    Keys.missingBehind(keys.permuted(i % plan.count()), key);
+                    Keys.missingAfter(keys.permuted(i % plan.count()), key);
                     if (subject.get(key) != null) {
                         throw new IllegalStateException("a key is there that was never written");
                     }

@@ -106,7 +106,7 @@ class ReferenceModelTest {
     @Test
     void aKeyThatWasNeverWrittenIsNoticed() throws IOException {
         byte[] key = new byte[Keys.BYTES];
-        Keys.missingBehind(keys.permuted(3), key);
+        Keys.missingAfter(keys.permuted(3), key);
         store.put(key, new byte[20]);
 
         model.getMissing(step, 3);

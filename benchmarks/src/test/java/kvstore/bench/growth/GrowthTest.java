@@ -37,10 +37,10 @@ class GrowthTest {
 
         Measurements measured = GrowthWorker.run(Subjects.named(engine), sweep, small, directory);
 
-        for (String metric : sweep.figures()) {
-            assertThat(measured.figures().get(metric)).as(metric).isPositive();
+        for (String metric : sweep.metrics()) {
+            assertThat(measured.metrics().get(metric)).as(metric).isPositive();
         }
-        assertThat(measured.figures()).containsKeys("diskBytes", "tables", "peakAnonymousBytes");
+        assertThat(measured.metrics()).containsKeys("diskBytes", "tables", "peakAnonymousBytes");
     }
 
     @Test

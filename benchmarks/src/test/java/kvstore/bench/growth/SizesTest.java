@@ -73,7 +73,7 @@ class SizesTest {
 
     @Test
     void entryTooMuchIsNoticedByTheCheckedScan() throws IOException {
-        Keys.missingBehind(17, key);
+        Keys.missingAfter(17, key);
         subject.put(key, new byte[100]);
 
         assertThatThrownBy(() -> CheckedScan.of(subject, PLAN, keys)).hasMessageContaining("entry 18 of a scan");
@@ -105,9 +105,9 @@ class SizesTest {
         Measurements measured =
                 GrowthWorker.run(Subjects.named("leveled"), Sweep.SIZES, PLAN, directory.resolve("run"));
 
-        assertThat(measured.figures()).containsEntry("checked", 3_000.0).containsKey("readrandom.hits");
-        for (String metric : Sweep.SIZES.figures()) {
-            assertThat(measured.figures().get(metric)).as(metric).isPositive();
+        assertThat(measured.metrics()).containsEntry("checked", 3_000.0).containsKey("readrandom.hits");
+        for (String metric : Sweep.SIZES.metrics()) {
+            assertThat(measured.metrics().get(metric)).as(metric).isPositive();
         }
     }
 

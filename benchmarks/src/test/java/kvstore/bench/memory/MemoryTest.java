@@ -31,7 +31,7 @@ class MemoryTest {
     @LongTest
     void aLongFillYieldsMemoryAndPausesAndFindsItsKeys(String engine) throws Exception {
         Map<String, Double> metrics =
-                LongFill.run(Subjects.named(engine), PLAN, directory, true).figures();
+                LongFill.run(Subjects.named(engine), PLAN, directory, true).metrics();
 
         assertThat(metrics.get("kept")).isEqualTo(1.0);
         assertThat(metrics.get("flushes")).isPositive();

@@ -20,7 +20,7 @@ class ChildJvmTest {
 
         child("figures").run(measured, 60);
 
-        assertThat(measured.figures()).containsOnly(java.util.Map.entry("rate", 2.0));
+        assertThat(measured.metrics()).containsOnly(java.util.Map.entry("rate", 2.0));
     }
 
     @Test
@@ -44,7 +44,7 @@ class ChildJvmTest {
         // Most systems have no large pages reserved, so the JVM prints a warning before any other output.
         new ChildJvm(List.of("-XX:+UseLargePages"), ChildJvmTest.class, List.of("figures")).killAtFirstWord(measured);
 
-        assertThat(measured.figures()).containsOnly(java.util.Map.entry("rate", 2.0));
+        assertThat(measured.metrics()).containsOnly(java.util.Map.entry("rate", 2.0));
     }
 
     @Test

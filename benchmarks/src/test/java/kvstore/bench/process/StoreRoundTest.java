@@ -20,7 +20,7 @@ class StoreRoundTest {
         });
 
         assertThat(turn.failure()).isEqualTo("out of memory");
-        assertThat(turn.measured().figures()).containsEntry("fillseq", 2.0);
+        assertThat(turn.measured().metrics()).containsEntry("fillseq", 2.0);
         assertThat(parent).isEmptyDirectory();
     }
 

@@ -57,13 +57,13 @@ class WorkerTest {
                     ? List.of("readwhilewriting.reader", "readwhilewriting.writer")
                     : List.of(workload.id());
             for (String name : names) {
-                assertThat(measured.figures().get(name)).as(name).isPositive();
-                assertThat(measured.figures().get(name + ".p999")).as(name).isPositive();
+                assertThat(measured.metrics().get(name)).as(name).isPositive();
+                assertThat(measured.metrics().get(name + ".p999")).as(name).isPositive();
             }
         }
         double valuesBytes = 2_000 * 100; // values only: keys may be prefix-compressed
-        assertThat(measured.figures().get("diskBytes")).isGreaterThan(valuesBytes);
-        assertThat(measured.figures().get("overwrittenDiskBytes")).isGreaterThan(valuesBytes);
+        assertThat(measured.metrics().get("diskBytes")).isGreaterThan(valuesBytes);
+        assertThat(measured.metrics().get("overwrittenDiskBytes")).isGreaterThan(valuesBytes);
     }
 
     @Test
@@ -72,7 +72,7 @@ class WorkerTest {
         ChildJob job = new ChildJob("read", Subjects.named("leveled"), PLAN, directory);
         new ColdStart(job).fill();
 
-        assertThat(new ColdStart(job).read().figures()).containsOnlyKeys("readcold.open", "readcold", "readcold.first");
+        assertThat(new ColdStart(job).read().metrics()).containsOnlyKeys("readcold.open", "readcold", "readcold.first");
     }
 
     @Test
@@ -101,7 +101,7 @@ class WorkerTest {
 
         assertThat(measured.take("figure fillseq.p50=1.5")).isTrue();
         assertThat(measured.take("a line of some library")).isFalse();
-        assertThat(measured.figures()).containsOnly(java.util.Map.entry("fillseq.p50", 1.5));
+        assertThat(measured.metrics()).containsOnly(java.util.Map.entry("fillseq.p50", 1.5));
     }
 
     @Test

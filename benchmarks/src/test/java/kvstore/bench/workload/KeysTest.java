@@ -31,7 +31,7 @@ class KeysTest {
         byte[] missing = new byte[Keys.BYTES];
         byte[] next = new byte[Keys.BYTES];
         Keys.inOrder(41, key);
-        Keys.missingBehind(41, missing);
+        Keys.missingAfter(41, missing);
         Keys.inOrder(42, next);
 
         assertThat(new String(key, US_ASCII)).isEqualTo("0000000000000082");

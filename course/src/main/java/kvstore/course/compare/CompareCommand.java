@@ -67,7 +67,7 @@ public final class CompareCommand extends Subcommand {
     private static final int MAX_ENTRIES = 10_000_000;
     private static final int MAX_THREADS = 64;
     private static final int MAX_RUNS = 100;
-    private static final String USUAL_WORKLOADS = "fillrandom,readrandom,readmissing,readseq,seekrandom,overwrite";
+    private static final String DEFAULT_WORKLOADS = "fillrandom,readrandom,readmissing,readseq,seekrandom,overwrite";
 
     /** Options that are rejected with {@code --beside}, where they would have no effect. */
     private static final List<String> OF_ENGINES = List.of(
@@ -105,7 +105,7 @@ public final class CompareCommand extends Subcommand {
             names = "--workloads",
             split = ",",
             paramLabel = "NAME",
-            description = "Workloads to run, or \"all\". Default " + USUAL_WORKLOADS + ".")
+            description = "Workloads to run, or \"all\". Default " + DEFAULT_WORKLOADS + ".")
     String @Nullable [] workloads;
 
     @Option(
@@ -291,7 +291,7 @@ public final class CompareCommand extends Subcommand {
     }
 
     private List<Workload> chosen() {
-        String[] names = workloads == null ? USUAL_WORKLOADS.split(",", -1) : named(workloads);
+        String[] names = workloads == null ? DEFAULT_WORKLOADS.split(",", -1) : named(workloads);
         return Arrays.stream(names).flatMap(CompareCommand::workloads).toList();
     }
 

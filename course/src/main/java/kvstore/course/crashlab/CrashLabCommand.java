@@ -103,12 +103,12 @@ public final class CrashLabCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Level usual = ENGINES.getLevel();
+        Level previous = ENGINES.getLevel();
         ENGINES.setLevel(Level.OFF);
         try {
             return experiment();
         } finally {
-            ENGINES.setLevel(usual);
+            ENGINES.setLevel(previous);
         }
     }
 

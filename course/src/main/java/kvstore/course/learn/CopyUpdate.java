@@ -1,5 +1,6 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
@@ -49,6 +50,9 @@ final class CopyUpdate {
         Checksums old = Checksums.ofCopy(copy, week);
         Checksums current = Checksums.ofReference(exercises);
         MavenFiles.writeProject(week, directory, exercises.root());
+        if (!Files.exists(copy.file(Checksums.FILE))) {
+            applyRenames();
+        }
         List<String> added = new ArrayList<>();
         for (Map.Entry<String, String> file : current.byFile().entrySet()) {
             String name = inModule(file.getKey());
@@ -73,6 +77,22 @@ final class CopyUpdate {
         }
         describe(added);
         return notes;
+    }
+
+    /** Gives a copy of version 0.2 the current names, so that its solutions reach their files and still compile. */
+    private void applyRenames() throws IOException {
+        for (String file : Exercises.sources(copy.module(), "src")) {
+            if (file.endsWith(".java")) {
+                String name = inModule(file);
+                String renamed = Renames.apply(week, name);
+                String text = Files.readString(copy.file(name), ISO_8859_1); // preserves any encoding
+                write(renamed, Renames.apply(week, text).getBytes(ISO_8859_1));
+                if (!renamed.equals(name)) {
+                    backUp(name);
+                    Files.delete(copy.file(name));
+                }
+            }
+        }
     }
 
     private void describe(List<String> added) {
@@ -131,7 +151,9 @@ final class CopyUpdate {
     private void backUp(String name) throws IOException {
         Path saved = copy.file(backup).resolve(name);
         Files.createDirectories(saved.getParent());
-        Files.copy(copy.file(name), saved);
+        if (!Files.exists(saved)) { // keeps the original of a file that changes twice
+            Files.copy(copy.file(name), saved);
+        }
     }
 
     private String inModule(String file) {

@@ -51,7 +51,7 @@ final class EntryGenerator {
     /** Returns a get for a key that is never written and sorts just after the given entry's key. */
     Operation missing(int entry) {
         byte[] key = new byte[Keys.BYTES];
-        Keys.missingBehind(entry, key);
+        Keys.missingAfter(entry, key);
         return new Operation(Kind.GET, key, new byte[0]);
     }
 }

@@ -12,7 +12,7 @@ import kvstore.watch.StorePicture;
  * @param perSecond throughput samples in operations per second, taken a few times a second, oldest first
  * @param inProgress the background work in progress
  * @param happenings the recent events, oldest first
- * @param figures the store's statistics, by name
+ * @param stats the store's statistics, by name
  */
 record LiveState(
         long version,
@@ -22,12 +22,12 @@ record LiveState(
         List<Long> perSecond,
         List<BackgroundTask> inProgress,
         List<LiveEvent> happenings,
-        Map<String, Long> figures) {
+        Map<String, Long> stats) {
     LiveState {
         perSecond = List.copyOf(perSecond);
         inProgress = List.copyOf(inProgress);
         happenings = List.copyOf(happenings);
-        figures = Map.copyOf(figures);
+        stats = Map.copyOf(stats);
     }
 
     /** Operations per second, averaged over about the last second. */

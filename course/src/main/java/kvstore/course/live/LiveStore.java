@@ -175,7 +175,7 @@ final class LiveStore implements Closeable {
                 rate.samples(),
                 happenings.inProgress(),
                 happenings.last(),
-                figures());
+                stats());
     }
 
     /** Fallback if sampling fails: reuses the previous picture and statistics, with the current events. */
@@ -188,10 +188,10 @@ final class LiveStore implements Closeable {
                 before.perSecond(),
                 happenings.inProgress(),
                 happenings.last(),
-                before.figures());
+                before.stats());
     }
 
-    private Map<String, Long> figures() {
+    private Map<String, Long> stats() {
         Map<String, Long> metrics = new TreeMap<>();
         for (StoreStats.Stat stat : store.stats().all()) {
             metrics.put(stat.name(), stat.value());

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * rejects, or with a cross-origin request, which the {@code Origin} and {@code Sec-Fetch-Site} checks reject.
  */
 final class OriginCheck {
-    private static final int USUAL_PORT = 80;
+    private static final int DEFAULT_PORT = 80;
 
     private final List<String> hosts;
 
@@ -20,7 +20,7 @@ final class OriginCheck {
     OriginCheck(int port) {
         List<String> names = List.of("127.0.0.1", "localhost", "[::1]");
         Stream<String> withPort = names.stream().map(name -> name + ":" + port);
-        this.hosts = Stream.concat(port == USUAL_PORT ? names.stream() : Stream.empty(), withPort)
+        this.hosts = Stream.concat(port == DEFAULT_PORT ? names.stream() : Stream.empty(), withPort)
                 .toList();
     }
 

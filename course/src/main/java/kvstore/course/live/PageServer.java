@@ -93,7 +93,8 @@ final class PageServer implements Closeable {
                 Reply.refusal(403, refusal.get()).send(exchange);
                 return;
             }
-            Optional<String> target = secret.behind(exchange.getRequestURI().getPath());
+            Optional<String> target =
+                    secret.pathAfterSecret(exchange.getRequestURI().getPath());
             if (target.isEmpty()) {
                 Reply.refusal(403, "this is not the address that was printed at the start; open that one")
                         .send(exchange);

@@ -27,7 +27,7 @@ final class SecretPath {
     }
 
     /** Returns the rest of the path after the prefix, starting with a slash; empty if the prefix does not match. */
-    Optional<String> behind(String requested) {
+    Optional<String> pathAfterSecret(String requested) {
         int end = Math.min(path.length(), requested.length());
         boolean known = MessageDigest.isEqual( // constant-time comparison
                 bytes(path), bytes(requested.substring(0, end)));

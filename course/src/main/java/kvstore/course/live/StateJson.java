@@ -65,7 +65,7 @@ final class StateJson {
         work();
         events();
         json.name("figures").beginObject();
-        for (Map.Entry<String, Long> stat : state.figures().entrySet()) {
+        for (Map.Entry<String, Long> stat : state.stats().entrySet()) {
             json.name(stat.getKey()).value(stat.getValue());
         }
         json.endObject();

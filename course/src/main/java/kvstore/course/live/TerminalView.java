@@ -158,18 +158,18 @@ public final class TerminalView {
     }
 
     private void nextWorkload() throws BusyException {
-        LiveWorkload chosen = behind(session.state().player().traffic(), List.of(LiveWorkload.values()));
+        LiveWorkload chosen = successor(session.state().player().traffic(), List.of(LiveWorkload.values()));
         session.ask(live -> live.choose(chosen));
     }
 
-    private static <T> T behind(T current, List<T> all) {
+    private static <T> T successor(T current, List<T> all) {
         return all.get((all.indexOf(current) + 1) % all.size());
     }
 
     private void nextEngine() throws IOException {
         List<String> names =
                 StorageEngine.all().stream().map(StorageEngine::name).toList();
-        session.beginAnew(StorageEngine.named(behind(session.state().about().engine(), names)));
+        session.beginAnew(StorageEngine.named(successor(session.state().about().engine(), names)));
         read = null;
     }
 

@@ -49,10 +49,10 @@ final class ConflictQuestion implements QuestionKind {
                                         ? "The entry before the new one is another one here. Accepting it would leave two"
                                                 + " different logs."
                                         : late
-                                                ? "Only an entry that conflicts is deleted, with all behind it. What follows"
+                                                ? "Only an entry that conflicts is deleted, with all after it. What follows"
                                                         + " the sent entry may be committed."
                                                 : "Another entry has the place of the new one. It is deleted, with all"
-                                                        + " behind it."),
+                                                        + " after it."),
                         new CandidateAnswer(
                                 longer, "An entry has the same index on all nodes, so it is not added at the end.")),
                 random,

@@ -30,7 +30,7 @@ final class CountedEntriesQuestion implements QuestionKind {
         return Question.number(
                 List.of(
                         "n1 has just won the election of term 3. Its log has " + old
-                                + " entries of term 2, and behind them the empty entry of term 3. n1 does not know of"
+                                + " entries of term 2, and after them the empty entry of term 3. n1 does not know of"
                                 + " any entry that is committed.",
                         "The other four nodes report up to which entry they have the same log: "
                                 + String.join(

@@ -27,7 +27,7 @@ final class FirstReadQuestion implements QuestionKind {
         return Question.choice(
                 List.of(
                         "n1 has just been elected. Its log has " + old
-                                + " entries of earlier terms, and behind them the"
+                                + " entries of earlier terms, and after them the"
                                 + " empty entry of its own term, number " + (old + 1) + ".",
                         "A read arrives. n1 sends a heartbeat, and n2, one of the two others, answers it. n2 has the"
                                 + " same log up to entry " + saved + "."),

@@ -25,7 +25,7 @@ final class InstallSnapshotQuestion implements QuestionKind {
         boolean known = random.nextBoolean();
         long term = known || index <= applied ? LOG.get(index - 1) : 3;
         String all = RaftFixture.shown(LOG);
-        String behind = RaftFixture.shown(LOG.subList(index, LOG.size()));
+        String laterEntries = RaftFixture.shown(LOG.subList(index, LOG.size()));
         return Question.choice(
                 List.of(
                         "A follower has entries of the terms " + all + " in its log, and has applied the first "
@@ -39,13 +39,13 @@ final class InstallSnapshotQuestion implements QuestionKind {
                                 "An older snapshot is ignored: the follower has applied all that it contains. It is a"
                                         + " message that was delayed. Only a newer snapshot replaces entries."),
                         new CandidateAnswer(
-                                behind,
+                                laterEntries,
                                 "The follower has the last entry of the snapshot, so its log is the same up to there. The"
-                                        + " entries behind it stay, because the leader may have counted them."),
+                                        + " entries after it stay, because the leader may have counted them."),
                         new CandidateAnswer(
                                 "none",
                                 "If the log has another entry at the index of the snapshot's last one, what follows is"
-                                        + " another leader's too, and is deleted. Otherwise the entries behind it stay.")),
+                                        + " another leader's too, and is deleted. Otherwise the entries after it stay.")),
                 random,
                 () -> run(applied, index, term),
                 AnswerExplanation.of(Promise.P20, Chapters.RAFT_SNAPSHOTS));

@@ -18,21 +18,21 @@ final class LogAfterFlushQuestion implements QuestionKind {
     @Override
     public Question draw(SplittableRandom random) throws IOException {
         int before = 5 + random.nextInt(20);
-        int behind = 1 + random.nextInt(4);
+        int laterKeys = 1 + random.nextInt(4);
         return Question.number(
                 List.of("Engine: lsm. The store is new. " + before
                         + " different keys are put, the store is flushed, and "
-                        + (behind == 1 ? "1 more key is" : behind + " more keys are")
+                        + (laterKeys == 1 ? "1 more key is" : laterKeys + " more keys are")
                         + " put. Then the process is killed."),
                 "How many puts does recovery find in the logs?",
                 List.of(
                         new CandidateAnswer(
-                                String.valueOf(behind),
+                                String.valueOf(laterKeys),
                                 "A flush writes a durable table, and then deletes the log that has the same entries."
                                         + " The next memtable has its own log. So recovery reads only the logs of a few"
                                         + " memtables, however large the store is."),
                         new CandidateAnswer(
-                                String.valueOf(before + behind),
+                                String.valueOf(before + laterKeys),
                                 "That would be all puts since the beginning. With the engine map, the log has all"
                                         + " data. With this engine, the tables have it."),
                         new CandidateAnswer(
@@ -43,17 +43,17 @@ final class LogAfterFlushQuestion implements QuestionKind {
                                 "0",
                                 "The puts after the flush are only in the memtable. They would be lost with the"
                                         + " process if no log had them.")),
-                () -> killed(before, behind),
+                () -> killed(before, laterKeys),
                 new AnswerExplanation(Promise.P8, "P8.1", Chapters.FLUSH));
     }
 
-    private static Observation killed(int before, int behind) throws IOException {
+    private static Observation killed(int before, int laterKeys) throws IOException {
         EngineFixture trial = EngineFixture.of("lsm", Durability.OS);
         EngineFixture killed;
         try (KeyValueStore store = trial.open()) {
             put(store, 1, before);
             store.flush();
-            put(store, before + 1, before + behind);
+            put(store, before + 1, before + laterKeys);
             killed = trial.fresh();
         }
         List<String> description = new ArrayList<>();

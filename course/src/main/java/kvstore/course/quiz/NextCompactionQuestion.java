@@ -36,8 +36,8 @@ final class NextCompactionQuestion implements QuestionKind {
         tables.add(LevelPicture.table(3, LAST, 'o', 's', MEMTABLE_BYTES));
         int onZero = RandomChoices.one(List.of(3, 4, 4, 5), random);
         for (int i = 0; i < onZero; i++) {
-            boolean behind = random.nextInt(3) == 0;
-            char from = (char) (behind ? 't' + random.nextInt(3) : 'a' + random.nextInt(16));
+            boolean pastTheEnd = random.nextInt(3) == 0;
+            char from = (char) (pastTheEnd ? 't' + random.nextInt(3) : 'a' + random.nextInt(16));
             char to = (char) (from + 1 + random.nextInt(3));
             tables.add(LevelPicture.table(4L + i, 0, from, to, MEMTABLE_BYTES));
         }

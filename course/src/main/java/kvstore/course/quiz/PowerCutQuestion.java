@@ -21,13 +21,13 @@ final class PowerCutQuestion implements QuestionKind {
         Durability durability = RandomChoices.one(List.of(Durability.SYNC, Durability.OS, Durability.NONE), random);
         boolean power = random.nextInt(3) > 0;
         int synced = 2 + random.nextInt(4);
-        int behind = 1 + random.nextInt(5);
+        int laterKeys = 1 + random.nextInt(5);
         EngineFixture trial = EngineFixture.of("map", durability);
         SimulatedDisk left;
         try (KeyValueStore store = trial.open()) {
             put(store, 1, synced);
             store.sync();
-            put(store, synced + 1, synced + behind);
+            put(store, synced + 1, synced + laterKeys);
             SimulatedDisk disk = trial.disk();
             left = power
                     ? disk.history()
@@ -38,15 +38,15 @@ final class PowerCutQuestion implements QuestionKind {
         EngineFixture crashed = trial.on(left);
         List<String> state = List.of("Engine: map. Durability: "
                 + durability.name().toLowerCase(Locale.ROOT) + ". A program puts " + synced
-                + " keys and calls sync. After sync has returned, it puts " + behind
+                + " keys and calls sync. After sync has returned, it puts " + laterKeys
                 + " more. All puts are acknowledged. Then "
                 + (power
                         ? "the power fails. The disk keeps only what was fsynced."
                         : "the process is killed with kill -9. The machine keeps running."));
         return Question.number(
                 state,
-                "The store is opened. How many of the " + (synced + behind) + " keys does it have?",
-                theories(durability, power, synced, synced + behind),
+                "The store is opened. How many of the " + (synced + laterKeys) + " keys does it have?",
+                theories(durability, power, synced, synced + laterKeys),
                 () -> keysThere(crashed),
                 AnswerExplanation.of(Promise.P1, Chapters.DURABILITY));
     }

@@ -34,7 +34,7 @@ final class ProvedCommitQuestion implements QuestionKind {
                         new CandidateAnswer(
                                 String.valueOf(Math.min(commit, proved)),
                                 "The message proves that both logs are the same up to entry " + proved
-                                        + ". What the follower has behind it may be the entries of another leader. Of what"
+                                        + ". What the follower has after it may be the entries of another leader. Of what"
                                         + " is proved, it applies what the leader has committed."),
                         new CandidateAnswer(
                                 String.valueOf(Math.min(commit, LOG.size())),

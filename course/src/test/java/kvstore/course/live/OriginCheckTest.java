@@ -43,12 +43,12 @@ class OriginCheckTest {
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0.1", "localhost", "[::1]", "127.0.0.1:80"})
     void defaultPortMayBeOmitted(String host) {
-        OriginCheck usual = new OriginCheck(80);
+        OriginCheck onDefaultPort = new OriginCheck(80);
 
-        assertThat(usual.refusal(headers("Host", host))).isEmpty();
-        assertThat(usual.refusal(headers("Host", host, "Origin", "http://" + host)))
+        assertThat(onDefaultPort.refusal(headers("Host", host))).isEmpty();
+        assertThat(onDefaultPort.refusal(headers("Host", host, "Origin", "http://" + host)))
                 .isEmpty();
-        assertThat(usual.refusal(headers("Host", host, "Origin", "http://evil.example")))
+        assertThat(onDefaultPort.refusal(headers("Host", host, "Origin", "http://evil.example")))
                 .isPresent();
     }
 

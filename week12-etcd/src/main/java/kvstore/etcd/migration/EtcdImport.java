@@ -9,7 +9,7 @@ import kvstore.codec.Printable;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.BulkLoader;
 import kvstore.etcd.mvcc.EtcdException;
-import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.v3.Event;
 import kvstore.etcd.v3.KeyValue;
 import kvstore.etcd.v3.LeaseStatus;
@@ -106,7 +106,7 @@ public final class EtcdImport {
     }
 
     private void verify(List<KeyValue> page) throws IOException {
-        KeySpace copy = new KeySpace(target, Budget.UNLIMITED);
+        MvccKeys copy = new MvccKeys(target, Budget.UNLIMITED);
         for (KeyValue expected : page) {
             if (!copy.latest(expected.getKey()).equals(Optional.of(expected))) {
                 throw new IOException("the copy of the key " + describe(expected)

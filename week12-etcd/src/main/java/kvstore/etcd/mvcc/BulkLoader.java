@@ -23,7 +23,7 @@ public final class BulkLoader {
 
     /** @param store has no records of the etcd API yet */
     public BulkLoader(KeyValueStore store) throws IOException {
-        KeySpace keySpace = new KeySpace(store, Budget.UNLIMITED);
+        MvccKeys keySpace = new MvccKeys(store, Budget.UNLIMITED);
         this.store = store;
         this.records = keySpace.records();
         this.leases = new Leases(keySpace);

@@ -6,12 +6,12 @@ import kvstore.etcd.v3.Compare;
 
 /** Evaluates one comparison of a transaction against the latest versions. */
 final class Comparison {
-    private final KeySpace keys;
+    private final MvccKeys keys;
     private final Compare compare;
     private boolean anyKey;
     private boolean allMatch = true;
 
-    private Comparison(KeySpace keys, Compare compare) {
+    private Comparison(MvccKeys keys, Compare compare) {
         this.keys = keys;
         this.compare = compare;
     }
@@ -20,13 +20,13 @@ final class Comparison {
      * Returns whether a comparison is true of every key in its span. If the span has no key, all numbers are 0, and a
      * comparison of the value is false.
      */
-    static boolean holds(KeySpace keys, Compare compare) throws IOException {
+    static boolean holds(MvccKeys keys, Compare compare) throws IOException {
         return new Comparison(keys, compare).evaluate();
     }
 
     private boolean evaluate() throws IOException {
         // exercise week12/compare
-        keys.forEach(new KeySpan(compare.getKey(), compare.getRangeEnd()), KeySpace.LATEST, (key, version) -> {
+        keys.forEach(new KeySpan(compare.getKey(), compare.getRangeEnd()), MvccKeys.LATEST, (key, version) -> {
             anyKey = true;
             allMatch = matches(version);
             return allMatch;

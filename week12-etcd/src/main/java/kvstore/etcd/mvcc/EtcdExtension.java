@@ -20,7 +20,7 @@ public final class EtcdExtension implements Extension {
 
     @Override
     public boolean isLiveKey(byte[] key, byte[] value) throws IOException {
-        return key[1] == StoredKeys.HEAD && KeySpace.isLive(KeyVersion.parseFrom(value));
+        return key[1] == StoredKeys.HEAD && MvccKeys.isLive(KeyVersion.parseFrom(value));
     }
 
     /**
@@ -29,14 +29,14 @@ public final class EtcdExtension implements Extension {
      */
     @Override
     public long restore(Reader source, KeyValueStore target, long revision) throws IOException {
-        KeySpace keys = new KeySpace(source, Budget.UNLIMITED);
+        MvccKeys keys = new MvccKeys(source, Budget.UNLIMITED);
         BulkLoader loader = new BulkLoader(target);
         keys.records().scan(StoredKeys.first(StoredKeys.LEASE), StoredKeys.end(StoredKeys.LEASE), (key, lease) -> {
             loader.addLease(
                     StoredKeys.number(key, 0), LeaseRecord.parseFrom(lease).getTtlSeconds());
             return true;
         });
-        keys.forEach(KeySpan.ALL, KeySpace.LATEST, (key, version) -> {
+        keys.forEach(KeySpan.ALL, MvccKeys.LATEST, (key, version) -> {
             loader.add(keys.keyValue(key, version, keys.value(version)));
             return true;
         });

@@ -21,7 +21,7 @@ final class EtcdMachine implements Extension.Machine {
             CommandResult.newBuilder().setDeferred(true).build().toByteString();
 
     private final ApplyBudget budget = new ApplyBudget();
-    private final KeySpace keys;
+    private final MvccKeys keys;
     private final Records records;
     private final LeaseCommands leases;
     private final GarbageCollector garbage;
@@ -32,7 +32,7 @@ final class EtcdMachine implements Extension.Machine {
     private volatile long dueMillis;
 
     EtcdMachine(Reader store) throws IOException {
-        this.keys = new KeySpace(store, budget);
+        this.keys = new MvccKeys(store, budget);
         this.records = keys.records();
         this.leases = new LeaseCommands(keys);
         this.garbage = new GarbageCollector(keys);

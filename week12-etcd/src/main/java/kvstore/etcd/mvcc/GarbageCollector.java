@@ -19,10 +19,10 @@ final class GarbageCollector {
     private static final int MAX_CHANGES_PER_ENTRY = 1_000;
     private static final int MAX_BYTES_PER_ENTRY = 4 << 20;
 
-    private final KeySpace keys;
+    private final MvccKeys keys;
     private final Records records;
 
-    GarbageCollector(KeySpace keys) {
+    GarbageCollector(MvccKeys keys) {
         this.keys = keys;
         this.records = keys.records();
     }
@@ -41,7 +41,7 @@ final class GarbageCollector {
                 .setGcAfterMillis(startMillis)
                 .build());
         return CompactionResponse.newBuilder()
-                .setHeader(KeySpace.header(keys.revision()))
+                .setHeader(MvccKeys.header(keys.revision()))
                 .build();
     }
 
@@ -65,7 +65,7 @@ final class GarbageCollector {
                 StoredKeys.change(keys.state().getGcRevision(), keys.state().getGcPosition()),
                 StoredKeys.change(keys.compactRevision(), 0),
                 (key, stored) -> {
-                    KeyChange change = KeySpace.parseChange(stored);
+                    KeyChange change = MvccKeys.parseChange(stored);
                     if (step.size() == MAX_CHANGES_PER_ENTRY || bytes[0] >= MAX_BYTES_PER_ENTRY) {
                         next.setGcRevision(change.getCurrent().getModRevision())
                                 .setGcPosition(change.getCurrent().getPosition());
@@ -83,10 +83,10 @@ final class GarbageCollector {
     /** Deletes the records that a change before the compaction revision has made unreachable. */
     private void collect(KeyChange change) throws IOException {
         // exercise week12/collect
-        if (KeySpace.isLive(change.getPrevious())) {
+        if (MvccKeys.isLive(change.getPrevious())) {
             records.delete(StoredKeys.change(change.getPrevious()));
         }
-        if (!KeySpace.isLive(change.getCurrent())) {
+        if (!MvccKeys.isLive(change.getCurrent())) {
             records.delete(StoredKeys.change(change.getCurrent()));
             if (keys.head(change.getKey()).equals(change.getCurrent())) {
                 records.delete(StoredKeys.head(change.getKey()));

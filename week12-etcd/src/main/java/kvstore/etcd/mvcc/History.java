@@ -16,7 +16,7 @@ public final class History {
     /** Ends a page of a watch that few changes match, so that one read does not occupy a thread for long. */
     private static final int MAX_SCANNED_BYTES = 8 << 20;
 
-    private final KeySpace keys;
+    private final MvccKeys keys;
     private final KeySpan span;
     private final boolean withPrevious;
     private final List<Event> events = new ArrayList<>();
@@ -41,7 +41,7 @@ public final class History {
         }
     }
 
-    private History(KeySpace keys, KeySpan span, boolean withPrevious) {
+    private History(MvccKeys keys, KeySpan span, boolean withPrevious) {
         this.keys = keys;
         this.span = span;
         this.withPrevious = withPrevious;
@@ -49,7 +49,7 @@ public final class History {
     }
 
     /** Returns whether all events from a revision on can still be read. True for a moment after a compaction. */
-    public static boolean isComplete(KeySpace keys, long from) {
+    public static boolean isComplete(MvccKeys keys, long from) {
         KeySpaceState state = keys.state();
         return from > state.getGcRevision() || (from == state.getGcRevision() && state.getGcPosition() == 0);
     }
@@ -59,7 +59,7 @@ public final class History {
      *
      * @param from the first revision; the history must be {@linkplain #isComplete complete} from there
      */
-    public static Page read(KeySpace keys, KeySpan span, long from, boolean withPrevious) throws IOException {
+    public static Page read(MvccKeys keys, KeySpan span, long from, boolean withPrevious) throws IOException {
         if (!isComplete(keys, from)) {
             throw EtcdError.COMPACTED.exception();
         }
@@ -76,7 +76,7 @@ public final class History {
         }
         scanning = revision;
         scannedBytes += Budget.OBJECT_BYTES + stored.length;
-        KeyChange change = KeySpace.parseChange(stored);
+        KeyChange change = MvccKeys.parseChange(stored);
         if (span.contains(change.getKey())) {
             Event event = eventOf(change);
             events.add(event);
@@ -89,11 +89,11 @@ public final class History {
         // exercise week12/events
         KeyVersion current = change.getCurrent();
         Event.Builder event = Event.newBuilder()
-                .setType(KeySpace.isLive(current) ? Event.EventType.PUT : Event.EventType.DELETE)
+                .setType(MvccKeys.isLive(current) ? Event.EventType.PUT : Event.EventType.DELETE)
                 .setKv(keys.keyValue(change.getKey(), current, change.getValue()));
         if (withPrevious && current.getCreateRevision() != current.getModRevision()) {
             KeyVersion previous = keys.versionAt(change.getPrevious(), current.getModRevision() - 1);
-            if (KeySpace.isLive(previous)) {
+            if (MvccKeys.isLive(previous)) {
                 event.setPrevKv(keys.keyValue(change.getKey(), previous, keys.value(previous)));
             }
         }

@@ -22,7 +22,7 @@ import kvstore.etcd.v3.ResponseHeader;
 final class LeaseCommands {
     private static final int MAX_EXPIRIES_PER_ENTRY = 500;
 
-    private final KeySpace keys;
+    private final MvccKeys keys;
     private final Leases leases;
 
     /** A lower bound of the earliest deadline. It decides when the index is scanned, but never what expires. */
@@ -30,7 +30,7 @@ final class LeaseCommands {
 
     private long clockMillis;
 
-    LeaseCommands(KeySpace keys) throws IOException {
+    LeaseCommands(MvccKeys keys) throws IOException {
         this.keys = keys;
         this.leases = new Leases(keys);
         List<Leases.Deadline> first = leases.deadlines(0, 0, 0);
@@ -125,6 +125,6 @@ final class LeaseCommands {
     }
 
     private ResponseHeader header() {
-        return KeySpace.header(keys.revision());
+        return MvccKeys.header(keys.revision());
     }
 }

@@ -27,10 +27,10 @@ public final class Leases {
 
     private static final byte[] EMPTY = new byte[0];
 
-    private final KeySpace keys;
+    private final MvccKeys keys;
     private final Records records;
 
-    public Leases(KeySpace keys) {
+    public Leases(MvccKeys keys) {
         this.keys = keys;
         this.records = keys.records();
     }
@@ -180,7 +180,7 @@ public final class Leases {
     /** Returns the IDs of all leases. */
     public LeaseLeasesResponse list() throws IOException {
         LeaseLeasesResponse.Builder response =
-                LeaseLeasesResponse.newBuilder().setHeader(KeySpace.header(keys.revision()));
+                LeaseLeasesResponse.newBuilder().setHeader(MvccKeys.header(keys.revision()));
         records.scan(StoredKeys.first(StoredKeys.LEASE), StoredKeys.end(StoredKeys.LEASE), (key, lease) -> {
             records.budget().hold(Budget.OBJECT_BYTES / 2);
             response.addLeases(LeaseStatus.newBuilder().setID(StoredKeys.number(key, 0)));

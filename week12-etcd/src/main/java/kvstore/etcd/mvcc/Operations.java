@@ -21,19 +21,19 @@ import kvstore.etcd.v3.TxnResponse;
 
 /** Executes one put, range deletion or transaction. If a method throws, the caller rolls back the records. */
 public final class Operations {
-    private final KeySpace keys;
+    private final MvccKeys keys;
     private final RevisionWriter writer;
 
     /** The outcome of a transaction's comparisons, and of those of the transactions nested in the chosen branch. */
     private record Branch(boolean succeeded, List<RequestOp> operations, List<Branch> nested) {}
 
-    Operations(KeySpace keys, RevisionWriter writer) {
+    Operations(MvccKeys keys, RevisionWriter writer) {
         this.keys = keys;
         this.writer = writer;
     }
 
     /** Evaluates a transaction that has no put and no deletion. */
-    public static TxnResponse read(KeySpace keys, TxnRequest request) throws IOException {
+    public static TxnResponse read(MvccKeys keys, TxnRequest request) throws IOException {
         return new Operations(keys, new RevisionWriter(keys)).txn(request);
     }
 
@@ -41,7 +41,7 @@ public final class Operations {
         requireLease(request);
         KeyVersion previous = requireKey(request);
         PutResponse.Builder response = PutResponse.newBuilder();
-        if (request.getPrevKv() && KeySpace.isLive(previous)) {
+        if (request.getPrevKv() && MvccKeys.isLive(previous)) {
             response.setPrevKv(keys.keyValue(request.getKey(), previous, keys.value(previous)));
         }
         writer.put(
@@ -61,7 +61,7 @@ public final class Operations {
     /** Returns the key's head, and rejects a put that keeps the value or lease of an absent key. */
     private KeyVersion requireKey(PutRequest request) throws IOException {
         KeyVersion head = keys.head(request.getKey());
-        if (keepsSomething(request) && !KeySpace.isLive(head)) {
+        if (keepsSomething(request) && !MvccKeys.isLive(head)) {
             throw EtcdError.KEY_NOT_FOUND.exception();
         }
         return head;
@@ -74,7 +74,7 @@ public final class Operations {
     DeleteRangeResponse deleteRange(DeleteRangeRequest request) throws IOException {
         Map<ByteString, KeyVersion> found = new LinkedHashMap<>();
         long[] keyBytes = {0};
-        keys.forEach(new KeySpan(request.getKey(), request.getRangeEnd()), KeySpace.LATEST, (key, version) -> {
+        keys.forEach(new KeySpan(request.getKey(), request.getRangeEnd()), MvccKeys.LATEST, (key, version) -> {
             found.put(key, version);
             keyBytes[0] += key.size();
             EtcdLimits.checkRevision(found.size(), keyBytes[0], 0); // stops the scan of a huge range early
@@ -157,6 +157,6 @@ public final class Operations {
     }
 
     private ResponseHeader header() {
-        return KeySpace.header(writer.currentRevision());
+        return MvccKeys.header(writer.currentRevision());
     }
 }

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * of only those.
  */
 public final class RangeQuery {
-    private final KeySpace keys;
+    private final MvccKeys keys;
     private final RangeRequest request;
     private final KeySpan span;
     private final long limit;
@@ -40,7 +40,7 @@ public final class RangeQuery {
         }
     }
 
-    private RangeQuery(KeySpace keys, RangeRequest request) {
+    private RangeQuery(MvccKeys keys, RangeRequest request) {
         this.keys = keys;
         this.request = request;
         this.span = new KeySpan(request.getKey(), request.getRangeEnd());
@@ -50,7 +50,7 @@ public final class RangeQuery {
     }
 
     /** Evaluates a request outside a transaction. */
-    public static RangeResponse run(KeySpace keys, RangeRequest request, CountCache counts) throws IOException {
+    public static RangeResponse run(MvccKeys keys, RangeRequest request, CountCache counts) throws IOException {
         keys.checkReadable(request.getRevision());
         long revision = request.getRevision() > 0 ? request.getRevision() : keys.revision();
         RangeQuery query = new RangeQuery(keys, request);
@@ -65,8 +65,8 @@ public final class RangeQuery {
     }
 
     /** Evaluates a request in a transaction, whose own changes it sees unless it names a revision. */
-    static RangeResponse run(KeySpace keys, RangeRequest request, long currentRevision) throws IOException {
-        long revision = request.getRevision() > 0 ? request.getRevision() : KeySpace.LATEST;
+    static RangeResponse run(MvccKeys keys, RangeRequest request, long currentRevision) throws IOException {
+        long revision = request.getRevision() > 0 ? request.getRevision() : MvccKeys.LATEST;
         return new RangeQuery(keys, request).run(revision, null, currentRevision);
     }
 
@@ -83,7 +83,7 @@ public final class RangeQuery {
             page.sort(order(request));
         }
         RangeResponse.Builder response = RangeResponse.newBuilder()
-                .setHeader(KeySpace.header(currentRevision))
+                .setHeader(MvccKeys.header(currentRevision))
                 .setCount(knownCount == null ? count : knownCount)
                 .setMore(more);
         for (Candidate candidate : page) {

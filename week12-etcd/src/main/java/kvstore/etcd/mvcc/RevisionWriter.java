@@ -7,7 +7,7 @@ import kvstore.etcd.v1.KeyVersion;
 
 /** Writes the changes of one request, which all get the next revision. A request that changes nothing gets none. */
 final class RevisionWriter {
-    private final KeySpace keys;
+    private final MvccKeys keys;
     private final Leases leases;
     private final long revision;
 
@@ -15,7 +15,7 @@ final class RevisionWriter {
     private long keyBytes;
     private long replacedValueBytes;
 
-    RevisionWriter(KeySpace keys) {
+    RevisionWriter(MvccKeys keys) {
         this.keys = keys;
         this.leases = new Leases(keys);
         this.revision = keys.revision() + 1;
@@ -34,7 +34,7 @@ final class RevisionWriter {
     void put(ByteString key, ByteString value, long lease, KeyVersion previous) throws IOException {
         KeyVersion.Builder next = nextChange().setLease(lease).setValueBytes(value.size());
         // exercise week12/put
-        next.setCreateRevision(KeySpace.isLive(previous) ? previous.getCreateRevision() : revision);
+        next.setCreateRevision(MvccKeys.isLive(previous) ? previous.getCreateRevision() : revision);
         next.setVersion(previous.getVersion() + 1);
         append(key, value, next.build(), previous);
         // exercise ends

@@ -15,7 +15,7 @@ import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
-import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.v3.AlarmMember;
 import kvstore.etcd.v3.AlarmRequest;
 import kvstore.etcd.v3.AlarmResponse;
@@ -97,7 +97,7 @@ final class AdminService {
     }
 
     private ResponseHeader header() {
-        return KeySpace.header(backend.revision());
+        return MvccKeys.header(backend.revision());
     }
 
     private MemberListResponse members() {

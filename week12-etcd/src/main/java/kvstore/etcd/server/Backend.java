@@ -20,8 +20,8 @@ import kvstore.cluster.requests.ExtensionHost;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.CountCache;
 import kvstore.etcd.mvcc.EtcdException;
-import kvstore.etcd.mvcc.KeySpace;
 import kvstore.etcd.mvcc.Leases;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.mvcc.Operations;
 import kvstore.etcd.mvcc.RangeQuery;
 import kvstore.etcd.mvcc.RequestValidator;
@@ -84,7 +84,7 @@ final class Backend implements Replica, Closeable {
     @Override
     public <T> T read(Budget budget, Read<T> read) throws IOException {
         return host.read(snapshot -> {
-            KeySpace keys = new KeySpace(snapshot, budget);
+            MvccKeys keys = new MvccKeys(snapshot, budget);
             revision.advanceTo(keys);
             return read.from(keys);
         });

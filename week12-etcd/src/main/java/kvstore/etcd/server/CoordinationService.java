@@ -8,8 +8,8 @@ import java.util.concurrent.CompletableFuture;
 import kvstore.etcd.mvcc.CountCache;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.History;
-import kvstore.etcd.mvcc.KeySpace;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.mvcc.RangeQuery;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v3.CampaignResponse;
@@ -176,7 +176,7 @@ final class CoordinationService {
             });
         }
 
-        private Step nextStep(KeySpace keys, long from) throws IOException {
+        private Step nextStep(MvccKeys keys, long from) throws IOException {
             History.Page page = History.read(keys, queue, from, false);
             if (page.events().isEmpty()) {
                 return new Step(List.of(), page.through());
@@ -191,7 +191,7 @@ final class CoordinationService {
             if (!step.leader.isEmpty() && !step.leader.get(0).equals(lastSent)) {
                 lastSent = step.leader.get(0);
                 call.respond(LeaderResponse.newBuilder()
-                        .setHeader(KeySpace.header(step.revision))
+                        .setHeader(MvccKeys.header(step.revision))
                         .setKv(lastSent)
                         .build());
             }

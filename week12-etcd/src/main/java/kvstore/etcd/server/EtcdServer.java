@@ -15,7 +15,7 @@ import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.EtcdLimits;
-import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v3.CompactionRequest;
 import kvstore.etcd.v3.CompactionResponse;
@@ -123,7 +123,7 @@ public final class EtcdServer implements Closeable {
     private void compactOldHistory() throws IOException {
         OptionalLong revision =
                 retention.poll(System.nanoTime(), backend.revision(), HistoryRetention.in(node.settings()));
-        if (revision.isEmpty() || revision.getAsLong() <= backend.read(Budget.UNLIMITED, KeySpace::compactRevision)) {
+        if (revision.isEmpty() || revision.getAsLong() <= backend.read(Budget.UNLIMITED, MvccKeys::compactRevision)) {
             return;
         }
         CompactionRequest.Builder request = CompactionRequest.newBuilder().setRevision(revision.getAsLong());

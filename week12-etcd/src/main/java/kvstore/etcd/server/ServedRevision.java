@@ -2,7 +2,7 @@ package kvstore.etcd.server;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.MvccKeys;
 
 /**
  * A replica's current revision, which is never lower than one that a read has seen. The apply thread publishes a
@@ -23,7 +23,7 @@ final class ServedRevision {
     }
 
     /** Call before a snapshot is read. */
-    void advanceTo(KeySpace snapshot) {
+    void advanceTo(MvccKeys snapshot) {
         if (snapshot.revision() > get()) {
             highestRead.accumulateAndGet(snapshot.revision(), Math::max);
         }

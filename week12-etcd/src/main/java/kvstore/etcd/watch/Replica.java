@@ -2,14 +2,14 @@ package kvstore.etcd.watch;
 
 import java.io.IOException;
 import kvstore.etcd.mvcc.Budget;
-import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.MvccKeys;
 
 /** The local replica of the key space. Thread-safe. */
 public interface Replica {
     /** A read of the key space. */
     @FunctionalInterface
     interface Read<T> {
-        T from(KeySpace keys) throws IOException;
+        T from(MvccKeys keys) throws IOException;
     }
 
     /** Returns the last applied revision, without blocking. */

@@ -33,7 +33,7 @@ import kvstore.cluster.state.RestoredData;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.JoinRequest;
 import kvstore.etcd.mvcc.Budget;
-import kvstore.etcd.mvcc.KeySpace;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
 import kvstore.etcd.testing.WatchClient;
@@ -261,7 +261,7 @@ class OperationsIT {
                             .node()
                             .control()
                             .extension()
-                            .read(store -> new KeySpace(store, Budget.UNLIMITED).compactRevision())
+                            .read(store -> new MvccKeys(store, Budget.UNLIMITED).compactRevision())
                     == 6);
             assertThatThrownBy(() -> client.range(all().setRevision(5))).hasMessageContaining("has been compacted");
         }

@@ -28,8 +28,8 @@ import kvstore.etcd.mvcc.CountCache;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.EtcdExtension;
 import kvstore.etcd.mvcc.History;
-import kvstore.etcd.mvcc.KeySpace;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.mvcc.RangeQuery;
 import kvstore.etcd.mvcc.RequestValidator;
 import kvstore.etcd.v1.Command;
@@ -166,7 +166,7 @@ public final class LocalReplica implements Replica, Closeable {
     @Override
     public <T> T read(Budget budget, Read<T> read) throws IOException {
         try (Snapshot snapshot = store.everything()) {
-            return read.from(new KeySpace(snapshot, budget));
+            return read.from(new MvccKeys(snapshot, budget));
         }
     }
 

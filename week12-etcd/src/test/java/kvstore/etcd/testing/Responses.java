@@ -7,8 +7,8 @@ import com.google.protobuf.TextFormat;
 import io.grpc.Status;
 import java.util.Comparator;
 import java.util.List;
-import kvstore.etcd.mvcc.KeySpace;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.v3.KeyValue;
 import kvstore.etcd.v3.LeaseLeasesResponse;
 import kvstore.etcd.v3.LeaseStatus;
@@ -67,7 +67,7 @@ public final class Responses {
                     .build();
         }
         return text(ordered.toBuilder()
-                .setField(response.getDescriptorForType().findFieldByNumber(1), KeySpace.header(revision(response)))
+                .setField(response.getDescriptorForType().findFieldByNumber(1), MvccKeys.header(revision(response)))
                 .build());
     }
 

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Queue;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
-import kvstore.etcd.mvcc.KeySpace;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.testing.Requests;
 import kvstore.etcd.v3.ResponseHeader;
@@ -72,7 +72,7 @@ class WatchStreamTest {
 
         @Override
         public ResponseHeader header(long revision) {
-            return KeySpace.header(revision);
+            return MvccKeys.header(revision);
         }
 
         @Override

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
-import kvstore.cluster.divided.SlotMap;
+import kvstore.cluster.scatter.SlotMap;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.net.Slots;
 import kvstore.repeat.TestData;

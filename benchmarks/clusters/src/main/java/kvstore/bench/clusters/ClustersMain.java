@@ -33,7 +33,7 @@ public final class ClustersMain {
                 EtcdCluster::new,
                 ZooKeeperCluster::new,
                 RedisCluster::new,
-                nodes -> new OurCluster(nodes, OurCluster.Kind.USUAL),
+                nodes -> new OurCluster(nodes, OurCluster.Kind.STANDARD),
                 nodes -> new OurCluster(nodes, OurCluster.Kind.ENCRYPTED),
                 nodes -> new OurCluster(nodes, OurCluster.Kind.QUICK));
         Map<String, Map<String, List<Double>>> metrics = new LinkedHashMap<>();
@@ -80,7 +80,7 @@ public final class ClustersMain {
                 """, Measurement.warmUpSeconds(seconds), Measurement.SHORT_WARM_UP_SECONDS));
         metrics.forEach((name, both) -> {
             double etcd = median(both, "etcd");
-            double ours = median(both, OurCluster.Kind.USUAL.column());
+            double ours = median(both, OurCluster.Kind.STANDARD.column());
             page.append(String.format(
                     Locale.ROOT,
                     "| %s | %s | %s | %s | %s | %.2f | %s | %s |%n",

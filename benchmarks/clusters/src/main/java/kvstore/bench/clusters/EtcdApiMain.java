@@ -57,7 +57,7 @@ public final class EtcdApiMain {
         Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
         MachineInfo machine = MachineInfo.look(parent);
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "clusters");
-                OurCluster ourNodes = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.USUAL);
+                OurCluster ourNodes = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.STANDARD);
                 EtcdCluster etcdNodes = new EtcdCluster(scratch.path().resolve("etcd"))) {
             etcdNodes.start();
             try (EtcdApiClient ours = new EtcdApiClient(ourNodes.startWithEtcd(NODES));

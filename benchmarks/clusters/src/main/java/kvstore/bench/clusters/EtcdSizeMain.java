@@ -41,7 +41,7 @@ public final class EtcdSizeMain {
         long keys = (long) (Double.parseDouble(arguments.length > 0 ? arguments[0] : "10") * 1e9 / VALUE_BYTES);
         Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "clusters");
-                OurCluster node = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.USUAL, "-Xmx1g")) {
+                OurCluster node = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.STANDARD, "-Xmx1g")) {
             List<Address> endpoints = node.startWithEtcd(1);
             try (EtcdApiClient client = new EtcdApiClient(endpoints)) {
                 long started = System.nanoTime();

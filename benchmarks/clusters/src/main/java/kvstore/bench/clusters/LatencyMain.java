@@ -29,7 +29,7 @@ public final class LatencyMain {
         int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 5;
         Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
         MachineInfo machine = MachineInfo.look(parent);
-        RatioTable table = new RatioTable(OurCluster.Kind.USUAL.column(), "etcd");
+        RatioTable table = new RatioTable(OurCluster.Kind.STANDARD.column(), "etcd");
         distantNodes(parent, rounds, table);
         failover(parent, rounds, table);
         System.out.print(table.markdown(String.format(
@@ -43,7 +43,7 @@ public final class LatencyMain {
 
     private static void failover(Path parent, int rounds, RatioTable table) throws IOException, InterruptedException {
         List<Function<Path, Cluster>> clusters =
-                List.of(nodes -> new OurCluster(nodes, OurCluster.Kind.USUAL), EtcdCluster::new);
+                List.of(nodes -> new OurCluster(nodes, OurCluster.Kind.STANDARD), EtcdCluster::new);
         for (int round = 0; round < rounds; round++) {
             for (Function<Path, Cluster> factory : StoreRound.order(clusters, round)) {
                 try (ScratchDirectory scratch = ScratchDirectory.in(parent, "clusters");
@@ -64,7 +64,7 @@ public final class LatencyMain {
             throws IOException, InterruptedException {
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "clusters");
                 TcpProxy proxy = new TcpProxy(ROUND_TRIP);
-                OurCluster ours = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.USUAL);
+                OurCluster ours = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.STANDARD);
                 EtcdCluster etcd = new EtcdCluster(scratch.path().resolve("etcd"))) {
             ours.startBehind(proxy);
             etcd.startBehind(proxy);

@@ -36,7 +36,7 @@ final class Measurement {
     private final long secondsEach;
     private final Random random = new Random(1);
     private final byte[] value = new byte[VALUE_BYTES];
-    private final Map<String, Double> figures = new LinkedHashMap<>();
+    private final Map<String, Double> metrics = new LinkedHashMap<>();
 
     private Measurement(Cluster cluster, long secondsEach) {
         this.cluster = cluster;
@@ -48,35 +48,35 @@ final class Measurement {
     static Map<String, Double> of(Cluster cluster, long secondsEach) throws IOException, InterruptedException {
         Measurement measurement = new Measurement(cluster, secondsEach);
         measurement.run();
-        return measurement.figures;
+        return measurement.metrics;
     }
 
     private void run() throws IOException, InterruptedException {
         long started = System.nanoTime();
         cluster.start();
         cluster.putPatiently(key(), value);
-        figures.put("start to first put, s", (System.nanoTime() - started) / 1e9);
-        figures.put("puts a second in seconds 0 to 2, 64 in flight", perSecond(64, 2, key -> cluster.put(key, value)));
-        figures.put("the same in seconds 2 to 6", perSecond(64, 4, key -> cluster.put(key, value)));
-        figures.put("in seconds 6 to 8, 1 in flight", perSecond(1, 2, key -> cluster.put(key, value)));
+        metrics.put("start to first put, s", (System.nanoTime() - started) / 1e9);
+        metrics.put("puts a second in seconds 0 to 2, 64 in flight", perSecond(64, 2, key -> cluster.put(key, value)));
+        metrics.put("the same in seconds 2 to 6", perSecond(64, 4, key -> cluster.put(key, value)));
+        metrics.put("in seconds 6 to 8, 1 in flight", perSecond(1, 2, key -> cluster.put(key, value)));
 
         warmUp();
         for (int inFlight : IN_FLIGHT_PUTS) {
-            figures.put(
+            metrics.put(
                     "puts a second, " + inFlight + " in flight", perSecond(inFlight, key -> cluster.put(key, value)));
         }
         for (int inFlight : IN_FLIGHT_GETS) {
-            figures.put("linearizable gets a second, " + inFlight + " in flight", perSecond(inFlight, cluster::get));
+            metrics.put("linearizable gets a second, " + inFlight + " in flight", perSecond(inFlight, cluster::get));
         }
         measure("scans of 100 entries a second, " + SCANS_IN_FLIGHT + " in flight", this::scansPerSecond);
-        figures.put("memory of three nodes, MB", memoryMegabytes());
+        metrics.put("memory of three nodes, MB", memoryMegabytes());
         measure("longest gap when the leader is killed, s", () -> WriteLatency.failoverMillis(cluster) / 1e3);
     }
 
     /** Measures a metric, or skips it if the cluster does not support the operation. */
     private void measure(String name, Callable<Double> metric) throws IOException, InterruptedException {
         try {
-            figures.put(name, metric.call());
+            metrics.put(name, metric.call());
         } catch (UnsupportedOperationException e) {
             System.err.println("  " + e.getMessage());
         } catch (IOException | InterruptedException | RuntimeException e) {

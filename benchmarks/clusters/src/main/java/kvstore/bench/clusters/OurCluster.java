@@ -44,7 +44,7 @@ final class OurCluster implements Cluster {
     /** The node configurations. */
     enum Kind {
         /** With the C1 and C2 JIT compilers, as {@code kv node} runs. */
-        USUAL("ours", "-XX:TieredStopAtLevel=4"),
+        STANDARD("ours", "-XX:TieredStopAtLevel=4"),
         ENCRYPTED("with TLS", "-XX:TieredStopAtLevel=4"),
         /** With C1 only, as {@code kv cluster start} runs on a small machine. */
         QUICK("quick compiler", "-XX:TieredStopAtLevel=1");

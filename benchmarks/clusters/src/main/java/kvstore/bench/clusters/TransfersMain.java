@@ -34,7 +34,7 @@ public final class TransfersMain {
         Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
         MachineInfo machine = MachineInfo.look(parent);
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "clusters");
-                OurCluster ours = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.USUAL);
+                OurCluster ours = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.STANDARD);
                 EtcdCluster etcd = new EtcdCluster(scratch.path().resolve("etcd"))) {
             ours.start();
             etcd.start();

@@ -54,7 +54,7 @@ public class BlockTableBenchmark {
     public void create() throws IOException {
         directory = Files.createTempDirectory(Path.of(System.getProperty("kvstore.bench.directory", ".")), "blocks-");
         shuffled = RandomKeys.shuffled(ENTRIES);
-        missing = RandomKeys.behind(shuffled);
+        missing = RandomKeys.after(shuffled);
         sorted = shuffled.clone();
         Arrays.sort(sorted, Arrays::compareUnsigned);
         Path path = directory.resolve("table");

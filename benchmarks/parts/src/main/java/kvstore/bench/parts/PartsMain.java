@@ -39,7 +39,7 @@ import picocli.CommandLine.Spec;
                 "Measures skip list, log, commit queue, table, filter, codecs and reads by themselves, with JMH, and shows"
                         + " what they took.")
 public final class PartsMain implements Callable<Integer> {
-    private static final String FIGURES = "parts.json";
+    private static final String RESULTS_FILE = "parts.json";
 
     /** Patterns of the published benchmarks. They omit, among others, tracing overhead and the two-thread variants. */
     private static final List<String> PUBLISHED =
@@ -98,12 +98,12 @@ public final class PartsMain implements Callable<Integer> {
             return 0;
         }
         PartsReport parts = render && report != null
-                ? Json.read(Files.readString(report.resolve(FIGURES)), PartsReport.class)
+                ? Json.read(Files.readString(report.resolve(RESULTS_FILE)), PartsReport.class)
                 : measure();
         if (report != null) {
             Path notes = report.resolve("parts-notes.md");
             Files.createDirectories(report);
-            Files.writeString(report.resolve(FIGURES), Json.write(parts));
+            Files.writeString(report.resolve(RESULTS_FILE), Json.write(parts));
             Files.writeString(
                     report.resolve("parts.md"), parts.markdown(Files.exists(notes) ? Files.readString(notes) : ""));
         }

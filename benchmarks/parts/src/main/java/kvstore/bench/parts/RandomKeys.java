@@ -25,7 +25,7 @@ final class RandomKeys {
     }
 
     /** Returns, for each key, an absent key that sorts immediately after it. */
-    static byte[][] behind(byte[][] keys) {
+    static byte[][] after(byte[][] keys) {
         return Arrays.stream(keys)
                 .map(key -> Arrays.copyOf(key, key.length + 1))
                 .toArray(byte[][]::new);

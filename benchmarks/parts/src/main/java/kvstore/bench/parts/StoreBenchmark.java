@@ -47,7 +47,7 @@ public class StoreBenchmark {
         @Setup
         public void fill() throws IOException, InterruptedException {
             keys = RandomKeys.shuffled(ENTRIES);
-            missing = RandomKeys.behind(keys);
+            missing = RandomKeys.after(keys);
             filled = FilledStore.empty(engine, SMALL_MEMTABLE_BYTES).with(keys);
         }
 

@@ -50,7 +50,7 @@ public class TableBenchmark {
     public void create() throws IOException {
         directory = Files.createTempDirectory(Path.of(System.getProperty("kvstore.bench.directory", ".")), "table-");
         shuffled = RandomKeys.shuffled(ENTRIES);
-        missing = RandomKeys.behind(shuffled);
+        missing = RandomKeys.after(shuffled);
         sorted = shuffled.clone();
         Arrays.sort(sorted, Arrays::compareUnsigned);
         Path path = directory.resolve("table");

@@ -52,7 +52,7 @@ public final class TransactionsMain {
                                         List.of(suite.name(), store, directory, seconds, keys))
                                 .run(measured, TIMEOUT_SECONDS);
                     }
-                    measured.figures().forEach((row, value) -> table.add(row, store, value));
+                    measured.metrics().forEach((row, value) -> table.add(row, store, value));
                 }
             }
             System.out.println(table.markdown(caption));

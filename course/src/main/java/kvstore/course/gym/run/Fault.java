@@ -31,32 +31,33 @@ public record Fault(Kind kind, long beginMicros, long endMicros, Set<String> nod
      * @param interval the mean duration of a fault, and of the gap between two faults
      */
     public static List<Fault> draw(
-            List<Kind> kinds, Duration interval, Duration time, List<String> nodes, SeededRandom dice) {
+            List<Kind> kinds, Duration interval, Duration time, List<String> nodes, SeededRandom random) {
         List<Fault> faults = new ArrayList<>();
         long limit = time.toNanos() / 1000;
-        for (long begin = gap(interval, dice); !kinds.isEmpty() && begin < limit; ) {
-            long end = Math.min(limit, begin + gap(interval, dice));
-            Kind kind = kinds.get(dice.next("kind of fault", kinds.size()));
+        for (long begin = gap(interval, random); !kinds.isEmpty() && begin < limit; ) {
+            long end = Math.min(limit, begin + gap(interval, random));
+            Kind kind = kinds.get(random.next("kind of fault", kinds.size()));
             if (kind != Kind.PARTITION) {
-                faults.add(new Fault(kind, begin, end, Set.of(nodes.get(dice.next("nodes of a fault", nodes.size())))));
+                faults.add(
+                        new Fault(kind, begin, end, Set.of(nodes.get(random.next("nodes of a fault", nodes.size())))));
             } else if (nodes.size() > 1) {
-                faults.add(new Fault(kind, begin, end, side(nodes, dice)));
+                faults.add(new Fault(kind, begin, end, side(nodes, random)));
             }
-            begin = end + gap(interval, dice);
+            begin = end + gap(interval, random);
         }
         return faults;
     }
 
-    private static long gap(Duration interval, SeededRandom dice) {
-        return Math.round(interval.toNanos() / 1000.0 * (0.5 + dice.next("time of a fault")));
+    private static long gap(Duration interval, SeededRandom random) {
+        return Math.round(interval.toNanos() / 1000.0 * (0.5 + random.next("time of a fault")));
     }
 
     /** Picks one side of a partition: at least one node, and at most half of them. */
-    private static Set<String> side(List<String> nodes, SeededRandom dice) {
+    private static Set<String> side(List<String> nodes, SeededRandom random) {
         List<String> left = new ArrayList<>(nodes);
         Set<String> side = new TreeSet<>();
-        for (int size = 1 + dice.next("nodes of a fault", nodes.size() / 2); size > 0; size--) {
-            side.add(left.remove(dice.next("nodes of a fault", left.size())));
+        for (int size = 1 + random.next("nodes of a fault", nodes.size() / 2); size > 0; size--) {
+            side.add(left.remove(random.next("nodes of a fault", left.size())));
         }
         return side;
     }

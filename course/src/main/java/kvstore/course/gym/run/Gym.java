@@ -58,15 +58,15 @@ public final class Gym implements Closeable {
     /** Prepares a run; nothing is started yet. */
     public Gym(Setup setup, RunDirectory directory) throws IOException {
         this.directory = directory;
-        SeededRandom dice = new SeededRandom(setup.seed());
+        SeededRandom random = new SeededRandom(setup.seed());
         this.setup = setup;
-        this.workload = Workloads.named(setup.workload(), dice, setup.transactions());
+        this.workload = Workloads.named(setup.workload(), random, setup.transactions());
         this.log = new MessageLog(directory.messages());
         this.cluster = new Cluster(setup.command(), directory, Listener::new);
-        this.network = new Network(setup, cluster, loop, dice, log, referee);
+        this.network = new Network(setup, cluster, loop, random, log, referee);
         this.clients = new Clients(network, loop, referee, workload::field);
         this.answerMicros = ANSWER_MICROS + Math.round(10_000 * setup.links().latencyMillis());
-        this.load = new LoadGenerator(setup, workload, clients, answerMicros, loop, dice, referee);
+        this.load = new LoadGenerator(setup, workload, clients, answerMicros, loop, random, referee);
     }
 
     /** Passes a node's outgoing messages to the loop thread. */

@@ -19,7 +19,7 @@ final class LoadGenerator {
     private final Clients clients;
     private final long timeoutMicros;
     private final EventLoop loop;
-    private final SeededRandom dice;
+    private final SeededRandom random;
     private final FailureLatch referee;
 
     private final RequestCounts tally = new RequestCounts();
@@ -42,14 +42,14 @@ final class LoadGenerator {
             Clients clients,
             long timeoutMicros,
             EventLoop loop,
-            SeededRandom dice,
+            SeededRandom random,
             FailureLatch referee) {
         this.setup = setup;
         this.workload = workload;
         this.clients = clients;
         this.timeoutMicros = timeoutMicros;
         this.loop = loop;
-        this.dice = dice;
+        this.random = random;
         this.referee = referee;
         this.names = new String[setup.clients()];
         for (int client = 0; client < names.length; client++) {
@@ -72,7 +72,7 @@ final class LoadGenerator {
         if (!stopped) {
             due = true;
             sendIfDue();
-            next += Math.round(2 * dice.next("time of a request") * 1e6 / setup.rate());
+            next += Math.round(2 * random.next("time of a request") * 1e6 / setup.rate());
             loop.after(Math.max(0, next - loop.micros()), this::sendNext);
         }
     }

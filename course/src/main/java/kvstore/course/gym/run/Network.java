@@ -30,7 +30,7 @@ final class Network {
     private final Cluster cluster;
     private final Map<String, Service> services;
     private final EventLoop loop;
-    private final SeededRandom dice;
+    private final SeededRandom random;
     private final MessageLog log;
     private final FailureLatch referee;
 
@@ -40,12 +40,12 @@ final class Network {
     private int betweenNodes;
     private final List<SentMessage> lost = new ArrayList<>();
 
-    Network(Setup setup, Cluster cluster, EventLoop loop, SeededRandom dice, MessageLog log, FailureLatch referee) {
+    Network(Setup setup, Cluster cluster, EventLoop loop, SeededRandom random, MessageLog log, FailureLatch referee) {
         this.nodes = Set.copyOf(setup.nodes());
         this.cluster = cluster;
-        this.services = Service.all(dice, loop::micros);
+        this.services = Service.all(random, loop::micros);
         this.loop = loop;
-        this.dice = dice;
+        this.random = random;
         this.log = log;
         this.referee = referee;
         this.links = setup.links();
@@ -87,16 +87,16 @@ final class Network {
     private void pass(String sender, Message message) {
         String link = sender + " > " + message.dest();
         boolean toItself = sender.equals(message.dest());
-        double drawnLoss = dice.next("loss " + link);
-        long micros = links.micros(dice.next("latency " + link));
+        double drawnLoss = random.next("loss " + link);
+        long micros = links.micros(random.next("latency " + link));
         if (fault != null && fault.cuts(sender, message.dest())) {
             lose(message, "lost: " + fault);
         } else if (drawnLoss < links.loss() && !toItself) {
             lose(message, "lost");
         } else {
             later(message, micros);
-            if (dice.next("duplicate " + link) < links.duplicates() && !toItself) {
-                later(message, micros + links.micros(dice.next("latency of a duplicate " + link)));
+            if (random.next("duplicate " + link) < links.duplicates() && !toItself) {
+                later(message, micros + links.micros(random.next("latency of a duplicate " + link)));
             }
         }
     }
@@ -125,7 +125,7 @@ final class Network {
 
     private void serve(Message request, Service service) {
         noted(new SentMessage(loop.micros(), request));
-        long micros = links.micros(dice.next("latency " + request.src() + " > " + request.dest()));
+        long micros = links.micros(random.next("latency " + request.src() + " > " + request.dest()));
         loop.after(micros, () -> {
             Message answer = request.answer(service.answer(request.src(), request.body()));
             later(answer, micros);

@@ -27,7 +27,7 @@ final class LastWriteWins implements ServiceStorage {
     }
 
     private final class OneOfFive implements Copy {
-        private final long clockError = dice.next("clock of a copy", CLOCK_ERROR_MICROS);
+        private final long clockError = random.next("clock of a copy", CLOCK_ERROR_MICROS);
         private final Map<String, Stamped> values = new HashMap<>();
 
         @Override
@@ -46,13 +46,13 @@ final class LastWriteWins implements ServiceStorage {
         }
     }
 
-    private final SeededRandom dice;
+    private final SeededRandom random;
     private final LongSupplier micros;
     private final List<OneOfFive> copies = new ArrayList<>();
     private long merged;
 
-    LastWriteWins(SeededRandom dice, LongSupplier micros) {
-        this.dice = dice;
+    LastWriteWins(SeededRandom random, LongSupplier micros) {
+        this.random = random;
         this.micros = micros;
         for (int i = 0; i < COPIES; i++) {
             copies.add(new OneOfFive());
@@ -70,6 +70,6 @@ final class LastWriteWins implements ServiceStorage {
     }
 
     private OneOfFive any() {
-        return copies.get(dice.next("copy", COPIES));
+        return copies.get(random.next("copy", COPIES));
     }
 }

@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
  * already read or written. Writes apply to the newest version.
  */
 final class SequentialStorage implements ServiceStorage {
-    private final SeededRandom dice;
+    private final SeededRandom random;
     private final Map<String, NavigableMap<Integer, JsonElement>> values = new HashMap<>();
     private final Map<String, Integer> seen = new HashMap<>();
     private int newest;
 
-    SequentialStorage(SeededRandom dice) {
-        this.dice = dice;
+    SequentialStorage(SeededRandom random) {
+        this.random = random;
     }
 
     @Override
     public Copy choose(String node, boolean changes) {
         int oldest = seen.getOrDefault(node, 0);
-        int version = changes ? newest : oldest + dice.next("version for " + node, newest - oldest + 1);
+        int version = changes ? newest : oldest + random.next("version for " + node, newest - oldest + 1);
         seen.put(node, version);
         return new Version(node, version);
     }

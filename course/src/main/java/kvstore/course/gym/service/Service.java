@@ -22,11 +22,11 @@ public interface Service {
      *
      * @param micros supplies the time since the start of the run
      */
-    static Map<String, Service> all(SeededRandom dice, LongSupplier micros) {
+    static Map<String, Service> all(SeededRandom random, LongSupplier micros) {
         return Map.of(
                 "lin-kv", new KeyValueService(new LinearizableStorage()),
-                "seq-kv", new KeyValueService(new SequentialStorage(dice)),
-                "lww-kv", new KeyValueService(new LastWriteWins(dice, micros)),
+                "seq-kv", new KeyValueService(new SequentialStorage(random)),
+                "lww-kv", new KeyValueService(new LastWriteWins(random, micros)),
                 "lin-tso", new TimestampOracle());
     }
 

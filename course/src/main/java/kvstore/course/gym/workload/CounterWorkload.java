@@ -23,7 +23,7 @@ final class CounterWorkload implements Workload {
     private static final int READS_SHOWN = 5;
 
     private final int smallest;
-    private final SeededRandom dice;
+    private final SeededRandom random;
 
     private long acknowledged;
 
@@ -32,18 +32,18 @@ final class CounterWorkload implements Workload {
 
     private BigInteger possible = BigInteger.ONE;
 
-    CounterWorkload(int smallest, SeededRandom dice) {
+    CounterWorkload(int smallest, SeededRandom random) {
         this.smallest = smallest;
-        this.dice = dice;
+        this.random = random;
     }
 
     @Override
     public JsonObject request(int client) {
-        if (dice.next("kind of request", 2) == 0) {
+        if (random.next("kind of request", 2) == 0) {
             return Workload.body(READ);
         }
         JsonObject request = Workload.body(ADD);
-        request.addProperty("delta", smallest + dice.next("delta", LARGEST - smallest + 1));
+        request.addProperty("delta", smallest + random.next("delta", LARGEST - smallest + 1));
         return request;
     }
 

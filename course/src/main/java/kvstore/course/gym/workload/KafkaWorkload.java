@@ -36,7 +36,7 @@ final class KafkaWorkload implements Workload {
     /** A key is replaced after this many sends, which bounds the size of a poll response. */
     private static final int MAX_SENDS_PER_KEY = 100;
 
-    private final SeededRandom dice;
+    private final SeededRandom random;
     private final Map<String, KafkaLog> logs = new LinkedHashMap<>();
     private final List<KafkaLog> active = new ArrayList<>();
 
@@ -44,8 +44,8 @@ final class KafkaWorkload implements Workload {
     private boolean loadEnded;
     private boolean advanced;
 
-    KafkaWorkload(SeededRandom dice) {
-        this.dice = dice;
+    KafkaWorkload(SeededRandom random) {
+        this.random = random;
         for (int i = 0; i < ACTIVE_KEYS; i++) {
             active.add(newLog());
         }
@@ -57,7 +57,7 @@ final class KafkaWorkload implements Workload {
 
     @Override
     public JsonObject request(int client) {
-        return switch (dice.next("kind of request", 10)) {
+        return switch (random.next("kind of request", 10)) {
             case 0 -> list();
             case 1 -> commit();
             case 2, 3, 4 -> poll();
@@ -66,7 +66,7 @@ final class KafkaWorkload implements Workload {
     }
 
     private JsonObject send() {
-        int slot = dice.next("key", ACTIVE_KEYS);
+        int slot = random.next("key", ACTIVE_KEYS);
         if (active.get(slot).sentCount() == MAX_SENDS_PER_KEY) {
             active.set(slot, newLog());
         }
@@ -83,8 +83,8 @@ final class KafkaWorkload implements Workload {
         JsonObject offsets = new JsonObject();
         for (KafkaLog log : active) {
             long next = log.highestPolled() + 1;
-            boolean rewind = dice.next("rewind", 4) == 0;
-            offsets.addProperty(log.key(), rewind ? (long) (dice.next("offset") * next) : next);
+            boolean rewind = random.next("rewind", 4) == 0;
+            offsets.addProperty(log.key(), rewind ? (long) (random.next("offset") * next) : next);
         }
         return withOffsets(POLL, offsets);
     }

@@ -22,12 +22,12 @@ final class LinearizableWorkload implements Workload {
     private static final int CLIENTS_OF_A_KEY = 10;
     private static final int VALUES = 5;
 
-    private final SeededRandom dice;
+    private final SeededRandom random;
     private final List<Register> registers = new ArrayList<>();
     private final Map<Integer, Register> current = new HashMap<>();
 
-    LinearizableWorkload(SeededRandom dice) {
-        this.dice = dice;
+    LinearizableWorkload(SeededRandom random) {
+        this.random = random;
     }
 
     @Override
@@ -36,16 +36,16 @@ final class LinearizableWorkload implements Workload {
                 client / CLIENTS_OF_A_KEY, (group, old) -> old == null || old.isFull() ? newRegister() : old);
         register.begun();
         JsonObject request;
-        switch (dice.next("kind of request", 3)) {
+        switch (random.next("kind of request", 3)) {
             case 0 -> request = Workload.body("read");
             case 1 -> {
                 request = Workload.body("write");
-                request.addProperty("value", dice.next("value", VALUES));
+                request.addProperty("value", random.next("value", VALUES));
             }
             default -> {
                 request = Workload.body("cas");
-                request.addProperty("from", dice.next("value", VALUES));
-                request.addProperty("to", dice.next("value", VALUES));
+                request.addProperty("from", random.next("value", VALUES));
+                request.addProperty("to", random.next("value", VALUES));
             }
         }
         request.addProperty("key", register.key());

@@ -28,7 +28,7 @@ final class SetWorkload implements Workload {
     private final String add;
     private final String addedField;
     private final String readField;
-    private final SeededRandom dice;
+    private final SeededRandom random;
 
     private int requested;
     private final BitSet acknowledged = new BitSet();
@@ -40,11 +40,11 @@ final class SetWorkload implements Workload {
     /** For each value, the start time of the last read that missed it after it had been acknowledged. */
     private final Map<Integer, Long> missed = new HashMap<>();
 
-    SetWorkload(String add, String addedField, String readField, SeededRandom dice) {
+    SetWorkload(String add, String addedField, String readField, SeededRandom random) {
         this.add = add;
         this.addedField = addedField;
         this.readField = readField;
-        this.dice = dice;
+        this.random = random;
     }
 
     @Override
@@ -54,7 +54,7 @@ final class SetWorkload implements Workload {
 
     @Override
     public JsonObject request(int client) {
-        if (dice.next("kind of request", 2) == 0) {
+        if (random.next("kind of request", 2) == 0) {
             return Workload.body(READ);
         }
         JsonObject request = Workload.body(add);

@@ -48,7 +48,7 @@ final class TransactionWorkload implements Workload {
 
     private final DataType type;
     private final TransactionSettings settings;
-    private final SeededRandom dice;
+    private final SeededRandom random;
 
     /** For each key in use, the number of writes to it and to the keys that it has replaced. */
     private final long[] writes;
@@ -58,19 +58,19 @@ final class TransactionWorkload implements Workload {
 
     private final List<Call> calls = new ArrayList<>();
 
-    TransactionWorkload(DataType type, TransactionSettings settings, SeededRandom dice) {
+    TransactionWorkload(DataType type, TransactionSettings settings, SeededRandom random) {
         this.type = type;
         this.settings = settings;
-        this.dice = dice;
+        this.random = random;
         this.writes = new long[settings.keyCount()];
     }
 
     @Override
     public JsonObject request(int client) {
         JsonArray operations = new JsonArray();
-        for (int count = 1 + dice.next("length", settings.maxLength()); count > 0; count--) {
-            int slot = dice.next("key", writes.length);
-            boolean write = dice.next("kind of operation", 2) == 0;
+        for (int count = 1 + random.next("length", settings.maxLength()); count > 0; count--) {
+            int slot = random.next("key", writes.length);
+            boolean write = random.next("kind of operation", 2) == 0;
             JsonArray operation = new JsonArray();
             operation.add(write ? type.writeFunction : READ);
             operation.add(writes[slot] / settings.maxWritesPerKey() * writes.length + slot);

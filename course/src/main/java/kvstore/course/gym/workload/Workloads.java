@@ -14,16 +14,17 @@ import kvstore.course.gym.workload.TransactionWorkload.DataType;
 public final class Workloads {
     private static final Map<String, BiFunction<SeededRandom, TransactionSettings, Workload>> ALL =
             new TreeMap<>(Map.of(
-                    "echo", (dice, settings) -> new EchoWorkload(),
-                    "unique-ids", (dice, settings) -> new UniqueIdsWorkload(),
-                    "broadcast", (dice, settings) -> new SetWorkload("broadcast", "message", "messages", dice),
-                    "g-set", (dice, settings) -> new SetWorkload("add", "element", "value", dice),
-                    "g-counter", (dice, settings) -> new CounterWorkload(0, dice),
-                    "pn-counter", (dice, settings) -> new CounterWorkload(-CounterWorkload.LARGEST, dice),
-                    "kafka", (dice, settings) -> new KafkaWorkload(dice),
-                    "lin-kv", (dice, settings) -> new LinearizableWorkload(dice),
-                    "txn-list-append", (dice, settings) -> new TransactionWorkload(DataType.LIST, settings, dice),
-                    "txn-rw-register", (dice, settings) -> new TransactionWorkload(DataType.REGISTER, settings, dice)));
+                    "echo", (random, settings) -> new EchoWorkload(),
+                    "unique-ids", (random, settings) -> new UniqueIdsWorkload(),
+                    "broadcast", (random, settings) -> new SetWorkload("broadcast", "message", "messages", random),
+                    "g-set", (random, settings) -> new SetWorkload("add", "element", "value", random),
+                    "g-counter", (random, settings) -> new CounterWorkload(0, random),
+                    "pn-counter", (random, settings) -> new CounterWorkload(-CounterWorkload.LARGEST, random),
+                    "kafka", (random, settings) -> new KafkaWorkload(random),
+                    "lin-kv", (random, settings) -> new LinearizableWorkload(random),
+                    "txn-list-append", (random, settings) -> new TransactionWorkload(DataType.LIST, settings, random),
+                    "txn-rw-register",
+                            (random, settings) -> new TransactionWorkload(DataType.REGISTER, settings, random)));
 
     private Workloads() {}
 
@@ -33,8 +34,8 @@ public final class Workloads {
     }
 
     /** Creates a new instance of a workload, with the default settings. */
-    public static Workload named(String name, SeededRandom dice) {
-        return named(name, dice, TransactionSettings.DEFAULT);
+    public static Workload named(String name, SeededRandom random) {
+        return named(name, random, TransactionSettings.DEFAULT);
     }
 
     /**
@@ -42,12 +43,12 @@ public final class Workloads {
      *
      * @throws IllegalArgumentException if the name is unknown
      */
-    public static Workload named(String name, SeededRandom dice, TransactionSettings settings) {
+    public static Workload named(String name, SeededRandom random, TransactionSettings settings) {
         BiFunction<SeededRandom, TransactionSettings, Workload> workload = ALL.get(name);
         if (workload == null) {
             throw new IllegalArgumentException("there is no workload '" + name + "', only " + String.join(", ", names())
                     + Suggestion.phrase(name, names()));
         }
-        return workload.apply(dice, settings);
+        return workload.apply(random, settings);
     }
 }

@@ -26,9 +26,9 @@ import picocli.CommandLine.Parameters;
             "This cluster is for teaching. For real data, use 'kv cluster start'."
         })
 final class RaftStartCommand extends Subcommand {
-    private static final int USUAL_SIZE = 3;
+    private static final int DEFAULT_SIZE = 3;
     private static final int MAX_NODES = 7;
-    private static final int USUAL_PORT = 7701;
+    private static final int DEFAULT_PORT = 7701;
     private static final int LAST_PORT = 65_000;
 
     @Parameters(arity = "0..1", paramLabel = "N", description = "Number of nodes in a new cluster: 1 to 7. Default 3.")
@@ -83,7 +83,7 @@ final class RaftStartCommand extends Subcommand {
     }
 
     private int checkedSize() {
-        int nodes = size == null ? USUAL_SIZE : size;
+        int nodes = size == null ? DEFAULT_SIZE : size;
         if (nodes < 1 || nodes > MAX_NODES) {
             throw new IllegalArgumentException("a cluster has 1 to " + MAX_NODES + " nodes, not " + nodes);
         }
@@ -91,7 +91,7 @@ final class RaftStartCommand extends Subcommand {
     }
 
     private int checkedPort() {
-        int port = firstPort == null ? USUAL_PORT : firstPort;
+        int port = firstPort == null ? DEFAULT_PORT : firstPort;
         if (port < 1 || port > LAST_PORT) {
             throw new IllegalArgumentException("--port is a number from 1 to " + LAST_PORT + ", not " + port);
         }

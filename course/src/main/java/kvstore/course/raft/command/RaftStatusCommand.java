@@ -23,7 +23,7 @@ final class RaftStatusCommand extends Subcommand {
         int status = ExitStatus.DONE;
         for (RaftCluster.Node node : RaftStartCommand.existing(context).nodes()) {
             context.out().println(node.name() + "  " + node.address() + "  " + state(node));
-            status = node.figures().isEmpty() ? ExitStatus.IO_ERROR : status;
+            status = node.stats().isEmpty() ? ExitStatus.IO_ERROR : status;
         }
         return status;
     }
@@ -32,7 +32,7 @@ final class RaftStatusCommand extends Subcommand {
         if (node.pid().isEmpty()) {
             return "does not run; 'kv raft start' starts it";
         }
-        return node.figures().isEmpty()
+        return node.stats().isEmpty()
                 ? "does not answer; process " + node.pid().getAsLong()
                 : String.format(
                         Locale.ROOT,

@@ -37,30 +37,30 @@ public final class RaftCluster {
      * The current status of a node.
      *
      * @param pid the process ID; empty if the node is not running
-     * @param figures the statistics that the node reports; empty if it does not respond
+     * @param stats the statistics that the node reports; empty if it does not respond
      */
-    public record Node(String name, String address, OptionalLong pid, List<Figure> figures) {
+    public record Node(String name, String address, OptionalLong pid, List<Figure> stats) {
         public Node {
-            figures = List.copyOf(figures);
+            stats = List.copyOf(stats);
         }
 
         /** Whether the node believes that it is the leader. */
         public boolean leads() {
-            return figure(LEADS) == 1;
+            return stat(LEADS) == 1;
         }
 
         /** The node's current term. */
         public long term() {
-            return figure(TERM);
+            return stat(TERM);
         }
 
         /** The node's commit index. */
         public long committed() {
-            return figure(COMMITTED);
+            return stat(COMMITTED);
         }
 
-        private long figure(String name) {
-            return figures.stream()
+        private long stat(String name) {
+            return stats.stream()
                     .filter(stat -> stat.getName().equals(name))
                     .mapToLong(Figure::getValue)
                     .sum();
@@ -108,7 +108,7 @@ public final class RaftCluster {
         for (String name : file.names()) {
             String address = file.address(name).toString();
             OptionalLong pid = pid(name);
-            nodes.add(new Node(name, address, pid, pid.isEmpty() ? List.of() : figures(address)));
+            nodes.add(new Node(name, address, pid, pid.isEmpty() ? List.of() : stats(address)));
         }
         return nodes;
     }
@@ -117,7 +117,7 @@ public final class RaftCluster {
         return DISK.lockedBy(directory.resolve(name).resolve(NodeFiles.LOG).resolve(FileNames.LOCK));
     }
 
-    private static List<Figure> figures(String address) throws InterruptedException {
+    private static List<Figure> stats(String address) throws InterruptedException {
         try (StoreConnection node = StoreConnection.open(address)) {
             Request question =
                     Request.newBuilder().setStats(Stats.getDefaultInstance()).build();
@@ -152,7 +152,7 @@ public final class RaftCluster {
         long begun = System.nanoTime();
         List<Node> nodes = nodes();
         while (nodes.stream().noneMatch(Node::leads)
-                || nodes.stream().anyMatch(node -> node.figures().isEmpty())) {
+                || nodes.stream().anyMatch(node -> node.stats().isEmpty())) {
             for (Map.Entry<String, Process> node : started.entrySet()) {
                 if (!node.getValue().isAlive()) {
                     throw new IOException(node.getKey() + " did not start: "

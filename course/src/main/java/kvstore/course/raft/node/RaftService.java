@@ -117,7 +117,7 @@ final class RaftService implements StoreService {
                         change)));
             }
             case STATS ->
-                answer.accept(reply.setFigures(StoreFigures.of(figures(replica.status())))
+                answer.accept(reply.setFigures(StoreFigures.of(stats(replica.status())))
                         .build());
             case SYNC -> answer.accept(reply.build()); // acknowledged writes are already durable on a majority
             default ->
@@ -190,7 +190,7 @@ final class RaftService implements StoreService {
         return state.stats().value("memtable_size").orElse(0);
     }
 
-    private StoreStats figures(Status status) {
+    private StoreStats stats(Status status) {
         return StoreStats.of(stateBytes(), 0)
                 .with(RaftCluster.LEADS, status.role() == Role.LEADER ? 1 : 0, "")
                 .with(RaftCluster.TERM, status.term(), "")

@@ -1,4 +1,4 @@
-package kvstore.cluster.divided;
+package kvstore.cluster.scatter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -5,6 +5,6 @@
  * <p><b>Internal:</b> this package may change in any release.
  */
 @NullMarked
-package kvstore.cluster.divided;
+package kvstore.cluster.scatter;
 
 import org.jspecify.annotations.NullMarked;

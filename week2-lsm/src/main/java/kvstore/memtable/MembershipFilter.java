@@ -6,9 +6,9 @@ package kvstore.memtable;
  *
  * <p><b>Threads.</b> Thread-safe. A key is visible to all queries that start after {@link #add} has returned.
  */
-public interface KeyFilter {
+public interface MembershipFilter {
     /** A filter that rules out no key. */
-    KeyFilter NONE = new KeyFilter() {
+    MembershipFilter NONE = new MembershipFilter() {
         @Override
         public void add(byte[] key, int offset, int length) {}
 

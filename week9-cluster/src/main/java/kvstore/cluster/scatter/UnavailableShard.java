@@ -1,4 +1,4 @@
-package kvstore.cluster.divided;
+package kvstore.cluster.scatter;
 
 import java.util.List;
 import kvstore.Cursor;

@@ -1,4 +1,4 @@
 @NullMarked
-package kvstore.cluster.divided;
+package kvstore.cluster.scatter;
 
 import org.jspecify.annotations.NullMarked;

@@ -18,7 +18,7 @@ import kvstore.etcd.v3.ResponseHeader;
  *
  * <p>Not thread-safe.
  */
-public final class KeySpace {
+public final class MvccKeys {
     /** The revision at which every change is visible, including those of a transaction in progress. */
     static final long LATEST = Long.MAX_VALUE;
 
@@ -36,7 +36,7 @@ public final class KeySpace {
     }
 
     /** @param store a snapshot, or a store that no other thread changes */
-    public KeySpace(Reader store, Budget budget) throws IOException {
+    public MvccKeys(Reader store, Budget budget) throws IOException {
         this.records = new Records(store, budget);
         byte[] stored = store.get(StoredKeys.state());
         this.state = stored == null ? EMPTY : KeySpaceState.parseFrom(stored);

@@ -1,4 +1,4 @@
-package kvstore.cluster.divided;
+package kvstore.cluster.scatter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;

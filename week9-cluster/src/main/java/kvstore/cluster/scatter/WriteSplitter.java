@@ -1,4 +1,4 @@
-package kvstore.cluster.divided;
+package kvstore.cluster.scatter;
 
 import com.google.protobuf.ByteString;
 import java.util.LinkedHashMap;

@@ -1,0 +1,34 @@
+package kvstore.course.learn;
+
+import java.util.List;
+
+/** The names of version 0.2 that have changed and that a student's code may use. */
+final class Renames {
+    /** @param pattern a regular expression for the old name, in source code or in a path */
+    private record Rename(Week week, String pattern, String replacement) {}
+
+    private static final List<Rename> ALL = List.of(
+            new Rename(Week.WEEK1, "\\b(bytes|highestSyncedTo)Behind\\b", "$1After"),
+            new Rename(Week.WEEK1, "\\bcontinuesBehindMark\\b", "continuesAfterMark"),
+            new Rename(Week.WEEK1, "\\bwriteAfresh\\b", "rewriteLog"),
+            new Rename(Week.WEEK2, "\\b(node|crowded)Behind\\b", "$1After"),
+            new Rename(Week.WEEK2, "\\bsplice\\.behind\\b", "splice.after"),
+            new Rename(Week.WEEK2, "\\bKeyFilter\\b", "MembershipFilter"),
+            new Rename(Week.WEEK2, "\\bsecure\\(\\)", "makeDurable()"),
+            new Rename(Week.WEEK3, "\\bsecure\\(\\)", "makeDurable()"),
+            new Rename(Week.WEEK9, "\\b(kvstore[./]cluster[./])divided\\b", "$1scatter"),
+            new Rename(Week.WEEK12, "\\bKeySpace\\b", "MvccKeys"));
+
+    private Renames() {}
+
+    /** Returns source code, or the path of a source file, with the current names. */
+    static String apply(Week week, String text) {
+        String renamed = text;
+        for (Rename rename : ALL) {
+            if (rename.week() == week) {
+                renamed = renamed.replaceAll(rename.pattern(), rename.replacement());
+            }
+        }
+        return renamed;
+    }
+}
