@@ -181,7 +181,7 @@ class SimpleEnginesIT {
         try (KeyValueStore store = engine.open(DATA, options)) {
             List<SimpleStore.Change> calls = List.of(
                     store::snapshot,
-                    () -> store.transact(transaction -> transaction.get(bytes("a"))),
+                    () -> store.transact(transaction -> transaction.get(bytes("a")) != null),
                     () -> store.checkpoint(Path.of("/copy")),
                     () -> store.put(bytes("a"), bytes("1"), Duration.ofHours(1)),
                     () -> store.write(new WriteBatch().deleteRange(KeyRange.all())));

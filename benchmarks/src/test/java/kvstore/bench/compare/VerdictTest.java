@@ -158,7 +158,7 @@ class VerdictTest {
         "700, 0, garbage collections account for about 70 % of the gap.",
         "700, 2000, in one run."
     })
-    void collectionsAreTheCauseOnlyIfTheirTimedPartCoversMostOfTheGap(long millis, long untimed, String ending) {
+    void collectionsAreTheCauseOnlyIfTheirTimedPartCoversMostOfTheGap(int millis, int untimed, String ending) {
         ComparisonResult outcome = new ComparisonResults()
                 .contender("map", 1e6)
                 .collected(millis)

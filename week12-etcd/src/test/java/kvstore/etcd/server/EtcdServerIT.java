@@ -18,6 +18,7 @@ import io.grpc.health.v1.HealthGrpc;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -272,7 +273,8 @@ class EtcdServerIT {
     }
 
     private static Socket sendRaw(String request) throws IOException {
-        Socket socket = new Socket("127.0.0.1", URI.create(url).getPort());
+        Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), URI.create(url).getPort());
         socket.setSoTimeout(30_000);
         socket.getOutputStream().write(request.getBytes(UTF_8));
         return socket;
