@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ArrayRecordComponent") // equals and hashCode compare the contents
 public record KeyValue(byte[] key, byte @Nullable [] value) {
+    private static final int MAX_SHOWN_BYTES = 24;
+
     public boolean isTombstone() {
         return value == null;
     }
@@ -32,6 +34,15 @@ public record KeyValue(byte[] key, byte @Nullable [] value) {
 
     @Override
     public String toString() {
-        return Printable.of(key) + (value == null ? " deleted" : "=" + Printable.of(value));
+        return shown(key) + (value == null ? " deleted" : "=" + shown(value));
+    }
+
+    /** Abbreviates long arrays, so that a failed test can print both the expected and the actual entry. */
+    private static String shown(byte[] bytes) {
+        if (bytes.length <= MAX_SHOWN_BYTES) {
+            return Printable.of(bytes);
+        }
+        String checksum = Integer.toHexString(Bytes.checksum(bytes));
+        return Printable.of(bytes, 0, MAX_SHOWN_BYTES) + "... (" + bytes.length + " bytes, checksum " + checksum + ")";
     }
 }

@@ -8,7 +8,11 @@ import kvstore.simple.check.ModelCheck;
 import org.junit.jupiter.api.Test;
 
 class SimpleMapCrashTest {
-    private final ModelCheck check = new ModelCheck(new SimpleMapEngine(), TestData.keys(), Setting.seed());
+    /** A rewrite appends every key before one fsync, so its crash states grow with the square of this number. */
+    private static final int KEYS = 8;
+
+    private final ModelCheck check =
+            new ModelCheck(new SimpleMapEngine(), TestData.keys().subList(0, KEYS), Setting.seed());
 
     @Test
     void powerCutLosesNoAcknowledgedWrite() throws IOException {

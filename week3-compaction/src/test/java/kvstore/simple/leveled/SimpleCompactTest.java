@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import kvstore.directory.DataDirectory;
 import kvstore.io.sim.SimulatedDisk;
@@ -24,7 +25,8 @@ import org.junit.jupiter.api.Test;
 class SimpleCompactTest {
     private static final int TABLE_BYTES = 1000;
 
-    private final DataDirectory directory = directory(new SimulatedDisk());
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final DataDirectory directory = directory(disk);
     private final LeveledTables tables = new LeveledTables(directory, TABLE_BYTES);
 
     @Test
@@ -48,6 +50,21 @@ class SimpleCompactTest {
 
         assertThat(tables.version().level(3)).hasSizeBetween(7, 15);
         assertThat(new MergeIterator(tables.scans(Bytes.EMPTY)).toList()).isEqualTo(entries);
+    }
+
+    @Test
+    void crashLeavesEitherTheInputsOrTheOutputsListed() throws IOException {
+        tables.addToLevel0(EntryIterator.of(entriesOf100Bytes(0, 25)));
+        Map<Long, Integer> before = ManifestFile.read(directory);
+        int start = disk.operationCount();
+        tables.compact(new CompactionPlan(tables.version().tables(), 1, true));
+        Map<Long, Integer> after = ManifestFile.read(directory);
+
+        for (int kill = start; kill <= disk.operationCount(); kill++) {
+            assertThat(ManifestFile.read(directory(disk.history().killedAfter(kill))))
+                    .as("level of each listed table after a crash")
+                    .isIn(before, after);
+        }
     }
 
     @Test
