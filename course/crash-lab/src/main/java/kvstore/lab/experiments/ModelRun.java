@@ -160,6 +160,10 @@ final class ModelRun implements Closeable {
         store.checkpoint(copy);
         try (KeyValueStore other = engine.open(copy, options)) {
             compareAll(other, model, Promise.P15, "a checkpoint");
+        } catch (BrokenPromise e) {
+            // A faithful copy of a wrong store is not the checkpoint's fault.
+            compareAll(store, model, Promise.P13, "the store");
+            throw e;
         }
     }
 
