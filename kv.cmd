@@ -49,11 +49,13 @@ if not exist "%kv_run%" goto read_only
 echo building>"%kv_run%\stamp"
 set "kv_maven="
 for %%m in (mvn.cmd) do set "kv_maven=%%~$PATH:m"
+set "kv_command=mvn.cmd"
+if not exist "%kv_maven%" set "kv_command=.\mvnw.cmd"
 if not exist "%kv_maven%" set "kv_maven=%kv_home%\mvnw.cmd"
 if not exist "%kv_maven%" goto no_maven
 echo kv: building... ^(cli\target\windows\build.log^) 1>&2
 pushd "%kv_home%"
-call "%%kv_maven%%" -B -ntp -Dstyle.color=never -pl course -am -Dmaven.test.skip=true package >"%kv_log%" 2>&1 <nul
+call %kv_command% -B -ntp -Dstyle.color=never -pl course -am -Dmaven.test.skip=true package >"%kv_log%" 2>&1 <nul
 set kv_status=%errorlevel%
 popd
 if not "%kv_status%"=="0" goto build_failed
