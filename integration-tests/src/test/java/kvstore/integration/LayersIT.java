@@ -287,7 +287,7 @@ class LayersIT {
                 "state",
                 "group",
                 "ratis",
-                "divided",
+                "scatter",
                 "peers",
                 "requests",
                 "members",
