@@ -180,6 +180,11 @@ public final class ExtensionHost {
         return disks.isFull();
     }
 
+    /** Queries all members, and returns the statuses of those that respond, by ID. Blocks. */
+    public Map<String, NodeStatus> statuses() {
+        return NodeStatuses.of(member.members(), member.contacts());
+    }
+
     /**
      * Queries all members, and returns the statuses of those that respond, by ID. Blocks.
      *
