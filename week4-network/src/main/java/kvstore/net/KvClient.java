@@ -247,6 +247,7 @@ public final class KvClient implements ClusterStore {
      * Sends an update. If a retry reveals that the update was refused and the key has changed since, resends it as a
      * new write: it was not applied, and its conditions may hold now.
      */
+    @SuppressWarnings("FutureReturnValueIgnored") // chain() unwraps the nested future
     private CompletableFuture<UpdateResult> update(Write.Builder write) {
         CompletableFuture<Written> sent = writes.send(write.clone(), Reply::getWritten);
         CompletableFuture<CompletableFuture<UpdateResult>> next =

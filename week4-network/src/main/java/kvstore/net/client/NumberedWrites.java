@@ -58,6 +58,7 @@ public final class NumberedWrites {
      *
      * @param cluster the cluster ID; empty for a write that may go to any server
      */
+    @SuppressWarnings("FutureReturnValueIgnored") // chain() unwraps the nested future
     <T extends @Nullable Object> CompletableFuture<T> send(
             Write.Builder write, String cluster, Function<Reply, T> read) {
         ClientId client = greeting.client();
