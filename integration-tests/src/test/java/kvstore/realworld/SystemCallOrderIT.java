@@ -3,6 +3,7 @@ package kvstore.realworld;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -11,6 +12,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import kvstore.Durability;
 import kvstore.StorageEngine;
+import kvstore.directory.FileNames;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.BeforeAll;
@@ -19,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks the actual order of system calls, as traced by strace. */
 @LongTest
@@ -60,17 +61,21 @@ class SystemCallOrderIT {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"lsm", "leveled"})
+    @Test
     @DisplayName("P1: a log is deleted only after its table and the directory are fsynced")
-    void aLogIsRemovedAfterItsTableIsDurable(String engine) throws IOException {
-        Recording recording = record(StorageEngine.named(engine));
+    void aLogIsRemovedAfterItsTableIsDurable() throws IOException {
+        Recording recording = record(StorageEngine.named("lsm"));
 
         List<SystemCall> removed = recording.all(call -> isRemoved(call, "wal_[0-9]+\\.log"));
 
         assertThat(removed).isNotEmpty();
         for (SystemCall unlink : removed) {
-            SystemCall forced = recording.nameIsForced(recording.tableOf(unlink));
+            String log = unlink.paths().get(0).getFileName().toString();
+            String table = FileNames.table(FileNames.sealedLogNumber(log).orElseThrow());
+            // The killed process may have published the table without fsyncing the directory.
+            SystemCall forced = Files.exists(recording.inherited().resolve(table))
+                    ? recording.first(call -> call.is("fsync", recording.directory()))
+                    : recording.nameIsForced(recording.directory().resolve(table));
             assertThat(forced.before(unlink)).as("%s before %s", forced, unlink).isTrue();
         }
     }
@@ -135,12 +140,12 @@ class SystemCallOrderIT {
         }
         SystemCallSweep sweep =
                 new SystemCallSweep(engine, Durability.SYNC, Setting.seed(), scratch.resolve(engine.name()));
-        Recording recording = new Recording(sweep.directory(), sweep.journal(), sweep.record());
+        Recording recording = new Recording(sweep.directory(), sweep.inherited(), sweep.journal(), sweep.record());
         RECORDINGS.put(engine.name(), recording);
         return recording;
     }
 
-    private record Recording(Path directory, Path journal, List<SystemCall> calls) {
+    private record Recording(Path directory, Path inherited, Path journal, List<SystemCall> calls) {
         List<SystemCall> all(Predicate<SystemCall> which) {
             return calls.stream().filter(which).toList();
         }

@@ -166,6 +166,11 @@ final class SystemCallSweep {
         return directory;
     }
 
+    /** Returns a copy of the store's directory as the killed process left it. */
+    Path inherited() {
+        return before.resolve(directory.getFileName());
+    }
+
     Path journal() {
         return journal;
     }
