@@ -24,7 +24,7 @@ class TranscriptIT {
             🚀 Distributed KV Store started (LSM Tree Mode)
             📁 Data directory: ./data
             💾 MemTable threshold: 64MB
-            📝 Commands: PUT <key> <value>, GET <key>, DELETE <key>, STATS, QUIT
+            📝 Commands: PUT <key> <value>, GET <key>, DELETE <key>, STATS, QUIT, HELP
             """;
 
     private static final String TRANSCRIPT = BANNER + """

@@ -89,7 +89,7 @@ public final class ShellCommand implements Callable<Integer> {
                     .println(style.directory(Escaping.visible(flags.directory())))
                     .println(style.memtableThreshold(ByteSize.exact(flags.memtableBytes())));
         }
-        out.println(style.commands("PUT <key> <value>, GET <key>, DELETE <key>, STATS, QUIT"));
+        out.println(style.commands("PUT <key> <value>, GET <key>, DELETE <key>, STATS, QUIT, HELP"));
         out.flush();
     }
 }
