@@ -103,6 +103,7 @@ enum StoreKind {
         TestCluster cluster = keep(TestCluster.started(3, directory, TestCluster.STABLE), opened);
         cluster.add("n4");
         cluster.balance();
+        cluster.awaitPreferredLeaders(); // a leadership transfer may abort a transaction
         return cluster;
     }
 

@@ -24,6 +24,7 @@ import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
+import kvstore.cluster.v1.PlacedGroup;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
@@ -176,6 +177,15 @@ public final class TestCluster implements Closeable {
     /** Shards the data unless it is sharded already, and waits until all replicas are in place. */
     public void balance() throws Exception {
         Eventually.isTrue(this::isBalanced);
+    }
+
+    /** Waits for the leadership transfers that follow {@link #balance}, until every replica knows its final leader. */
+    void awaitPreferredLeaders() throws Exception {
+        Map<String, String> preferred = node(leader()).status().getPlacement().getGroupsList().stream()
+                .collect(Collectors.toMap(PlacedGroup::getGroup, shard -> shard.getNodes(0)));
+        Eventually.isTrue(() -> statuses().values().stream()
+                .flatMap(node -> node.getGroupsList().stream().skip(1)) // the first group is not a shard
+                .allMatch(replica -> replica.getLeader().equals(preferred.get(replica.getGroup()))));
     }
 
     /** Requests rebalancing, and returns whether it has finished. */
