@@ -79,6 +79,14 @@ class CompactionCommandsTest {
     }
 
     @Test
+    void upgradeOfASimpleStoreSuggestsExportAndImport() {
+        run.kv("--engine", "simple-lsm", "put", "a", "1");
+
+        assertThat(run.kv("upgrade")).isEqualTo(4);
+        assertThat(run.errors()).contains("simple-lsm", "'kv export'").doesNotContain("--engine");
+    }
+
+    @Test
     void anUnknownCompressionIsNamedWithThoseThereAre() {
         assertThat(run.kv("--engine", "leveled", "--compression", "lz5", "put", "a", "1"))
                 .isEqualTo(2);

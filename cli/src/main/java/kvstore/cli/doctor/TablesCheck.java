@@ -39,14 +39,17 @@ record TablesCheck(List<String> files, String engine, Compression compression) {
         return findings;
     }
 
-    private static Finding tooMany(int count) {
+    private Finding tooMany(int count) {
+        String advice = engine.equals("simple-lsm")
+                ? "copy its data to a new store of the leveled engine: 'kv export', and then 'kv import'"
+                : "convert it to the leveled engine: 'kv upgrade', and then 'kv compact'";
         return Finding.warning(
                         "tables",
                         String.format(
                                 Locale.ROOT,
-                                "%,d: reads and starts get slower with each, because the engine lsm never merges them",
+                                "%,d: reads and starts get slower with each, because its engine never merges them",
                                 count),
-                        "convert it to the leveled engine: 'kv upgrade', and then 'kv compact'")
+                        advice)
                 .with("tables", count);
     }
 

@@ -32,7 +32,10 @@ public final class UpgradeCommand extends Subcommand {
             LeveledEngine.upgrade(flags.directoryPath(), flags.storeOptions());
         } catch (WrongEngineException e) {
             if (!e.owner().equals("leveled")) {
-                throw e;
+                throw new IOException(
+                        "only a store of the engine lsm can be upgraded, and " + flags.directory() + " belongs to "
+                                + e.owner() + "; copy its data to a new directory with 'kv export' and 'kv import'",
+                        e);
             }
             when = "already";
         }

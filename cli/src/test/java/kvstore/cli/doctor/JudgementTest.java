@@ -98,6 +98,16 @@ class JudgementTest {
     }
 
     @Test
+    void simpleStoreWithManyTablesIsAdvisedToExport() {
+        List<String> tables =
+                IntStream.range(0, 1000).mapToObj(FileNames::table).toList();
+
+        List<Finding> findings = new TablesCheck(tables, "simple-lsm", Compression.LZ4).findings();
+
+        assertThat(findings.get(0).advice()).contains("kv export").doesNotContain("kv upgrade");
+    }
+
+    @Test
     void memoryThatIsTooSmallSaysWhatToGive() {
         Finding memory = java("64", 2, 256 * MB, 512 * MB, 8 * GB, false)
                 .findings(192 * MB + 256 * MB)
