@@ -155,13 +155,23 @@ public final class CommitHistory {
         if (reached < bounds.atLeast()) {
             throw new BrokenPromise(
                     reached < 0 ? Promise.P4 : Promise.P1,
-                    "the store has commits 1 to " + (numberOf(contents(0)) + reached) + ", promised were 1 to "
-                            + (numberOf(contents(0)) + bounds.atLeast()) + ": " + where);
+                    "the store has " + commitsUpTo(reached) + ", but must have " + commitsUpTo(bounds.atLeast()) + ": "
+                            + where);
         }
         if (reached > bounds.atMost()) {
             throw new BrokenPromise(
                     Promise.P3, "the store has " + reached + " commits, begun were " + bounds.atMost() + ": " + where);
         }
+    }
+
+    /** Describes a prefix of the history, including the commits that its initial contents already had. */
+    private String commitsUpTo(int commit) {
+        int last = numberOf(contents(0)) + commit;
+        return switch (last) {
+            case 0 -> "no commits";
+            case 1 -> "commit 1";
+            default -> "commits 1 to " + last;
+        };
     }
 
     private void checkPrefix(NavigableMap<String, String> found, int reached, String where) {

@@ -52,6 +52,14 @@ class CommitHistoryTest {
     }
 
     @Test
+    void lossNamesTheRecoveredAndTheRequiredCommits() {
+        assertThat(catchThrowableOfType(BrokenPromise.class, () -> commits.check(0, between(1, 3), "here")))
+                .hasMessageContaining("has no commits, but must have commit 1:");
+        assertThat(catchThrowableOfType(BrokenPromise.class, () -> commits.check(2, between(3, 3), "here")))
+                .hasMessageContaining("has commits 1 to 2, but must have commits 1 to 3:");
+    }
+
+    @Test
     void aLaterCommitWithoutAnEarlierOneBreaksP2() throws IOException {
         set("a", "1");
 
