@@ -30,7 +30,8 @@ class SimpleMapTest {
         try (KeyValueStore store = open(Durability.SYNC)) {
             disk.inject(Fault.at(1).on(OperationKind.FORCE));
 
-            assertThatThrownBy(() -> store.put(bytes("a"), bytes("1"))).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> store.put(bytes("a"), bytes("1")), "write must fsync if sync is set")
+                    .isInstanceOf(IOException.class);
             assertThat(store.get(bytes("a"))).isNull();
         }
     }
