@@ -2,11 +2,14 @@ package kvstore.cluster.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import kvstore.io.BackgroundThreads;
 import kvstore.io.Disk;
+import kvstore.io.FileIdentity;
 
 /**
  * Measures the total size of a node's files. If the disk hangs, returns the last result instead of blocking.
@@ -36,20 +39,24 @@ final class DiskUse {
     /** Runs one measurement at a time, so that a hung disk ties up only one thread. */
     private synchronized CompletableFuture<Long> count() {
         if (counting.isDone()) {
-            counting = CompletableFuture.supplyAsync(() -> bytesIn(directory), COUNTING);
+            counting = CompletableFuture.supplyAsync(() -> bytesIn(directory, new HashSet<>()), COUNTING);
         }
         return counting;
     }
 
-    /** Tolerates files that are deleted concurrently. */
-    private long bytesIn(Path place) {
+    /** Counts the hard links to a file once. Tolerates files that are deleted concurrently. */
+    private long bytesIn(Path place, Set<Object> counted) {
         try {
             if (!disk.isDirectory(place)) {
-                return disk.size(place);
+                Object file = disk.identity(place)
+                        .map(FileIdentity::file)
+                        .filter(key -> !key.equals("")) // on Windows, all files have this key
+                        .orElse(place);
+                return counted.add(file) ? disk.size(place) : 0;
             }
             long bytes = 0;
             for (String name : disk.list(place)) {
-                bytes += bytesIn(place.resolve(name));
+                bytes += bytesIn(place.resolve(name), counted);
             }
             return bytes;
         } catch (IOException gone) {

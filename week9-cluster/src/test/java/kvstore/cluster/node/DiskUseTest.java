@@ -1,0 +1,30 @@
+package kvstore.cluster.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import kvstore.io.AppendFile;
+import kvstore.io.sim.SimulatedDisk;
+import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.Test;
+
+class DiskUseTest {
+    @Test
+    void hardLinksToAFileCountOnce() throws Exception {
+        SimulatedDisk disk = new SimulatedDisk();
+        Path node = Path.of("/node");
+        disk.createDirectories(node.resolve("shard"));
+        for (String name : List.of("table", "log")) {
+            try (AppendFile file = disk.create(node.resolve(name))) {
+                file.append(new byte[100], 0, 100);
+            }
+        }
+        disk.link(node.resolve("table"), node.resolve("shard/table"));
+        DiskUse use = new DiskUse(node, disk);
+
+        Eventually.isTrue(() -> use.bytes() > 0); // a slow first measurement is reported as 0
+
+        assertThat(use.bytes()).isEqualTo(200);
+    }
+}
