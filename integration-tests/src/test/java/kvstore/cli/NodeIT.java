@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.NodeClient;
 import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
@@ -82,6 +83,23 @@ class NodeIT {
         KvProcess.Ended status = new KvProcess(directory).kv("cluster", "status", "--connect", address(0));
 
         assertThat(status.out()).contains(address(1)).doesNotContain("0.0.0.0");
+    }
+
+    @Test
+    void aNodeKeepsItsZoneUntilAnotherIsGiven() throws Exception {
+        assertThat(zoneAfterStart("--zone north --new --address " + address(0))).isEqualTo("north");
+        assertThat(zoneAfterStart("")).isEqualTo("north");
+        assertThat(zoneAfterStart("--zone ''")).isEmpty();
+    }
+
+    private String zoneAfterStart(String options) throws Exception {
+        endNodes();
+        Files.deleteIfExists(directory.resolve("n1.log"));
+        start("n1", "", options);
+        awaitLine("n1", "listens on");
+        try (NodeClient node = new NodeClient(address(0))) {
+            return node.status(Duration.ofMinutes(1)).getZone();
+        }
     }
 
     @Test

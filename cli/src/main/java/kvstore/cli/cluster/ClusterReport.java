@@ -232,6 +232,7 @@ public final class ClusterReport {
             fields.put("leader", NodeName.of(first.getLeader()));
             fields.put("applied", first.getApplied());
             fields.put("behind", state.behind(node));
+            fields.put("zone", status.getZone());
             fields.put("disk_bytes", status.getDiskBytes());
             fields.put("up_millis", status.getUpMillis());
             fields.put("cut_off", node.cutOff().stream().map(NodeName::of).toList());

@@ -151,8 +151,9 @@ public final class NodeCommand extends Subcommand {
             names = "--zone",
             paramLabel = "NAME",
             description = "The node's failure domain, such as a data centre. 'kv cluster balance' places a shard's"
-                    + " replicas in different zones.")
-    String zone = "";
+                    + " replicas in different zones. An empty name removes it. Default: the previous setting.")
+    @Nullable
+    String zone;
 
     @Option(names = ElectionTimeout.OPTION, paramLabel = "TIME", description = ElectionTimeout.DESCRIPTION)
     @Nullable
@@ -268,7 +269,11 @@ public final class NodeCommand extends Subcommand {
 
     private void begin(ClusterNode node, Path directory, Supervision supervision, EtcdPort etcd) throws IOException {
         new ElectionTimeout(directory).save(electionTimeout);
-        node.setZone(zone);
+        PersistentOption savedZone = new PersistentOption(directory, "ZONE");
+        if (zone != null) {
+            savedZone.set(zone);
+        }
+        savedZone.get().ifPresent(node::setZone);
         if (experiments) {
             node.allowExperiments(cutOff);
         }

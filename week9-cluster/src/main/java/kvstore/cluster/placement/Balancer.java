@@ -49,6 +49,7 @@ public final class Balancer implements Membership.CopyKeeper {
 
     private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long PAUSE_MILLIS = 500;
+    private static final long MEGABYTE = 1 << 20;
 
     /**
      * The interval between shard starts, as a multiple of the last start's duration. Keeps the share of blocked writes
@@ -117,19 +118,26 @@ public final class Balancer implements Membership.CopyKeeper {
                     + nodes.size() + "; sharding needs at least four nodes");
         }
         for (Member node : nodes) {
-            requireNewEnough(node);
+            try (PeerClient there = new PeerClient(node, first().member().contacts())) {
+                requireCanShard(there.status(timing.responseTimeout().plusSeconds(1)));
+            }
         }
         nodes.forEach(this::flush);
         List<Member> voters = first().voters().members().voters();
         begin(groups.placement(), NewGroups.on(voters, holders(voters, shards(nodes)), PlacementPlan.COPIES));
     }
 
-    private void requireNewEnough(Member node) throws IOException {
-        try (PeerClient there = new PeerClient(node, first().member().contacts())) {
-            if (there.status(timing.responseTimeout().plusSeconds(1)).getLogVersion() < LOG_VERSION) {
-                throw new IllegalArgumentException("node " + NodeIds.nameOf(node.getId())
-                        + " runs an older version, which does not support sharding; upgrade it first");
-            }
+    /** The shards start as hard links to the old tables, whose space is freed only when the last shard has compacted. */
+    static void requireCanShard(NodeStatus node) {
+        String name = NodeIds.nameOf(node.getNode());
+        if (node.getLogVersion() < LOG_VERSION) {
+            throw new IllegalArgumentException(
+                    "node " + name + " runs an older version, which does not support sharding; upgrade it first");
+        }
+        long missingBytes = node.getDiskBytes() - node.getDiskFreeBytes();
+        if (node.getDiskSizeBytes() > 0 && missingBytes > 0) {
+            throw new IllegalArgumentException("sharding needs space for a second copy of the data; free up "
+                    + ((missingBytes + MEGABYTE - 1) / MEGABYTE) + " MB on node " + name + ", or enlarge its disk");
         }
     }
 
