@@ -15,7 +15,7 @@ final class BackgroundLoad implements AutoCloseable {
     /** The pause while no caller is waiting for a round, which leaves CPU to the nodes. */
     private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-    private final Entries entries = new Entries("load");
+    private final Entries entries;
     private final KvClient client;
     private final Thread thread = new Thread(this::work, "load");
     private volatile boolean enough;
@@ -25,8 +25,28 @@ final class BackgroundLoad implements AutoCloseable {
     private volatile @Nullable AssertionError wrong;
 
     BackgroundLoad(String addresses) throws IOException {
+        this(addresses, new Entries("load"));
+    }
+
+    private BackgroundLoad(String addresses, Entries entries) throws IOException {
+        this.entries = entries;
         client = KvClient.connect(addresses);
         thread.start();
+    }
+
+    /** Closes this client, and returns a new one that continues to check the same entries. */
+    BackgroundLoad reconnect(String addresses) throws IOException, InterruptedException {
+        close();
+        thread.join();
+        throwIfWrong();
+        return new BackgroundLoad(addresses, entries);
+    }
+
+    private void throwIfWrong() {
+        AssertionError found = wrong;
+        if (found != null) {
+            throw found;
+        }
     }
 
     private void work() {
@@ -65,10 +85,7 @@ final class BackgroundLoad implements AutoCloseable {
         Overload overload = new Overload();
         long started = System.nanoTime();
         while (rounds.get() < count) {
-            AssertionError found = wrong;
-            if (found != null) {
-                throw found;
-            }
+            throwIfWrong();
             if (System.nanoTime() - started > TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
                 if (!overload.allowsRetry()) {
                     throw new AssertionError("P17: new clients are served, but one that stayed connected is not: "

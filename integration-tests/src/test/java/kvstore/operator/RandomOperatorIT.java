@@ -58,7 +58,8 @@ class RandomOperatorIT {
             strings = {
                 "start 4; balance; replace 2; lose 4",
                 "start 3; add; balance; remove 3; replace 4; move-leader; remove 4; remove 1; kill 2",
-                "start 2; add; lose 2; full-disk 1; restart 1; stop; restart 3; restart 1"
+                "start 2; add; lose 2; full-disk 1; restart 1; stop; restart 3; restart 1",
+                "start 2; remove 1; new-address 2; restart"
             })
     void clusterSurvivesPastFailures(String steps) throws Exception {
         new StepRunner(directory, totals).of(Step.parse(steps), Session::expectSuccess);

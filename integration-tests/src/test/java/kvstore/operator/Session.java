@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
@@ -58,6 +59,9 @@ final class Session implements AutoCloseable {
     private final int port;
     private @Nullable BackgroundLoad load;
     private boolean expectsSuccess;
+
+    /** The addresses of the nodes when the background load was last served. */
+    private List<String> knownAddresses = List.of();
 
     /** The nodes that must keep running until they are stopped. */
     private Map<Integer, ProcessHandle> steady = new TreeMap<>();
@@ -293,8 +297,19 @@ final class Session implements AutoCloseable {
         if (load == null) {
             load = new BackgroundLoad(addresses());
             served = load.afterNext();
+        } else if (haveAllMoved()) {
+            load = load.reconnect(addresses());
+            served = load.afterNext();
         }
         load.awaitRounds(served, RECOVERY_MILLIS);
+        knownAddresses = files.nodes().stream().map(LocalNode::address).toList();
+    }
+
+    /** Returns whether no running node is left from which a connected client could learn the new addresses. */
+    private boolean haveAllMoved() throws IOException {
+        List<String> awake = nodes.awake().stream().map(number -> "n" + number).toList();
+        return files.nodes().stream()
+                .noneMatch(node -> awake.contains(node.name()) && knownAddresses.contains(node.address()));
     }
 
     private void awaitRecovery() throws IOException, InterruptedException {
