@@ -120,6 +120,11 @@ class TableBlocksTest {
         assertThat(blocks.cached(3)).isNull();
     }
 
+    @Test
+    void blocksAreLoadedWhenTheCacheIsDisabled() throws IOException {
+        assertThat(blocks(new BlockCache(0)).load(3)).hasSizeGreaterThan(1_000);
+    }
+
     private TableBlocks blocks(BlockCache cache) {
         return new TableBlocks(file, index, Compression.LZ4, cache, counters);
     }
