@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Tests the crash laboratory itself: it must find every planted bug, and none in the unmodified engines.
@@ -109,6 +110,20 @@ class PlantedBugsIT {
                                     .orElseThrow()
                                     .name()));
         }
+    }
+
+    /** With these seeds, the log's fsyncs are at even positions among the file operations. */
+    @ParameterizedTest
+    @ValueSource(longs = {7062, 7589})
+    void aRetriedFsyncIsCaughtRegardlessOfItsPosition(long seed) throws IOException {
+        PlantedBug bug = PlantedBug.all().stream()
+                .filter(each -> each.name().equals("failed-force-tried-again"))
+                .findFirst()
+                .orElseThrow();
+        StorageEngine engine =
+                new BugInjector(SourceTree.find()).plant(bug.in("map")).get(0);
+
+        assertThat(bug.experiment().on(engine, seed).broken()).isPresent();
     }
 
     @ParameterizedTest

@@ -25,7 +25,9 @@ final class FailingOperations {
                 for (int k = 1; struck; k++) {
                     Fault fault = Fault.at(k).with(EFFECTS.get((sweep + k) % EFFECTS.size()));
                     tally.tried();
-                    struck = laboratory.strike(k % 2 == 0 ? fault.fromThenOn() : fault);
+                    // Appends and fsyncs alternate, so the parity of k alone could make every fsync fail permanently.
+                    boolean isPermanent = (k % 2 == 0) == (sweep < EFFECTS.size() / 2);
+                    struck = laboratory.strike(isPermanent ? fault.fromThenOn() : fault);
                 }
             }
         }
