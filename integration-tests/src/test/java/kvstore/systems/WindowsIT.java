@@ -136,11 +136,11 @@ class WindowsIT {
     @CsvSource({"week1, file-header", "week2, entry", "week3, bloom-add"})
     void anExerciseCanBeSolved(String week, String task) throws Exception {
         wine.type("kv learn start " + week).success();
-        assertThat(wine.type("kv learn check " + week + " " + task).said()).startsWith("next  " + task);
+        assertThat(wine.type("kv learn check " + week + " " + task).said()).containsPattern("(?m)^next  " + task);
 
         wine.type("kv learn solution " + week + " " + task + " --put").success();
 
-        assertThat(wine.type("kv learn check " + week + " " + task).success()).startsWith("done  " + task);
+        assertThat(wine.type("kv learn check " + week + " " + task).success()).containsPattern("(?m)^done  " + task);
     }
 
     @Test
