@@ -36,13 +36,12 @@ class EtcdClientsIT {
     }
 
     private static List<String> etcdctl(String... arguments) {
-        Programs.require("etcdctl", "etcdctl");
         String endpoints = "--endpoints=" + String.join(",", nodes.endpoints(""));
         return Stream.concat(
                         Stream.of(
                                 "env",
                                 "ETCDCTL_API=3",
-                                "etcdctl",
+                                Programs.etcd("etcdctl"),
                                 endpoints,
                                 "--dial-timeout=50s",
                                 "--command-timeout=50s"),

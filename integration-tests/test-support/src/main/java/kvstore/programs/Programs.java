@@ -27,6 +27,15 @@ public final class Programs {
         }
     }
 
+    /** Returns the path of {@code etcd}, {@code etcdctl} or {@code etcdutl} 3.5, or skips the calling test. */
+    public static String etcd(String program) {
+        Path path = Path.of(System.getProperty("user.home"), ".cache/kvstore/etcd/bin", program);
+        if (!Files.isExecutable(path)) {
+            skip("the test with " + program, "there is no " + path + "; integration-tests/install-tools installs it");
+        }
+        return path.toString();
+    }
+
     public static void skip(String test, String why) {
         System.out.println("SKIPPED: " + test + ", because " + why);
         Assumptions.abort(why);

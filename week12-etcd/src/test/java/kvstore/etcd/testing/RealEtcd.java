@@ -27,11 +27,10 @@ public final class RealEtcd implements Closeable {
      * @param options more options; with any, clients must use TLS
      */
     public static RealEtcd start(Path directory, String... options) throws Exception {
-        Programs.require("etcd", "the comparison with etcd");
         String url = (options.length == 0 ? "http" : "https") + "://127.0.0.1:" + FreePorts.one();
         String peers = "http://127.0.0.1:" + FreePorts.one();
         List<String> command = new ArrayList<>(List.of(
-                "etcd",
+                Programs.etcd("etcd"),
                 "--data-dir=" + directory.resolve("etcd"),
                 "--listen-client-urls=" + url,
                 "--advertise-client-urls=" + url,
