@@ -169,6 +169,15 @@ class ServiceIT {
     }
 
     @Test
+    void etcdClientCaWithoutAnEtcdPortIsRejected() throws Exception {
+        InstalledMachine machine = machine();
+
+        assertThat(machine.setUp("new", "--etcd-client-ca", "ca.crt")).isNotEqualTo(ExitStatus.DONE);
+
+        assertThat(machine.run().errors()).contains("--etcd-client-ca needs both --etcd-port and --certs");
+    }
+
+    @Test
     void successfulCommandLeavesTheUnitEnabled() throws Exception {
         InstalledMachine machine = machine();
         assertDone(machine, machine.setUp("new"), "n1 runs at");

@@ -66,6 +66,14 @@ final class ServiceFlags {
     @Nullable
     Integer etcdPort;
 
+    @Option(
+            names = "--etcd-client-ca",
+            paramLabel = "FILE",
+            description = "On the etcd port, also accept client certificates of the CAs in this file. It is not copied,"
+                    + " so the service must be able to read it, for example in /etc.")
+    @Nullable
+    Path etcdClientCa;
+
     @Mixin
     PlaintextGuard plaintext = new PlaintextGuard();
 
@@ -85,6 +93,12 @@ final class ServiceFlags {
         addPort(options, "--http-port", httpPort == null ? clients.port() + HTTP_PORT_DISTANCE : httpPort);
         if (etcdPort != null) {
             addPort(options, "--etcd-port", etcdPort);
+        }
+        if (etcdClientCa != null) {
+            if (etcdPort == null || certificates.isEmpty()) {
+                throw new IllegalArgumentException("--etcd-client-ca needs both --etcd-port and --certs; add them");
+            }
+            add(options, "--etcd-client-ca", etcdClientCa.toAbsolutePath().toString());
         }
         if (certificates.isEmpty()) {
             plaintext.requireLoopback(flags, clients.host());
