@@ -209,11 +209,12 @@ final class Backend implements Replica, Closeable {
         boolean addsData = command.hasPut()
                 || command.hasGrant()
                 || (command.hasTxn() && RequestValidator.anyOperation(command.getTxn(), RequestOp::hasRequestPut));
-        Retries.Attempt<R> attempt =
+        Retries.Attempt<R> once =
                 isAbandoned -> host.propose(bytes, addsData, isAbandoned).thenApply(result -> {
                     acknowledgedNanos = System.nanoTime();
                     return parse(result, response);
                 });
+        Retries.Attempt<R> attempt = command.hasKeepAlive() ? Retries.repeatable(once, host::term) : once;
         return revision() == 0
                 ? awaitReadable(true).thenCompose(enabled -> retries.write(attempt, isCanceled))
                 : retries.write(attempt, isCanceled);

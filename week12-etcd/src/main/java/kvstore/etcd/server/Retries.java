@@ -7,12 +7,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure.Reason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Retries requests during a failover, and maps their failures to etcd's errors.
@@ -26,6 +28,8 @@ import kvstore.net.v1.Failure.Reason;
 final class Retries implements Closeable {
     private static final Executor AFTER_PAUSE =
             CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS, Runnable::run);
+    private static final Executor AFTER_POLL_INTERVAL =
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final long timeoutNanos;
     private final BooleanSupplier knowsLeader;
@@ -51,6 +55,37 @@ final class Retries implements Closeable {
     /** Runs a write, and retries it while it is refused as {@code UNAVAILABLE}. */
     <T> CompletableFuture<T> write(Attempt<T> attempt, BooleanSupplier isCanceled) {
         return new Request<>(attempt, true, isCanceled).start();
+    }
+
+    /**
+     * Wraps a write that may be applied twice, such as a lease renewal, so that it is also retried after an unknown
+     * outcome, and as soon as the term changes. A frozen leader would otherwise hold it until the lease has expired.
+     */
+    static <T> Attempt<T> repeatable(Attempt<T> attempt, LongSupplier term) {
+        return isAbandoned -> {
+            long sentIn = term.getAsLong();
+            CompletableFuture<T> result = attempt.start(isAbandoned)
+                    .exceptionallyCompose(failure -> CompletableFuture.failedFuture(
+                            reasonOf(Failures.unwrap(failure)) == Reason.FAILED ? leaderChanged() : failure));
+            refuseWhen(() -> term.getAsLong() != sentIn || isAbandoned.getAsBoolean(), result);
+            return result;
+        };
+    }
+
+    private static void refuseWhen(BooleanSupplier condition, CompletableFuture<?> pending) {
+        if (condition.getAsBoolean()) {
+            pending.completeExceptionally(leaderChanged());
+        } else if (!pending.isDone()) {
+            AFTER_POLL_INTERVAL.execute(() -> refuseWhen(condition, pending));
+        }
+    }
+
+    private static RefusedException leaderChanged() {
+        return new RefusedException(Reason.UNAVAILABLE, "the leader has changed");
+    }
+
+    private static @Nullable Reason reasonOf(Throwable failure) {
+        return failure instanceof RefusedException refused ? refused.reason() : null;
     }
 
     private final class Request<T> {
@@ -100,7 +135,7 @@ final class Retries implements Closeable {
         }
 
         private void failed(Throwable cause) {
-            Reason reason = cause instanceof RefusedException refused ? refused.reason() : null;
+            Reason reason = reasonOf(cause);
             if (!isWrite || reason == Reason.UNAVAILABLE) {
                 mayBeApplied = false;
                 AFTER_PAUSE.execute(this::run);

@@ -35,6 +35,20 @@ class RetriesTest {
     }
 
     @Test
+    void renewalThatAFrozenLeaderHoldsIsRepeatedInTheNextTerm() {
+        AtomicInteger term = new AtomicInteger(1);
+        Retries.Attempt<String> attempt = isAbandoned ->
+                term.get() == 1 ? new CompletableFuture<>() : CompletableFuture.completedFuture("renewed");
+        try (Retries unhurried = new Retries(Duration.ofMinutes(1), () -> false)) {
+            CompletableFuture<String> renewal = unhurried.write(Retries.repeatable(attempt, term::get), () -> false);
+
+            term.set(2);
+
+            assertThat(renewal.join()).isEqualTo("renewed");
+        }
+    }
+
+    @Test
     void refusedWriteIsRetriedUntilItIsCanceled() {
         AtomicInteger attempts = new AtomicInteger();
         try (Retries unhurried = new Retries(Duration.ofMinutes(1), () -> false)) {
