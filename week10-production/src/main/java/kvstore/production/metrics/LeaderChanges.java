@@ -28,7 +28,8 @@ public final class LeaderChanges {
         }
     }
 
-    long of(String group) {
+    /** Returns the number of changes in the group with an ID. */
+    public long of(String group) {
         return groups.getOrDefault(group, new Seen(0, 0)).changes;
     }
 }

@@ -34,6 +34,7 @@ final class Call<R extends Message> implements Responder<R> {
     private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
     private ResponseHeader lastHeader = ResponseHeader.getDefaultInstance();
     private boolean hasSentHeaders;
+    private Status status = Status.CANCELLED;
 
     /** Receives the events of a call, on its thread. An exception fails the call. */
     interface Handler<Q> {
@@ -174,7 +175,13 @@ final class Call<R extends Message> implements Responder<R> {
         }
     }
 
+    /** Returns the status of a call that has ended. */
+    Status status() {
+        return status;
+    }
+
     private void close(Status status) {
+        this.status = status;
         transport.close(status, new Metadata());
         ended.complete(null);
     }

@@ -51,6 +51,7 @@ final class Dispatcher extends HandlerRegistry {
 
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final Set<Call<?>> streams = ConcurrentHashMap.newKeySet();
+    private final CallMetrics calls = new CallMetrics();
     private final Access access;
     private final Identity identity;
     private final CallMemory memory;
@@ -83,6 +84,10 @@ final class Dispatcher extends HandlerRegistry {
 
     Access access() {
         return access;
+    }
+
+    CallMetrics calls() {
+        return calls;
     }
 
     Identity identity() {
@@ -152,10 +157,17 @@ final class Dispatcher extends HandlerRegistry {
     /** Adds a method. The handler of a client stream requests its messages itself. */
     <Q, R extends Message> void add(MethodDescriptor<Q, R> method, Function<Call<R>, Call.Handler<Q>> service) {
         boolean isOpen = isOpen(method.getFullMethodName());
+        CallMetrics.OfMethod counts = calls.register(method);
         methods.put(method.getFullMethodName(), ServerMethodDefinition.create(method, (transport, headers) -> {
+            long begun = counts.start();
             try {
-                return start(transport, headers, isOpen, service);
+                return start(transport, headers, isOpen, call -> {
+                    Call.Handler<Q> handler = service.apply(call);
+                    Callbacks.whenDone(call.ended(), (none, failure) -> counts.end(begun, call.status()));
+                    return handler;
+                });
             } catch (EtcdException e) {
+                counts.end(begun, e.status());
                 return reject(transport, report(e));
             }
         }));

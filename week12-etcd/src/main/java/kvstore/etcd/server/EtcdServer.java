@@ -67,6 +67,7 @@ public final class EtcdServer implements Closeable {
         new LeaseService(backend).addTo(dispatcher);
         new CoordinationService(backend, hub).addTo(dispatcher);
         Health health = new Health(node);
+        EtcdMetrics metrics = new EtcdMetrics(clusterNode, dispatcher, backend.scans());
         ClientUrls urls = new ClientUrls(host, backend.scans());
         new AdminService(clusterNode, backend, identity, health, urls).addTo(dispatcher);
         host.whenAdvanced(hub::advanced);
@@ -80,11 +81,12 @@ public final class EtcdServer implements Closeable {
                         dispatcher,
                         MAX_MESSAGE_BYTES,
                         Dispatcher.OPEN_METHODS,
-                        connection -> JsonGateway.serve(connection, dispatcher, memory, health)));
+                        connection -> JsonGateway.serve(connection, dispatcher, memory, health, metrics)));
         this.url = (encryption.certificates().isPresent() ? "https://" : "http://")
                 + new Address(Address.parse(clusterNode.address()).host(), port.port());
         node.servesEtcdAt(url);
         node.counts("etcd", port::connections);
+        housekeeping.repeat("cannot count leader changes", metrics::countLeaderChanges);
         housekeeping.repeat("cannot query the etcd URLs of the other nodes", urls::discover);
         housekeeping.repeat("cannot compact the history of the etcd API", this::compactOldHistory);
     }

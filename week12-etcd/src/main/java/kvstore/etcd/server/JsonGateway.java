@@ -35,13 +35,14 @@ import kvstore.etcd.v3.LockGrpc;
 import kvstore.etcd.v3.MaintenanceGrpc;
 import kvstore.etcd.v3.WatchGrpc;
 import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.link.PageServer.Page;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Serves one HTTP/1 connection of the JSON gateway: {@code /version}, the probes, and a POST path for each gRPC
- * method. Requests are served one at a time.
+ * Serves one HTTP/1 connection of the JSON gateway: {@code /version}, the metrics, the probes, and a POST path for each
+ * gRPC method. Requests are served one at a time.
  *
  * <p><b>Threads.</b> Confined to the connection's network thread.
  */
@@ -85,18 +86,23 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     private final Channel connection;
     private final Dispatcher dispatcher;
     private final Health health;
+    private final EtcdMetrics metrics;
     private final CallMemory.Reservation bodyMemory;
 
     private @Nullable HttpCall<?, ?> call;
+    private boolean isRenderingMetrics;
 
-    private JsonGateway(Channel connection, Dispatcher dispatcher, CallMemory memory, Health health) {
+    private JsonGateway(
+            Channel connection, Dispatcher dispatcher, CallMemory memory, Health health, EtcdMetrics metrics) {
         this.connection = connection;
         this.dispatcher = dispatcher;
         this.health = health;
+        this.metrics = metrics;
         this.bodyMemory = memory.open(() -> connection.close());
     }
 
-    static void serve(Channel connection, Dispatcher dispatcher, CallMemory memory, Health health) {
+    static void serve(
+            Channel connection, Dispatcher dispatcher, CallMemory memory, Health health, EtcdMetrics metrics) {
         connection
                 .pipeline()
                 .addLast(
@@ -104,7 +110,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
                         new HttpServerCodec(),
                         new KeepAlive(),
                         new HttpServerExpectContinueHandler(),
-                        new JsonGateway(connection, dispatcher, memory, health));
+                        new JsonGateway(connection, dispatcher, memory, health, metrics));
     }
 
     /** Closes an HTTP/1.0 connection after its response, which is the only way to end a stream without chunks. */
@@ -124,7 +130,8 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
-        boolean isPipelined = message instanceof HttpRequest && (call != null || !connection.isWritable());
+        boolean isPipelined =
+                message instanceof HttpRequest && (call != null || isRenderingMetrics || !connection.isWritable());
         if (isPipelined) {
             connection.close(); // its responses could pile up without bound
         } else if (message.decoderResult().isFailure()) {
@@ -149,6 +156,8 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         if (request.headers().contains(HttpHeaderNames.ORIGIN)) {
             // Otherwise any web page could write to a cluster on the machine of its visitor.
             reject(Status.PERMISSION_DENIED.withDescription("requests from web pages are not accepted"));
+        } else if (path.equals("/metrics")) {
+            sendMetrics(request);
         } else if (method == null) {
             connection.writeAndFlush(
                     api.matches() ? HttpCall.error(UnsupportedMethods.status(path)) : page(path, request.uri()));
@@ -159,7 +168,26 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         }
     }
 
-    private <Q, R> void start(ServerMethodDefinition<Q, R> method, HttpRequest request) {
+    private void sendMetrics(HttpRequest request) {
+        isRenderingMetrics = true;
+        metrics.pageFor(connection, headersOf(request))
+                .whenCompleteAsync(
+                        (page, failure) -> {
+                            isRenderingMetrics = false;
+                            connection.writeAndFlush(
+                                    failure == null ? response(page) : HttpCall.error(dispatcher.report(failure)));
+                        },
+                        connection.eventLoop());
+    }
+
+    private static FullHttpResponse response(Page page) {
+        FullHttpResponse response =
+                HttpCall.response(HttpResponseStatus.valueOf(page.status()), HttpCall.bytes(page.text()));
+        response.headers().set(HttpHeaderNames.CONTENT_TYPE, page.type());
+        return response;
+    }
+
+    private static Metadata headersOf(HttpRequest request) {
         Metadata headers = new Metadata();
         String token = request.headers().get(HttpHeaderNames.AUTHORIZATION);
         if (token != null) {
@@ -168,6 +196,10 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         if ("true".equals(request.headers().get("grpc-metadata-hasleader"))) {
             headers.put(Dispatcher.REQUIRE_LEADER, "true");
         }
+        return headers;
+    }
+
+    private <Q, R> void start(ServerMethodDefinition<Q, R> method, HttpRequest request) {
         MethodDescriptor<Q, R> descriptor = method.getMethodDescriptor();
         int maxBytes = Dispatcher.isOpen(descriptor.getFullMethodName())
                 ? GrpcHttpPort.MAX_OPEN_REQUEST_BYTES
@@ -176,7 +208,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         HttpCall<Q, R> started =
                 new HttpCall<>(connection, descriptor, body, !isHttp10(request), dispatcher, this::finished);
         call = started;
-        started.start(method.getServerCallHandler(), headers);
+        started.start(method.getServerCallHandler(), headersOf(request));
     }
 
     private void finished() {
@@ -196,7 +228,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         return page != null
                 ? page
                 : HttpCall.error(Status.NOT_FOUND.withDescription(
-                        "this port serves /version, /health, /livez, /readyz and POST /v3/…"));
+                        "this port serves /version, /metrics, /health, /livez, /readyz and POST /v3/…"));
     }
 
     @Override

@@ -4,6 +4,7 @@ import static kvstore.etcd.testing.Requests.describe;
 import static kvstore.etcd.testing.Requests.get;
 import static kvstore.etcd.testing.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -46,6 +47,39 @@ class HealthIT {
         HttpResponse<String> response = HTTP.send(
                 HttpRequest.newBuilder(URI.create(node.server().url() + path)).build(), BodyHandlers.ofString());
         return response.statusCode() + " " + response.body().strip();
+    }
+
+    @Test
+    void metricsCountCallsByMethodAndStatusUnderEtcdsNames() throws Exception {
+        try (EtcdCluster cluster = start(1).enable()) {
+            EtcdCluster.Running node = cluster.leader();
+            String putsWithStatus = "grpc_server_handled_total{grpc_code=\"%s\",grpc_method=\"Put\","
+                    + "grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} ";
+
+            node.client().call(put("a", "1"), put("a", "2"));
+            assertThatThrownBy(() -> node.client().call(put("a", "3").setLease(7)))
+                    .hasMessageContaining("not found");
+
+            Eventually.isTrue(() -> probe(node, "/metrics").contains(putsWithStatus.formatted("NotFound") + "1.0"));
+            assertThat(probe(node, "/metrics").lines())
+                    .contains(putsWithStatus.formatted("OK") + "2.0", "etcd_debugging_mvcc_current_revision 3.0");
+        }
+    }
+
+    @Test
+    void metricsReportALostLeaderAndItsSuccessor() throws Exception {
+        try (EtcdCluster cluster = start(3).enable()) {
+            EtcdCluster.Running leader = cluster.leader();
+            EtcdCluster.Running follower = cluster.follower();
+            assertThat(probe(leader, "/metrics").lines()).contains("etcd_server_has_leader 1.0");
+
+            cluster.isolate(leader, true);
+
+            Eventually.isTrue(() -> probe(leader, "/metrics").contains("etcd_server_has_leader 0.0"));
+            Eventually.isTrue(() -> probe(follower, "/metrics")
+                    .lines()
+                    .anyMatch(line -> line.matches("etcd_server_leader_changes_seen_total [1-9].*")));
+        }
     }
 
     @Test

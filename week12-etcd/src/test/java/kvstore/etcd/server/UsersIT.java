@@ -201,7 +201,20 @@ class UsersIT {
         assertThat(version).contains("etcdserver");
     }
 
+    @Test
+    void metricsNeedALogin() throws Exception {
+        Programs.require("curl", "metrics with TLS");
+        String token = BasicLogin.header("scraper", addUser(ownKeys("scraper")));
+
+        assertThat(curl("Authorization: " + token, "/metrics")).contains("etcd_server_has_leader 1.0");
+        assertThat(curl("Authorization;", "/metrics")).startsWith("/metrics needs the certificate or password");
+    }
+
     private static String curl(String header) throws Exception {
+        return curl(header, "/v3/kv/put");
+    }
+
+    private static String curl(String header, String path) throws Exception {
         String authorities = certificates.of("127.0.0.1").resolve("ca.crt").toString();
         return Programs.run(
                 directory,
@@ -215,6 +228,6 @@ class UsersIT {
                 header,
                 "-d",
                 "{\"key\":\"ZGFuLzE=\"}",
-                url + "/v3/kv/put");
+                url + path);
     }
 }
