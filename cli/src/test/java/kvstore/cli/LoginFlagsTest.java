@@ -31,7 +31,9 @@ class LoginFlagsTest {
             certs user admin                     | those of certificates
             users add shop --write shop:*        | without *
             users add a/b                        | a user's name has
-            cluster set disk-full 3%             | only disk-warn, disk-refuse and etcd-history
+            cluster set disk-full 3%             | only disk-warn, disk-refuse, etcd-history, etcd-request-size and etcd-txn-ops
+            cluster set etcd-request-size 10MB   | is 1536KB to 3MB
+            cluster set etcd-txn-ops many        | is 128 to 10000
             serve --plain-too                    | add --certs DIR
             node --new --log xml                 | text or json
             --connect 127.0.0.1 --user a get k   | KV_PASSWORD

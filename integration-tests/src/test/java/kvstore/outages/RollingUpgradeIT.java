@@ -3,17 +3,23 @@ package kvstore.outages;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cluster.v1.GroupStatus;
+import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
 import kvstore.programs.Programs;
@@ -21,6 +27,7 @@ import kvstore.programs.ShortLivedJvm;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,23 +51,21 @@ class RollingUpgradeIT {
     private Path directory;
 
     private final List<Process> started = new ArrayList<>();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @ParameterizedTest
     @ValueSource(strings = {"327ff945", "ffe21a13"})
     void noRequestFailsAndNothingIsLostOnTheWayThereAndBack(String commit) throws Exception {
-        Path released = RELEASES.resolve(commit + ".jar");
-        if (!Files.exists(released)) {
-            Programs.skip(
-                    "the rolling upgrade", "there is no " + released + "; integration-tests/install-tools builds it");
-        }
+        Path released = jarOf(commit);
         LocalCluster cluster = beginWithTheReleasedProgram(released);
         String addresses = cluster.nodes().stream().map(LocalNode::address).collect(Collectors.joining(","));
 
         try (KvClient client = KvClient.connect(addresses, TIMEOUT);
                 CountingLoad load = new CountingLoad(client)) {
             load.awaitMore();
-            replaceAll(TODAY, load);
-            replaceAll(released, load);
+            replaceAll(TODAY, load::awaitMore);
+            replaceAll(released, load::awaitMore);
 
             System.out.println("a rolling upgrade and the way back: " + load.stopAndCheck());
             assertThat(Set.copyOf(cluster.checksums())).hasSize(1);
@@ -69,15 +74,89 @@ class RollingUpgradeIT {
         }
     }
 
+    @Test
+    void etcdReplicasAgreeAcrossVersionsAndKeepTheirKeysThroughTheFormatUpgrade() throws Exception {
+        Path released = jarOf("ffe21a13");
+        LocalCluster cluster = beginWithTheReleasedProgram(released, "--etcd-port", "" + FreePorts.firstOf(3));
+        try {
+            assertThat(kv("etcd", "upgrade")).contains("runs an older release");
+            replaceAll(TODAY, () -> {
+                for (int i = 0; i < 10; i++) {
+                    etcd(cluster, "put", "{'key': 'a2V5', 'value': 'a2VwdA=='}");
+                }
+                etcd(cluster, "put", "{'key': 'Z29uZQ=='}");
+                etcd(cluster, "deleterange", "{'key': 'Z29uZQ=='}");
+            });
+            assertThat(Set.copyOf(cluster.checksums())).hasSize(1);
+            assertThat(kv("cluster", "set", "etcd-txn-ops", "256")).contains("run 'kv etcd upgrade' first");
+
+            assertThat(kv("etcd", "upgrade")).contains("has its newest format");
+
+            assertThat(kv("cluster", "set", "etcd-txn-ops", "256")).contains("etcd-txn-ops 256");
+            assertThat(etcd(cluster, "range", "{'key': 'AA==', 'range_end': 'AA=='}"))
+                    .contains("a2VwdA==")
+                    .doesNotContain("Z29uZQ==");
+            assertThat(Set.copyOf(cluster.checksums())).hasSize(1);
+        } catch (Exception | AssertionError e) {
+            throw ExplainedFailure.of(e, cluster.nodes());
+        }
+    }
+
+    /** Runs a command against the cluster, and returns its output. */
+    private String kv(String... arguments) throws Exception {
+        Path log = Files.createTempFile(directory, "kv", ".log");
+        List<String> line = new ArrayList<>(List.of(arguments));
+        line.addAll(List.of(
+                "--connect",
+                new LocalCluster(nodes(), program(TODAY)).nodes().get(0).address()));
+        program(TODAY).start(line, log).waitFor();
+        return Files.readString(log);
+    }
+
+    /** Calls a method of etcd's KV service on a running node until it succeeds, and returns the response. */
+    private String etcd(LocalCluster cluster, String method, String json) throws Exception {
+        return Eventually.present(() -> {
+            for (LocalNode node : cluster.nodes()) {
+                String url = node.status().map(NodeStatus::getEtcdUrl).orElse("");
+                if (!url.isEmpty()) {
+                    HttpRequest request = HttpRequest.newBuilder(URI.create(url + "/v3/kv/" + method))
+                            .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')))
+                            .build();
+                    return Optional.of(http.send(request, HttpResponse.BodyHandlers.ofString()))
+                            .filter(response -> response.statusCode() == 200)
+                            .map(HttpResponse::body);
+                }
+            }
+            return Optional.empty();
+        });
+    }
+
+    private static Path jarOf(String commit) {
+        Path released = RELEASES.resolve(commit + ".jar");
+        if (!Files.exists(released)) {
+            Programs.skip(
+                    "the rolling upgrade", "there is no " + released + "; integration-tests/install-tools builds it");
+        }
+        return released;
+    }
+
+    /** The clients of a rolling upgrade. */
+    private interface Load {
+        /** Returns after further writes have been acknowledged. */
+        void awaitMore() throws Exception;
+    }
+
     /** Starts a cluster with the released program, which also creates the node directories. */
-    private LocalCluster beginWithTheReleasedProgram(Path released) throws Exception {
+    private LocalCluster beginWithTheReleasedProgram(Path released, String... options) throws Exception {
         String port = Integer.toString(FreePorts.firstOf(PORTS));
         Path log = directory.resolve("start.log");
         String forTheNodes = "JDK_JAVA_OPTIONS=" + String.join(" ", ShortLivedJvm.OPTIONS);
         List<String> command = new ArrayList<>(List.of("env", forTheNodes));
         command.addAll(command(released));
-        Process start = new NodeProcesses(command)
-                .start(List.of("cluster", "start", "--data", nodes().toString(), "--port", port), log);
+        List<String> arguments =
+                new ArrayList<>(List.of("cluster", "start", "--data", nodes().toString(), "--port", port));
+        arguments.addAll(List.of(options));
+        Process start = new NodeProcesses(command).start(arguments, log);
         assertThat(start.waitFor()).as(Files.readString(log)).isZero();
         return new LocalCluster(nodes(), program(released));
     }
@@ -86,7 +165,7 @@ class RollingUpgradeIT {
      * Replaces a follower first, so that it follows a leader of the other version. Then stops the leader while it still
      * leads.
      */
-    private void replaceAll(Path jar, CountingLoad load) throws Exception {
+    private void replaceAll(Path jar, Load load) throws Exception {
         LocalCluster cluster = new LocalCluster(nodes(), program(jar));
         LocalNode leader = Eventually.present(() -> cluster.nodes().stream()
                 .filter(node -> node.status()

@@ -45,6 +45,7 @@ public final class EtcdCommand extends CommandGroup {
     public static CommandLine with(CommandContext context) {
         return new CommandLine(new EtcdCommand())
                 .addSubcommand("enable", new Enable(context))
+                .addSubcommand("upgrade", new EtcdUpgradeCommand(context))
                 .addSubcommand("import", new Import(context));
     }
 

@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
+import kvstore.cluster.state.GroupStore;
+import kvstore.cluster.state.Settings;
 import kvstore.directory.CheckedText;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
@@ -34,18 +36,19 @@ import kvstore.io.Disk;
  * @param cluster the id of the cluster that was backed up
  * @param software the software version of the cluster's nodes
  * @param groups the shards, starting with the cluster's first Raft group
- * @param hasEtcd whether the cluster has the etcd API. The format is then 2, with the same lines, so that an older
- *     release refuses the backup instead of restoring it without those keys
+ * @param format 1, or with the etcd API 2 or 3, depending on its layout. The lines are the same; the number makes an
+ *     older release refuse a backup that it would restore incorrectly
  */
-record Backup(UUID cluster, String software, List<Group> groups, boolean hasEtcd) {
+record Backup(UUID cluster, String software, List<Group> groups, int format) {
     private static final int WITH_ETCD = 2;
-    private static final int FORMAT_VERSION = WITH_ETCD;
+    private static final int WITH_UPGRADED_ETCD = 3;
+    private static final int FORMAT_VERSION = WITH_UPGRADED_ETCD;
     private static final int MAX_BYTES = 256 << 20;
     private static final Pattern FORMAT = Pattern.compile("kvstore backup format ([0-9]{1,9})\n.*", Pattern.DOTALL);
     private static final String UUID_FORM = "[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}";
     private static final String NUMBER = "([0-9]{1,18})";
     private static final Pattern FORM = Pattern.compile(
-            "kvstore backup format [12]\ncluster (" + UUID_FORM + ")\nsoftware (\\S*)\n(.*)", Pattern.DOTALL);
+            "kvstore backup format ([123])\ncluster (" + UUID_FORM + ")\nsoftware (\\S*)\n(.*)", Pattern.DOTALL);
     private static final Pattern GROUP =
             Pattern.compile("group (" + UUID_FORM + ") ([0-9]{1,5}) ([0-9]{1,5}) " + NUMBER + " " + NUMBER + " (\\S+)");
     private static final Pattern FILE = Pattern.compile("file ([A-Za-z0-9_.-]+) " + NUMBER + " ([0-9a-f]{64})");
@@ -78,7 +81,19 @@ record Backup(UUID cluster, String software, List<Group> groups, boolean hasEtcd
     }
 
     Backup(UUID cluster, String software, List<Group> groups) {
-        this(cluster, software, groups, false);
+        this(cluster, software, groups, 1);
+    }
+
+    /** Returns the format that a backup of a group needs. */
+    static int formatFor(GroupStore group) {
+        if (!group.extension().isActive()) {
+            return 1;
+        }
+        return Settings.hasUpgradedExtension(group.settings()) ? WITH_UPGRADED_ETCD : WITH_ETCD;
+    }
+
+    boolean hasEtcd() {
+        return format >= WITH_ETCD;
     }
 
     Stream<StoredFile> files() {
@@ -103,8 +118,8 @@ record Backup(UUID cluster, String software, List<Group> groups, boolean hasEtcd
     }
 
     byte[] encode() {
-        StringBuilder lines = new StringBuilder("kvstore backup format " + (hasEtcd ? WITH_ETCD : 1) + "\ncluster "
-                + cluster + "\nsoftware " + software + "\n");
+        StringBuilder lines = new StringBuilder(
+                "kvstore backup format " + format + "\ncluster " + cluster + "\nsoftware " + software + "\n");
         for (Group group : groups) {
             lines.append("group ")
                     .append(group.id)
@@ -142,10 +157,10 @@ record Backup(UUID cluster, String software, List<Group> groups, boolean hasEtcd
         }
         Matcher parts = CheckedText.parts(path, text, FORM, "a backup manifest");
         return new Backup(
-                UUID.fromString(parts.group(1)),
-                parts.group(2),
-                groups(path, parts.group(3)),
-                text.startsWith("kvstore backup format " + WITH_ETCD));
+                UUID.fromString(parts.group(2)),
+                parts.group(3),
+                groups(path, parts.group(4)),
+                Integer.parseInt(parts.group(1)));
     }
 
     private static List<Group> groups(Path path, String lines) throws CorruptionException {

@@ -57,7 +57,7 @@ public final class BackupRun {
     private final Map<String, Backup.Group> earlier = new HashMap<>();
 
     private long entries;
-    private boolean hasEtcd;
+    private int format = 1;
 
     private BackupRun(String addresses, Login login, BackupTarget backups, StoreOptions options) {
         this.login = login;
@@ -115,7 +115,7 @@ public final class BackupRun {
             Optional<String> name;
             do {
                 List<Backup.Group> groups = copyAll(any.getGroups(0).getGroup(), files);
-                backup = new Backup(cluster, any.getSoftware(), groups, hasEtcd);
+                backup = new Backup(cluster, any.getSoftware(), groups, format);
                 remember(backup.groups()); // a retry transfers only the files that were pruned meanwhile
                 name = backups.add(backup, files);
             } while (name.isEmpty());
@@ -267,7 +267,7 @@ public final class BackupRun {
         try (OpenedGroup opened =
                 OpenedGroup.open(stored, files::find, files.path().resolve("opened"), options)) {
             Progress progress = opened.store().progress();
-            hasEtcd |= opened.store().extension().isActive();
+            format = Math.max(format, Backup.formatFor(opened.store()));
             OwnedSlots slots = opened.store().slots();
             boolean small =
                     isScanned(stored.stream().mapToLong(Backup.StoredFile::size).sum());

@@ -41,8 +41,8 @@ public enum DiskLimit {
         return Stream.of(values())
                 .filter(limit -> limit.word.equals(word))
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "there is no limit '" + word + "', only disk-warn, disk-refuse and etcd-history"));
+                .orElseThrow(() -> new IllegalArgumentException("there is no limit '" + word
+                        + "', only disk-warn, disk-refuse, etcd-history, etcd-request-size and etcd-txn-ops"));
     }
 
     public String word() {

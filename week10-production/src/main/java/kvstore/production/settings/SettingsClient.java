@@ -53,6 +53,16 @@ public final class SettingsClient {
         awaitAllNodes(patiently(node::enableExtension).getIndex());
     }
 
+    /** Returns whether the etcd API is enabled in its newest format. */
+    public boolean hasUpgradedEtcd() throws IOException {
+        return Settings.hasUpgradedExtension(all());
+    }
+
+    /** Raises the etcd API to its newest format. Waits briefly until every reachable node knows. */
+    public void upgradeEtcd() throws IOException {
+        awaitAllNodes(patiently(node::upgradeExtension).getIndex());
+    }
+
     /** Updates a setting by compare-and-set, then waits briefly until every reachable node has applied the change. */
     public void change(String name, Change change) throws IOException {
         SettingsReply known = patiently(node::settings);

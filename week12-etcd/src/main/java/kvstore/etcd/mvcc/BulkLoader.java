@@ -1,8 +1,11 @@
 package kvstore.etcd.mvcc;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.Optional;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
+import kvstore.codec.Printable;
 import kvstore.etcd.v1.KeySpaceState;
 import kvstore.etcd.v1.KeyVersion;
 import kvstore.etcd.v3.KeyValue;
@@ -14,16 +17,23 @@ import kvstore.etcd.v3.KeyValue;
  */
 public final class BulkLoader {
     private static final int BATCH_BYTES = 1 << 20;
+    private static final int SHOWN_KEY_BYTES = 100;
+
+    /** The size of a compare-and-set, apart from its value and the three occurrences of its key. */
+    private static final int UPDATE_OVERHEAD_BYTES = 100;
 
     private final KeyValueStore store;
+    private final MvccKeys keySpace;
     private final Records records;
     private final Leases leases;
     private final WriteBatch batch = new WriteBatch();
     private int keys;
+    private ByteString largestKey = ByteString.EMPTY;
+    private long largestUpdateBytes;
 
     /** @param store has no records of the etcd API yet */
     public BulkLoader(KeyValueStore store) throws IOException {
-        MvccKeys keySpace = new MvccKeys(store, Budget.UNLIMITED);
+        this.keySpace = new MvccKeys(store, Budget.UNLIMITED);
         this.store = store;
         this.records = keySpace.records();
         this.leases = new Leases(keySpace);
@@ -47,11 +57,18 @@ public final class BulkLoader {
                 .setValueBytes(pair.getValue().size())
                 .build();
         keys = Math.incrementExact(keys);
+        long updateBytes = UPDATE_OVERHEAD_BYTES
+                + 3L * pair.getKey().size()
+                + pair.getValue().size();
+        if (updateBytes > largestUpdateBytes) {
+            largestUpdateBytes = updateBytes;
+            largestKey = pair.getKey();
+        }
         if (pair.getLease() != Leases.NONE && leases.find(pair.getLease()) == null) {
             addLease(pair.getLease(), 0);
         }
         leases.attach(pair.getKey(), version);
-        RevisionWriter.write(records, pair.getKey(), pair.getValue(), version, KeyVersion.getDefaultInstance());
+        RevisionWriter.write(keySpace, pair.getKey(), pair.getValue(), version, KeyVersion.getDefaultInstance());
         flushIfFull();
     }
 
@@ -59,6 +76,19 @@ public final class BulkLoader {
     public void addLease(long id, long ttlSeconds) throws IOException {
         var unused = leases.renew(id, ttlSeconds, 0);
         flushIfFull();
+    }
+
+    /** Returns advice for the operator if a key that was added is too large to be updated with the default limits. */
+    public Optional<String> warning() {
+        if (largestUpdateBytes <= RequestLimits.DEFAULT.bytes()) {
+            return Optional.empty();
+        }
+        String key = Printable.of(largestKey.toByteArray(), 0, Math.min(largestKey.size(), SHOWN_KEY_BYTES));
+        String advice = largestUpdateBytes <= RequestLimits.HIGHEST.bytes()
+                ? "the default limit is 1.5 MiB; run 'kv cluster set etcd-request-size 3MB' before the clients start"
+                : "etcd-request-size is at most 3 MiB; the key can be read and deleted, but a new value must be smaller";
+        return Optional.of("an update of the largest key, '" + key + "', needs a request of about " + largestUpdateBytes
+                + " bytes, and " + advice);
     }
 
     private void flushIfFull() throws IOException {
@@ -79,10 +109,15 @@ public final class BulkLoader {
      * @param revision higher than the revisions of all keys
      */
     public long finish(long revision) throws IOException {
+        return finish(revision, true);
+    }
+
+    long finish(long revision, boolean hasShortRevisions) throws IOException {
         KeySpaceState state = KeySpaceState.newBuilder()
                 .setRevision(revision)
                 .setCompactRevision(revision)
                 .setGcRevision(revision)
+                .setShortRevisions(hasShortRevisions)
                 .build();
         records.put(StoredKeys.state(), state.toByteArray());
         flush();

@@ -1,6 +1,8 @@
 package kvstore.etcd.mvcc;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.Map;
 import java.util.ServiceLoader;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
@@ -14,8 +16,8 @@ public final class EtcdExtension implements Extension {
     public EtcdExtension() {}
 
     @Override
-    public Machine open(Reader store) throws IOException {
-        return new EtcdMachine(store);
+    public Machine open(Reader store, Map<String, ByteString> settings) throws IOException {
+        return new EtcdMachine(store, settings);
     }
 
     @Override
@@ -40,6 +42,6 @@ public final class EtcdExtension implements Extension {
             loader.add(keys.keyValue(key, version, keys.value(version)));
             return true;
         });
-        return loader.finish(revision);
+        return loader.finish(revision, keys.state().getShortRevisions());
     }
 }

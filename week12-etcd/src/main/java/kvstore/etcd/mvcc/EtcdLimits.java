@@ -5,7 +5,7 @@ package kvstore.etcd.mvcc;
  * with different limits would diverge.
  */
 public final class EtcdLimits {
-    /** etcd's default. */
+    /** etcd's default, which {@link RequestLimits} may replace. */
     public static final int MAX_REQUEST_BYTES = 3 << 19;
 
     /** etcd's default for the comparisons of a transaction, and for the operations of each branch. */
@@ -13,13 +13,13 @@ public final class EtcdLimits {
 
     static final int MAX_KEY_BYTES = 32 << 10;
 
-    /** The number of keys that one revision may change, and that one lease may have. */
+    /** The number of keys that one command may change at once, and that one lease may have. */
     static final int MAX_REVISION_KEYS = 100_000;
 
     /** The total size of those keys, which bounds the batch that is written. */
     static final int MAX_REVISION_KEY_BYTES = 16 << 20;
 
-    /** The total size of the values that they had, which bounds a watch response. */
+    /** The total size of the values of a lease. Before cluster format 5, also of those that a revision replaces. */
     static final int MAX_REVISION_VALUE_BYTES = 64 << 20;
 
     /** The records that a write may read, where each KiB of a record counts as one more. */

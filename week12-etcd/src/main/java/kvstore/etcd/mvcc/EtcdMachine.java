@@ -5,9 +5,11 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Message;
 import io.grpc.Status;
 import java.io.IOException;
+import java.util.Map;
 import kvstore.Reader;
 import kvstore.WriteBatch;
 import kvstore.cluster.state.Extension;
+import kvstore.cluster.state.Settings;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v1.CommandResult;
 import kvstore.etcd.v1.KeySpaceState;
@@ -20,32 +22,58 @@ final class EtcdMachine implements Extension.Machine {
     private static final ByteString DEFERRED =
             CommandResult.newBuilder().setDeferred(true).build().toByteString();
 
+    /** A time that has always passed. */
+    private static final long AT_ONCE = -1;
+
     private final ApplyBudget budget = new ApplyBudget();
     private final MvccKeys keys;
     private final Records records;
     private final LeaseCommands leases;
     private final GarbageCollector garbage;
+    private final TombstoneMigration migration;
 
+    private RequestLimits limits;
     private KeySpaceState written;
     private long clockMillis;
     private volatile long revision;
     private volatile long dueMillis;
 
-    EtcdMachine(Reader store) throws IOException {
+    EtcdMachine(Reader store, Map<String, ByteString> settings) throws IOException {
         this.keys = new MvccKeys(store, budget);
         this.records = keys.records();
         this.leases = new LeaseCommands(keys);
         this.garbage = new GarbageCollector(keys);
+        this.migration = new TombstoneMigration(keys);
+        this.limits = RequestLimits.in(settings);
+        if (Settings.hasUpgradedExtension(settings) && !keys.isUpgraded()) {
+            // A new or bulk-loaded key space has nothing to migrate. This state is stored with its first change.
+            keys.setState(keys.state().toBuilder()
+                    .setUpgraded(true)
+                    .setShortRevisions(keys.state().getShortRevisions() || keys.revision() == 1)
+                    .build());
+        }
         this.written = keys.state();
         end();
+    }
+
+    @Override
+    public void configure(Map<String, ByteString> settings) {
+        limits = RequestLimits.in(settings);
+        if (Settings.hasUpgradedExtension(settings) && !keys.isUpgraded()) {
+            migration.start();
+        }
     }
 
     @Override
     public void begin(long nowMillis) throws IOException {
         clockMillis = nowMillis;
         budget.beginEntry();
+        LargeDeletions.advance(keys);
         leases.advance(clockMillis, this::isEntryFull);
-        garbage.advance(clockMillis);
+        if (!keys.hasPendingRevision()) {
+            garbage.advance(clockMillis);
+            migration.advance();
+        }
     }
 
     private boolean isEntryFull() {
@@ -53,7 +81,7 @@ final class EtcdMachine implements Extension.Machine {
     }
 
     @Override
-    public ByteString apply(ByteString command) throws IOException {
+    public ByteString apply(ByteString bytes) throws IOException {
         if (isEntryFull()) {
             return DEFERRED;
         }
@@ -61,7 +89,15 @@ final class EtcdMachine implements Extension.Machine {
         records.savepoint();
         CommandResult.Builder result = CommandResult.newBuilder();
         try {
-            result.setResponse(execute(parse(command)).toByteString());
+            Command command = parse(bytes);
+            boolean wasPending = keys.hasPendingRevision();
+            if (wasPending && !command.hasKeepAlive() && !command.hasGrant()) {
+                return DEFERRED;
+            }
+            result.setResponse(execute(command).toByteString());
+            if (!wasPending && keys.hasPendingRevision()) {
+                result.setPendingRevision(keys.revision() + 1);
+            }
         } catch (EtcdException e) {
             records.rollBack(); // the state needs no rollback, because a command changes it last
             result.setErrorCode(e.status().getCode().value()).setErrorText(e.getMessage());
@@ -69,12 +105,12 @@ final class EtcdMachine implements Extension.Machine {
         return result.build().toByteString();
     }
 
-    private static Command parse(ByteString bytes) {
+    private Command parse(ByteString bytes) {
         try {
             CodedInputStream input = bytes.newCodedInput();
             input.enableAliasing(true);
             Command command = Command.parseFrom(input);
-            RequestValidator.check(command);
+            RequestValidator.check(command, limits);
             return command;
         } catch (IOException e) {
             throw new EtcdException(Status.Code.INVALID_ARGUMENT, "the request is malformed: " + e.getMessage());
@@ -82,6 +118,7 @@ final class EtcdMachine implements Extension.Machine {
     }
 
     private Message execute(Command command) throws IOException {
+        leases.checkUse(command);
         RevisionWriter writer = new RevisionWriter(keys);
         Operations operations = new Operations(keys, writer);
         Message response = switch (command.getRequestCase()) {
@@ -111,7 +148,9 @@ final class EtcdMachine implements Extension.Machine {
     @Override
     public void end() {
         revision = keys.revision();
-        dueMillis = Math.min(leases.dueMillis(), garbage.dueMillis());
+        dueMillis = keys.hasPendingRevision() || migration.isRunning()
+                ? AT_ONCE
+                : Math.min(leases.dueMillis(), garbage.dueMillis());
     }
 
     @Override

@@ -76,6 +76,7 @@ final class GarbageCollector {
                 });
         for (KeyChange change : step) {
             collect(change);
+            VersionIndex.remove(keys, change.getKey(), change.getPrevious());
         }
         keys.setState(next.build());
     }
@@ -89,7 +90,7 @@ final class GarbageCollector {
         if (!MvccKeys.isLive(change.getCurrent())) {
             records.delete(StoredKeys.change(change.getCurrent()));
             if (keys.head(change.getKey()).equals(change.getCurrent())) {
-                records.delete(StoredKeys.head(change.getKey()));
+                keys.deleteHead(change.getKey());
             }
         }
         // exercise ends

@@ -64,7 +64,11 @@ public final class History {
             throw EtcdError.COMPACTED.exception();
         }
         History history = new History(keys, span, withPrevious);
-        keys.records().scan(StoredKeys.change(from, 0), StoredKeys.end(StoredKeys.CHANGE), history::add);
+        keys.records()
+                .scan(
+                        StoredKeys.change(from, 0),
+                        StoredKeys.change(Math.max(from, keys.revision() + 1), 0),
+                        history::add);
         return new Page(history.events, Math.max(history.through, from - 1));
     }
 

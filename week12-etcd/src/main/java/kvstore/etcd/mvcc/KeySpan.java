@@ -50,6 +50,10 @@ public record KeySpan(ByteString key, ByteString end) {
                 : KEY_ORDER.compare(other, key) >= 0 && (isUnbounded() || KEY_ORDER.compare(other, end) < 0);
     }
 
+    boolean overlaps(KeySpan other) {
+        return !isEmpty() && !other.isEmpty() && (contains(other.key) || other.contains(key));
+    }
+
     /** Converts this span for a permission check. An empty span counts as its first key. */
     public KeyRange toKeyRange() {
         return isSingleKey() || isEmpty()

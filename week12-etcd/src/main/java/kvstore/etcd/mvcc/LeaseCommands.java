@@ -44,7 +44,7 @@ final class LeaseCommands {
     /** Advances the clock, and revokes expired leases until the log entry is full. */
     void advance(long nowMillis, BooleanSupplier isEntryFull) throws IOException {
         clockMillis = nowMillis;
-        if (dueMillis >= clockMillis) {
+        if (dueMillis >= clockMillis || keys.hasPendingRevision()) {
             return;
         }
         int expired = 0;
@@ -111,6 +111,16 @@ final class LeaseCommands {
         return response.setGrantedTTL(lease.getTtlSeconds())
                 .setTTL(TimeUnit.MILLISECONDS.toSeconds(Math.max(0, lease.getDeadlineMillis() - clockMillis)))
                 .build();
+    }
+
+    /** Rejects a command that renews, or attaches a key to, a lease with keys that its user may not write. */
+    void checkUse(Command command) throws IOException {
+        if (keys.isUpgraded()
+                && command.hasAllowed()
+                && !leases.haveOnlyKeysUnder(
+                        Leases.usedBy(command), command.getAllowed().getPrefixesList())) {
+            throw EtcdError.PERMISSION_DENIED.exception();
+        }
     }
 
     /** The permission is checked here and not by the server, because the keys may change until the command runs. */

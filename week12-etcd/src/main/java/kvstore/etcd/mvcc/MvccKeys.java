@@ -16,6 +16,9 @@ import kvstore.etcd.v3.ResponseHeader;
  * Reads the multi-version key space. Each key has a head, which describes its latest version. Each change has the value
  * and the key's previous version, so the versions of a key form a chain from the newest to the oldest.
  *
+ * <p>The heads of deleted keys are stored apart, so that a scan of the latest revision does not read them. Before the
+ * key space is {@linkplain #isUpgraded upgraded}, and until {@link TombstoneMigration} ends, they are among the others.
+ *
  * <p>Not thread-safe.
  */
 public final class MvccKeys {
@@ -54,6 +57,19 @@ public final class MvccKeys {
         state = next;
     }
 
+    /**
+     * Returns whether cluster format 5 applies. If not, a command must read and write exactly the records that a node
+     * without that format would, because the budgets count them.
+     */
+    boolean isUpgraded() {
+        return state.getUpgraded();
+    }
+
+    /** Returns whether {@link LargeDeletions} is still writing the next revision, which reads must not see. */
+    boolean hasPendingRevision() {
+        return state.getPendingDeletionsCount() > 0;
+    }
+
     /** Returns the revision of the last request that changed a key. */
     public long revision() {
         return state.getRevision();
@@ -82,7 +98,32 @@ public final class MvccKeys {
     /** Returns the latest version of a key, or the default instance if it has none. */
     KeyVersion head(ByteString key) throws IOException {
         byte[] stored = records.get(StoredKeys.head(key));
-        return stored == null ? KeyVersion.getDefaultInstance() : KeyVersion.parseFrom(stored);
+        if (stored == null && isUpgraded()) {
+            stored = records.get(StoredKeys.head(StoredKeys.TOMBSTONE, key));
+        }
+        KeyVersion head = stored == null ? KeyVersion.getDefaultInstance() : KeyVersion.parseFrom(stored);
+        return hasPendingRevision() ? versionAt(head, revision()) : head;
+    }
+
+    /** Replaces the head of a key. */
+    void setHead(ByteString key, KeyVersion head, KeyVersion previous) {
+        byte kind = kindOf(head);
+        if (previous.getModRevision() > 0 && kindOf(previous) != kind) {
+            records.delete(StoredKeys.head(kindOf(previous), key));
+        }
+        records.put(StoredKeys.head(kind, key), head.toByteArray());
+    }
+
+    private byte kindOf(KeyVersion head) {
+        return isUpgraded() && !isLive(head) ? StoredKeys.TOMBSTONE : StoredKeys.HEAD;
+    }
+
+    /** Deletes the head of a key, wherever it is stored. */
+    void deleteHead(ByteString key) {
+        records.delete(StoredKeys.head(key));
+        if (isUpgraded()) {
+            records.delete(StoredKeys.head(StoredKeys.TOMBSTONE, key));
+        }
     }
 
     /** Returns the change that created a version. */
@@ -119,19 +160,25 @@ public final class MvccKeys {
 
     /** Visits the keys of a span that exist at a revision, in order. Reads no value unless a key has changed since. */
     void forEach(KeySpan span, long revision, KeyVisitor visitor) throws IOException {
+        long visible = hasPendingRevision() ? Math.min(revision, revision()) : revision;
         if (span.isSingleKey()) {
-            visit(span.key(), head(span.key()), revision, visitor);
+            visit(span.key(), head(span.key()), visible, visitor);
         } else if (!span.isEmpty()) {
-            records.scan(
-                    StoredKeys.head(span.key()),
-                    span.isUnbounded() ? StoredKeys.end(StoredKeys.HEAD) : StoredKeys.head(span.end()),
-                    (key, head) -> visit(StoredKeys.userKey(key, 0), KeyVersion.parseFrom(head), revision, visitor));
+            boolean mayHaveLaterChanges =
+                    visible < revision() || hasPendingRevision() || (visible != LATEST && records.hasChanges());
+            KeyVisitor heads = (key, head) -> visit(key, head, visible, visitor);
+            if (isUpgraded() && mayHaveLaterChanges) {
+                Heads.scanWithTombstones(records, span, heads);
+            } else {
+                Heads.scan(records, span, records.budget(), heads);
+            }
         }
     }
 
     private boolean visit(ByteString key, KeyVersion head, long revision, KeyVisitor visitor) throws IOException {
         // Writes need no past version, so the exercise "put" can be solved before "version-at".
-        KeyVersion version = revision == LATEST ? head : versionAt(head, revision);
+        KeyVersion version =
+                revision == LATEST ? head : versionAt(VersionIndex.seek(this, key, head, revision), revision);
         return !isLive(version) || visitor.visit(key, version);
     }
 

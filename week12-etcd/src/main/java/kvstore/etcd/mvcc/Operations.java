@@ -2,17 +2,21 @@ package kvstore.etcd.mvcc;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
+import java.util.function.BooleanSupplier;
 import kvstore.etcd.v1.KeyVersion;
 import kvstore.etcd.v3.Compare;
 import kvstore.etcd.v3.DeleteRangeRequest;
 import kvstore.etcd.v3.DeleteRangeResponse;
 import kvstore.etcd.v3.PutRequest;
 import kvstore.etcd.v3.PutResponse;
+import kvstore.etcd.v3.RangeRequest;
 import kvstore.etcd.v3.RequestOp;
 import kvstore.etcd.v3.ResponseHeader;
 import kvstore.etcd.v3.ResponseOp;
@@ -23,6 +27,9 @@ import kvstore.etcd.v3.TxnResponse;
 public final class Operations {
     private final MvccKeys keys;
     private final RevisionWriter writer;
+
+    /** The operations of the chosen branches that have not started yet. */
+    private final Queue<RequestOp> remaining = new ArrayDeque<>();
 
     /** The outcome of a transaction's comparisons, and of those of the transactions nested in the chosen branch. */
     private record Branch(boolean succeeded, List<RequestOp> operations, List<Branch> nested) {}
@@ -72,14 +79,27 @@ public final class Operations {
     }
 
     DeleteRangeResponse deleteRange(DeleteRangeRequest request) throws IOException {
+        KeySpan span = new KeySpan(request.getKey(), request.getRangeEnd());
+        boolean mayDeleteLater = keys.isUpgraded()
+                && !span.isSingleKey()
+                && !request.getPrevKv()
+                && remaining.stream().map(Operations::spanOf).noneMatch(span::overlaps);
         Map<ByteString, KeyVersion> found = new LinkedHashMap<>();
         long[] keyBytes = {0};
-        keys.forEach(new KeySpan(request.getKey(), request.getRangeEnd()), MvccKeys.LATEST, (key, version) -> {
+        BooleanSupplier isLarge = () -> mayDeleteLater && writer.exceedsStep(found.size(), keyBytes[0]);
+        keys.forEach(span, MvccKeys.LATEST, (key, version) -> {
             found.put(key, version);
             keyBytes[0] += key.size();
             EtcdLimits.checkRevision(found.size(), keyBytes[0], 0); // stops the scan of a huge range early
-            return true;
+            return !isLarge.getAsBoolean();
         });
+        if (!found.isEmpty() && isLarge.getAsBoolean()) {
+            long deleted = writer.deleteLater(span);
+            return DeleteRangeResponse.newBuilder()
+                    .setDeleted(deleted)
+                    .setHeader(header())
+                    .build();
+        }
         DeleteRangeResponse.Builder response = DeleteRangeResponse.newBuilder().setDeleted(found.size());
         for (Map.Entry<ByteString, KeyVersion> key : found.entrySet()) {
             if (request.getPrevKv()) {
@@ -90,18 +110,27 @@ public final class Operations {
         return response.setHeader(header()).build();
     }
 
+    private static KeySpan spanOf(RequestOp operation) {
+        RangeRequest range = operation.getRequestRange();
+        DeleteRangeRequest deletion = operation.getRequestDeleteRange();
+        return switch (operation.getRequestCase()) {
+            case REQUEST_RANGE -> new KeySpan(range.getKey(), range.getRangeEnd());
+            case REQUEST_DELETE_RANGE -> new KeySpan(deletion.getKey(), deletion.getRangeEnd());
+            default -> KeySpan.only(operation.getRequestPut().getKey());
+        };
+    }
+
     /** Evaluates all comparisons first, nested ones too. The checks then run in etcd's order, for the same errors. */
     TxnResponse txn(TxnRequest request) throws IOException {
         Branch branch = choose(request);
-        List<RequestOp> chosen = new ArrayList<>();
-        flatten(branch, chosen);
-        for (RequestOp operation : chosen) {
+        flatten(branch, remaining);
+        for (RequestOp operation : remaining) {
             if (keepsSomething(operation.getRequestPut())) {
                 var unused = requireKey(operation.getRequestPut());
             }
             requireLease(operation.getRequestPut());
         }
-        for (RequestOp operation : chosen) {
+        for (RequestOp operation : remaining) {
             keys.checkReadable(operation.getRequestRange().getRevision());
         }
         return execute(branch).setHeader(header()).build();
@@ -122,7 +151,7 @@ public final class Operations {
         return new Branch(succeeded, operations, nested);
     }
 
-    private static void flatten(Branch branch, List<RequestOp> result) {
+    private static void flatten(Branch branch, Queue<RequestOp> result) {
         Iterator<Branch> nested = branch.nested.iterator();
         for (RequestOp operation : branch.operations) {
             if (operation.hasRequestTxn()) {
@@ -140,6 +169,9 @@ public final class Operations {
         Iterator<Branch> nested = branch.nested.iterator();
         for (RequestOp operation : branch.operations) {
             keys.records().budget().hold(Budget.OBJECT_BYTES);
+            if (!operation.hasRequestTxn()) {
+                remaining.remove();
+            }
             ResponseOp.Builder result = ResponseOp.newBuilder();
             switch (operation.getRequestCase()) {
                 case REQUEST_RANGE ->

@@ -1,5 +1,6 @@
 package kvstore.etcd.mvcc;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -74,31 +75,77 @@ final class Records {
 
     /** Visits the records from {@code from}, inclusive, to {@code to}, exclusive, in order. */
     void scan(byte[] from, byte[] to, Visitor visitor) throws IOException {
-        Iterator<Map.Entry<byte[], byte[]>> changes =
-                overlay.subMap(from, to).entrySet().iterator();
-        Map.Entry<byte[], byte[]> change = changes.hasNext() ? changes.next() : null;
-        try (Cursor cursor = store.scan(KeyRange.of(from, to))) {
-            byte[] stored = cursor.next() ? cursor.key() : null;
+        try (Scan scan = open(from, to, budget)) {
             boolean more = true;
-            while (more && (stored != null || change != null)) {
-                int order = change == null ? -1 : stored == null ? 1 : Arrays.compareUnsigned(stored, change.getKey());
-                if (order < 0) {
-                    more = visit(Objects.requireNonNull(stored), cursor.value(), visitor);
-                } else {
-                    Map.Entry<byte[], byte[]> pending = Objects.requireNonNull(change);
-                    more = pending.getValue() == DELETED || visit(pending.getKey(), pending.getValue(), visitor);
-                    change = changes.hasNext() ? changes.next() : null;
-                }
-                if (more && order <= 0) {
-                    stored = cursor.next() ? cursor.key() : null;
-                }
+            while (more && scan.next()) {
+                more = visitor.visit(scan.key(), scan.value());
             }
         }
     }
 
-    private boolean visit(byte[] key, byte[] value, Visitor visitor) throws IOException {
-        budget.read(key.length + value.length);
-        return visitor.visit(key, value);
+    /** Starts a scan that is charged to the given budget. No record may change until it is closed. */
+    Scan open(byte[] from, byte[] to, Budget charged) throws IOException {
+        return new Scan(overlay.subMap(from, to).entrySet().iterator(), store.scan(KeyRange.of(from, to)), charged);
+    }
+
+    /** Merges a range of the store with the overlay. */
+    static final class Scan implements Closeable {
+        private final Iterator<Map.Entry<byte[], byte[]>> changes;
+        private final Cursor cursor;
+        private final Budget budget;
+        private Map.@Nullable Entry<byte[], byte[]> change;
+        private byte @Nullable [] stored;
+        private byte[] key = DELETED;
+        private byte[] value = DELETED;
+
+        /** Negative if the current record is from the store, positive if from the overlay, and 0 if both have it. */
+        private int order;
+
+        private Scan(Iterator<Map.Entry<byte[], byte[]>> changes, Cursor cursor, Budget budget) {
+            this.changes = changes;
+            this.cursor = cursor;
+            this.budget = budget;
+        }
+
+        boolean next() throws IOException {
+            do {
+                if (order <= 0) {
+                    stored = cursor.next() ? cursor.key() : null;
+                }
+                if (order >= 0) {
+                    change = changes.hasNext() ? changes.next() : null;
+                }
+                if (stored == null && change == null) {
+                    return false;
+                }
+                order = change == null ? -1 : stored == null ? 1 : Arrays.compareUnsigned(stored, change.getKey());
+                key = order < 0
+                        ? Objects.requireNonNull(stored)
+                        : Objects.requireNonNull(change).getKey();
+                value = order < 0
+                        ? cursor.value()
+                        : Objects.requireNonNull(change).getValue();
+            } while (value == DELETED);
+            budget.read(key.length + value.length);
+            return true;
+        }
+
+        byte[] key() {
+            return key;
+        }
+
+        byte[] value() {
+            return value;
+        }
+
+        @Override
+        public void close() throws IOException {
+            cursor.close();
+        }
+    }
+
+    boolean hasChanges() {
+        return !overlay.isEmpty();
     }
 
     void put(byte[] key, byte[] value) {

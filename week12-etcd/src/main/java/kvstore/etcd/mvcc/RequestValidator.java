@@ -18,15 +18,17 @@ import kvstore.etcd.v3.TxnRequest;
 public final class RequestValidator {
     private RequestValidator() {}
 
-    public static void check(Command command) {
+    public static void check(Command command, RequestLimits limits) {
         switch (command.getRequestCase()) {
             case PUT -> check(command.getPut());
             case DELETE_RANGE -> checkKey(command.getDeleteRange().getKey());
-            case TXN -> check(command.getTxn());
+            case TXN -> check(command.getTxn(), limits);
             case REQUEST_NOT_SET -> throw new EtcdException(Status.Code.UNIMPLEMENTED, "the command is unknown");
             default -> {}
         }
-        if (command.getSerializedSize() > EtcdLimits.MAX_REQUEST_BYTES) {
+        Command request =
+                command.hasAllowed() ? command.toBuilder().clearAllowed().build() : command;
+        if (request.getSerializedSize() > limits.bytes()) {
             throw EtcdError.TOO_LARGE.exception();
         }
     }
@@ -58,8 +60,8 @@ public final class RequestValidator {
         }
     }
 
-    public static void check(TxnRequest request) {
-        check(request, EtcdLimits.MAX_OPERATIONS);
+    public static void check(TxnRequest request, RequestLimits limits) {
+        check(request, limits.operations());
         for (List<RequestOp> branch : List.of(request.getSuccessList(), request.getFailureList())) {
             if (branch.size() > 1 || (branch.size() == 1 && branch.get(0).hasRequestTxn())) {
                 var unused = writesOf(branch);

@@ -2,20 +2,33 @@ package kvstore.etcd.mvcc;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import kvstore.etcd.v1.KeyChange;
 import kvstore.etcd.v1.KeyVersion;
+import kvstore.etcd.v1.PendingDeletion;
 
 /** Writes the changes of one request, which all get the next revision. A request that changes nothing gets none. */
 final class RevisionWriter {
     private final MvccKeys keys;
     private final Leases leases;
     private final long revision;
+    private final List<PendingDeletion> pending = new ArrayList<>();
+
+    /** The position of the next change. Unlike {@link #changes}, it includes the keys of large deletions. */
+    private int position;
 
     private int changes;
     private long keyBytes;
     private long replacedValueBytes;
 
     RevisionWriter(MvccKeys keys) {
+        this(keys, 0);
+    }
+
+    /** Continues a pending revision. */
+    RevisionWriter(MvccKeys keys, int position) {
+        this.position = position;
         this.keys = keys;
         this.leases = new Leases(keys);
         this.revision = keys.revision() + 1;
@@ -23,7 +36,11 @@ final class RevisionWriter {
 
     /** Returns the revision that the key space has if the request ends now. */
     long currentRevision() {
-        return changes == 0 ? revision - 1 : revision;
+        return position == 0 ? revision - 1 : revision;
+    }
+
+    int position() {
+        return position;
     }
 
     /**
@@ -45,34 +62,59 @@ final class RevisionWriter {
         append(key, ByteString.EMPTY, nextChange().build(), previous);
     }
 
+    /** Returns whether further changes would make this revision more than one log entry should write. */
+    boolean exceedsStep(int moreKeys, long moreKeyBytes) {
+        return Heads.exceedsStep((long) changes + moreKeys, keyBytes + moreKeyBytes);
+    }
+
+    /** Leaves a range to {@link LargeDeletions}, and returns the number of its keys. They stay live for this request. */
+    long deleteLater(KeySpan span) throws IOException {
+        long count = LargeDeletions.count(keys, span);
+        if (position + count > Integer.MAX_VALUE - EtcdLimits.MAX_REVISION_KEYS) {
+            throw EtcdError.TOO_LARGE.exception();
+        }
+        pending.add(PendingDeletion.newBuilder()
+                .setKey(span.key())
+                .setRangeEnd(span.end())
+                .setPosition(position)
+                .build());
+        position += (int) count;
+        return count;
+    }
+
     private KeyVersion.Builder nextChange() {
-        return KeyVersion.newBuilder().setModRevision(revision).setPosition(changes);
+        return KeyVersion.newBuilder().setModRevision(revision).setPosition(position);
     }
 
     private void append(ByteString key, ByteString value, KeyVersion current, KeyVersion previous) throws IOException {
         keyBytes += key.size();
         replacedValueBytes += previous.getValueBytes();
-        EtcdLimits.checkRevision(++changes, keyBytes, replacedValueBytes);
+        EtcdLimits.checkRevision(++changes, keyBytes, keys.isUpgraded() ? 0 : replacedValueBytes);
+        position++;
         leases.detach(key, previous);
         leases.attach(key, current);
-        write(keys.records(), key, value, current, previous);
+        write(keys, key, value, current, previous);
     }
 
     /** Writes a change, and makes it the head of its key. */
-    static void write(Records records, ByteString key, ByteString value, KeyVersion current, KeyVersion previous) {
+    static void write(MvccKeys keys, ByteString key, ByteString value, KeyVersion current, KeyVersion previous) {
         KeyChange change = KeyChange.newBuilder()
                 .setKey(key)
                 .setValue(value)
                 .setCurrent(current)
                 .setPrevious(previous)
                 .build();
-        records.put(StoredKeys.change(current), change.toByteArray());
-        records.put(StoredKeys.head(key), current.toByteArray());
+        keys.records().put(StoredKeys.change(current), change.toByteArray());
+        keys.setHead(key, current, previous);
+        VersionIndex.add(keys, key, previous);
     }
 
-    /** Publishes the revision, if anything was changed. */
+    /** Publishes the revision, if anything was changed and nothing remains to be deleted. */
     void commit() {
-        if (changes > 0) {
+        if (!pending.isEmpty()) {
+            keys.setState(
+                    keys.state().toBuilder().addAllPendingDeletions(pending).build());
+        } else if (position > 0 && !keys.hasPendingRevision()) {
             keys.setState(keys.state().toBuilder().setRevision(revision).build());
         }
     }

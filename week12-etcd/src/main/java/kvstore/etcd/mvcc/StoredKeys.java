@@ -12,6 +12,8 @@ import kvstore.etcd.v1.KeyVersion;
  * <pre>
  * 02 's'                                KeySpaceState
  * 02 'h' key                            KeyVersion: the head, which is the key's latest version
+ * 02 't' key                            KeyVersion: the head instead, if it is a tombstone
+ * 02 'i' size(4) key rev(8) position(4) KeyVersion: an entry of the version index
  * 02 'v' revision(8) position(4)        KeyChange: a put or deletion, with the previous version
  * 02 'l' lease(8)                       LeaseRecord
  * 02 'a' lease(8) key                   empty: the key is attached to the lease
@@ -20,6 +22,8 @@ import kvstore.etcd.v1.KeyVersion;
  */
 final class StoredKeys {
     static final byte HEAD = 'h';
+    static final byte TOMBSTONE = 't';
+    static final byte INDEX = 'i';
     static final byte CHANGE = 'v';
     static final byte LEASE = 'l';
     static final byte ATTACHMENT = 'a';
@@ -47,10 +51,31 @@ final class StoredKeys {
         return start('s', 0).array();
     }
 
-    /** Truncates a key that is too long to exist, but not so far that it compares differently with any stored key. */
     static byte[] head(ByteString key) {
+        return head(HEAD, key);
+    }
+
+    /**
+     * Truncates a key that is too long to exist, but not so far that it compares differently with any stored key.
+     *
+     * @param kind {@link #HEAD} or {@link #TOMBSTONE}
+     */
+    static byte[] head(byte kind, ByteString key) {
         int length = Math.min(key.size(), EtcdLimits.MAX_KEY_BYTES + 1);
-        return endingWith(start(HEAD, length).array(), key.substring(0, length));
+        return endingWith(start(kind, length).array(), key.substring(0, length));
+    }
+
+    /** Returns the exclusive upper bound of the heads of a span, which must be a range. */
+    static byte[] endOfHeads(byte kind, KeySpan span) {
+        return span.isUnbounded() ? end(kind) : head(kind, span.end());
+    }
+
+    /** The size keeps the entries of a key apart from those of the keys that start with it. */
+    static byte[] index(ByteString key, long revision, int position) {
+        ByteBuffer stored =
+                start(INDEX, 2 * Integer.BYTES + key.size() + Long.BYTES).putInt(key.size());
+        key.copyTo(stored);
+        return stored.putLong(revision).putInt(position).array();
     }
 
     static byte[] change(long revision, int position) {

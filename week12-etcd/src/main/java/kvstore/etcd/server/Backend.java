@@ -17,6 +17,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import kvstore.cluster.requests.ExtensionHost;
+import kvstore.cluster.state.Settings;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.CountCache;
 import kvstore.etcd.mvcc.EtcdException;
@@ -24,6 +25,7 @@ import kvstore.etcd.mvcc.Leases;
 import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.mvcc.Operations;
 import kvstore.etcd.mvcc.RangeQuery;
+import kvstore.etcd.mvcc.RequestLimits;
 import kvstore.etcd.mvcc.RequestValidator;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v1.CommandResult;
@@ -159,7 +161,7 @@ final class Backend implements Replica, Closeable {
         if (RequestValidator.anyOperation(request, op -> op.hasRequestPut() || op.hasRequestDeleteRange())) {
             return write(Command.newBuilder().setTxn(request), TxnResponse.parser(), call);
         }
-        RequestValidator.check(request);
+        RequestValidator.check(request, limits());
         boolean hasReads = request.getSuccessCount() + request.getFailureCount() > 0;
         boolean linearizable = !hasReads
                 || RequestValidator.anyOperation(
@@ -181,22 +183,31 @@ final class Backend implements Replica, Closeable {
     /**
      * Runs a client's write, unless its call ends before it is proposed.
      *
-     * <p>The right to use a lease is checked by a read, and not when the command is applied: replicas of older releases
-     * would skip that check, and diverge.
+     * <p>The right to use a lease is checked when the command is applied. While the cluster's format admits replicas
+     * that would skip that check, a read checks it instead.
      */
     <R> CompletableFuture<R> write(Command.Builder builder, Parser<R> response, Call<?> call) {
         Command command = builder.build();
-        RequestValidator.check(command);
+        RequestValidator.check(command, limits());
         Set<Long> leases = Leases.usedBy(command);
         if (leases.isEmpty() || call.permissions().writesAllKeys()) {
             return propose(command, response, call.ended()::isDone);
         }
         List<ByteString> writable = call.permissions().rights().writes();
+        if (Settings.hasUpgradedExtension(host.settings())) {
+            return propose(
+                    call.permissions().restrict(command.toBuilder(), true).build(), response, call.ended()::isDone);
+        }
         return read(true, gets, Budget.UNLIMITED, keys -> new Leases(keys).haveOnlyKeysUnder(leases, writable))
                 .thenCompose(isAllowed -> {
                     Permissions.require(isAllowed);
                     return propose(command, response, call.ended()::isDone);
                 });
+    }
+
+    /** A node that is catching up may have outdated settings, so it leaves the exact check to the apply step. */
+    private RequestLimits limits() {
+        return hasCaughtUp.getAsBoolean() ? RequestLimits.in(host.settings()) : RequestLimits.HIGHEST;
     }
 
     /** Runs a write on the server's own behalf. */
@@ -209,18 +220,23 @@ final class Backend implements Replica, Closeable {
         boolean addsData = command.hasPut()
                 || command.hasGrant()
                 || (command.hasTxn() && RequestValidator.anyOperation(command.getTxn(), RequestOp::hasRequestPut));
-        Retries.Attempt<R> once =
+        Retries.Attempt<Applied<R>> once =
                 isAbandoned -> host.propose(bytes, addsData, isAbandoned).thenApply(result -> {
                     acknowledgedNanos = System.nanoTime();
                     return parse(result, response);
                 });
-        Retries.Attempt<R> attempt = command.hasKeepAlive() ? Retries.repeatable(once, host::term) : once;
-        return revision() == 0
+        Retries.Attempt<Applied<R>> attempt = command.hasKeepAlive() ? Retries.repeatable(once, host::term) : once;
+        CompletableFuture<Applied<R>> applied = revision() == 0
                 ? awaitReadable(true).thenCompose(enabled -> retries.write(attempt, isCanceled))
                 : retries.write(attempt, isCanceled);
+        return applied.thenCompose(result -> retries.await(() -> revision() >= result.pendingRevision, isCanceled)
+                .thenApply(published -> result.response));
     }
 
-    private static <R> R parse(ByteString bytes, Parser<R> response) {
+    /** @param pendingRevision the revision of a large deletion, which readers see only later; otherwise 0 */
+    private record Applied<R>(R response, long pendingRevision) {}
+
+    private static <R> Applied<R> parse(ByteString bytes, Parser<R> response) {
         try {
             CommandResult result = CommandResult.parseFrom(bytes);
             if (result.getDeferred()) {
@@ -230,7 +246,7 @@ final class Backend implements Replica, Closeable {
                 throw new EtcdException(
                         Status.fromCodeValue(result.getErrorCode()).getCode(), result.getErrorText());
             }
-            return response.parseFrom(result.getResponse());
+            return new Applied<>(response.parseFrom(result.getResponse()), result.getPendingRevision());
         } catch (InvalidProtocolBufferException e) {
             throw new CompletionException(e);
         }

@@ -14,8 +14,8 @@ import kvstore.cluster.requests.ExtensionHost;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
-import kvstore.etcd.mvcc.EtcdLimits;
 import kvstore.etcd.mvcc.MvccKeys;
+import kvstore.etcd.mvcc.RequestLimits;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v3.CompactionRequest;
 import kvstore.etcd.v3.CompactionResponse;
@@ -40,7 +40,7 @@ public final class EtcdServer implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(EtcdServer.class);
 
     /** As in etcd, a request slightly over the limit is read, so that it gets etcd's error instead of gRPC's. */
-    private static final int MAX_MESSAGE_BYTES = EtcdLimits.MAX_REQUEST_BYTES + (512 << 10);
+    private static final int MAX_MESSAGE_BYTES = RequestLimits.HIGHEST.bytes() + (512 << 10);
 
     private final NodeControl node;
     private final Backend backend;

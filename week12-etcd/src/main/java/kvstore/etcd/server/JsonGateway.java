@@ -25,7 +25,7 @@ import io.grpc.netty.shaded.io.netty.handler.timeout.IdleStateHandler;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import kvstore.etcd.mvcc.EtcdLimits;
+import kvstore.etcd.mvcc.RequestLimits;
 import kvstore.etcd.v3.AuthGrpc;
 import kvstore.etcd.v3.ClusterGrpc;
 import kvstore.etcd.v3.ElectionGrpc;
@@ -51,7 +51,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
     private static final Logger LOG = LoggerFactory.getLogger(JsonGateway.class);
 
     /** Twice the largest request, which allows for Base64 and field names. */
-    private static final int MAX_BODY_BYTES = 2 * EtcdLimits.MAX_REQUEST_BYTES;
+    private static final int MAX_BODY_BYTES = 2 * RequestLimits.HIGHEST.bytes();
 
     private static final int IDLE_SECONDS = 300;
     private static final Pattern API_PATH = Pattern.compile("/v3(?:beta|alpha)?/(?:kv/(?=lease/))?(.*)");

@@ -88,6 +88,31 @@ final class Retries implements Closeable {
         return failure instanceof RefusedException refused ? refused.reason() : null;
     }
 
+    /**
+     * Completes when a write that was applied has become visible. That may take any time while there is a leader. It
+     * fails only with a timeout, because the write will still take effect.
+     */
+    CompletableFuture<Void> await(BooleanSupplier isVisible, BooleanSupplier isCanceled) {
+        CompletableFuture<Void> result = new CompletableFuture<>();
+        poll(isVisible, isCanceled, result, System.nanoTime());
+        return result;
+    }
+
+    private void poll(
+            BooleanSupplier isVisible,
+            BooleanSupplier isCanceled,
+            CompletableFuture<Void> result,
+            long leaderSeenNanos) {
+        if (isVisible.getAsBoolean()) {
+            result.complete(null);
+        } else if (isClosed || isCanceled.getAsBoolean() || System.nanoTime() - leaderSeenNanos > timeoutNanos) {
+            result.completeExceptionally(EtcdError.TIMEOUT.exception());
+        } else {
+            long seenNanos = knowsLeader.getAsBoolean() ? System.nanoTime() : leaderSeenNanos;
+            AFTER_PAUSE.execute(() -> poll(isVisible, isCanceled, result, seenNanos));
+        }
+    }
+
     private final class Request<T> {
         private final Attempt<T> attempt;
         private final boolean isWrite;

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kvstore.cluster.state.Settings;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.testing.RandomRequests;
 import kvstore.etcd.v1.CommandResult;
@@ -152,7 +153,7 @@ class EtcdMachineTest {
 
     @Test
     @LongTest
-    void rangeDeleteOrLeaseOverTheKeyLimitIsRejected() throws Exception {
+    void leaseOrDeletionInOneStepOverTheKeyLimitIsRejected() throws Exception {
         replica.apply(grant(1, 60));
         for (int first = 0; first < EtcdLimits.MAX_REVISION_KEYS; first += 100) {
             replica.apply(txn(IntStream.range(first, first + 100)
@@ -162,7 +163,7 @@ class EtcdMachineTest {
 
         assertThatThrownBy(() -> replica.apply(put("p/more", "x").setLease(1))).hasMessage(EtcdError.TOO_LARGE.text());
         replica.apply(put("p/more", "x"));
-        assertThatThrownBy(() -> replica.apply(delete("p/"))).hasMessage(EtcdError.TOO_LARGE.text());
+        assertThatThrownBy(() -> replica.apply(txn(delete("p/"), get("p/")))).hasMessage(EtcdError.TOO_LARGE.text());
         replica.apply(revoke(1));
 
         assertThat(describe(replica.range(all()))).containsExactly("p/more=x");
@@ -170,11 +171,17 @@ class EtcdMachineTest {
 
     @Test
     @LongTest
-    void rangeWhoseValuesWouldMakeAWatchResponseTooLargeIsRejected() throws Exception {
-        for (int i = 0; i <= EtcdLimits.MAX_REVISION_VALUE_BYTES >> 20; i++) {
-            replica.apply(put("p/" + i, MEGABYTE));
-        }
+    void sizeOfTheValuesLimitsADeletionOnlyBeforeTheUpgrade() throws Exception {
+        try (LocalReplica older = new LocalReplica(Settings.WITH_EXTENSION)) {
+            for (int i = 0; i <= EtcdLimits.MAX_REVISION_VALUE_BYTES >> 20; i++) {
+                older.apply(put("p/" + i, MEGABYTE));
+            }
+            assertThatThrownBy(() -> older.apply(delete("p/"))).hasMessage(EtcdError.TOO_LARGE.text());
 
-        assertThatThrownBy(() -> replica.apply(delete("p/"))).hasMessage(EtcdError.TOO_LARGE.text());
+            older.write(Settings.raiseFormat(Settings.WITH_UPGRADED_EXTENSION));
+            older.apply(delete("p/"));
+
+            assertThat(older.range(all()).getCount()).isZero();
+        }
     }
 }

@@ -11,12 +11,14 @@ import static kvstore.etcd.testing.Requests.txn;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.Message;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import kvstore.etcd.testing.LocalReplica;
+import kvstore.etcd.testing.Requests;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v1.CommandResult;
 import kvstore.etcd.v1.Prefixes;
@@ -119,6 +121,28 @@ class LeaseTest {
 
         assertThat(result.getErrorText()).isEqualTo(EtcdError.PERMISSION_DENIED.text());
         assertThat(leaseCount()).isOne();
+    }
+
+    @Test
+    void onlyTheFirstOfTwoUsersWhoRaceForALeaseCanUseIt() throws Exception {
+        replica.apply(grant(1, 10));
+
+        List<CommandResult> results = replica.entry(List.of(
+                byWriterOf("ann/", put("ann/1", "x").setLease(1)),
+                byWriterOf("bob/", put("bob/1", "x").setLease(1)),
+                byWriterOf("bob/", txn(txn(put("bob/1", "x").setLease(1)))),
+                byWriterOf("bob/", keepAlive(1)),
+                byWriterOf("ann/", revoke(1))));
+
+        String denied = EtcdError.PERMISSION_DENIED.text();
+        assertThat(results).extracting(CommandResult::getErrorText).containsExactly("", denied, denied, denied, "");
+    }
+
+    private static ByteString byWriterOf(String prefix, Message.Builder request) {
+        return Requests.wrap(Command.newBuilder(), request.build())
+                .setAllowed(Prefixes.newBuilder().addPrefixes(bytes(prefix)))
+                .build()
+                .toByteString();
     }
 
     private int leaseCount() throws IOException {

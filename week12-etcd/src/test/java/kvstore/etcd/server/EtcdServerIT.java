@@ -330,7 +330,7 @@ class EtcdServerIT {
 
     @Test
     void gatewayRejectsAnOversizedBody() throws Exception {
-        assertThat(post("/v3/kv/put", " ".repeat(4 << 20)).body()).contains("request is too large");
+        assertThat(post("/v3/kv/put", " ".repeat(7 << 20)).body()).contains("request is too large");
     }
 
     @ParameterizedTest

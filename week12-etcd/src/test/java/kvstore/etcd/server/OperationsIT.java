@@ -128,7 +128,7 @@ class OperationsIT {
             assertThat(backups.resolve(backup.name()))
                     .content()
                     .as("older releases must refuse it")
-                    .startsWith("kvstore backup format 2");
+                    .startsWith("kvstore backup format 3");
         }
         try (ContinuedCluster next = beginNext()) {
             StoredBackup.find(backups, RealDisk.instance())
@@ -242,8 +242,12 @@ class OperationsIT {
                     .build();
 
             assertThatThrownBy(() -> admin.join(older)).hasMessageContaining("this cluster uses the etcd API");
+            assertThatThrownBy(() -> admin.join(older.toBuilder()
+                            .setLogVersion(Settings.EXTENSION_LOG_VERSION)
+                            .build()))
+                    .hasMessageContaining("this cluster uses a newer etcd format");
             Eventually.isTrue(
-                    () -> Files.readString(directory.resolve("n1/NODE")).startsWith("kvstore node format 4"));
+                    () -> Files.readString(directory.resolve("n1/NODE")).startsWith("kvstore node format 5"));
         }
     }
 

@@ -63,4 +63,9 @@ class RetriesTest {
             assertThat(attempts).hasValue(2);
         }
     }
+
+    @Test
+    void appliedWriteThatIsNotVisibleYetNeverFailsWithNoLeader() {
+        assertThatThrownBy(retries.await(() -> false, () -> false)::join).hasMessageEndingWith("request timed out");
+    }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
@@ -46,20 +47,29 @@ import kvstore.net.v1.Write;
 public final class LocalReplica implements Replica, Closeable {
     private static final Path DIRECTORY = Path.of("/replica");
 
-    private final StoreOptions options = StoreOptions.defaults().withDisk(new SimulatedDisk());
     private final CountCache counts = new CountCache();
+    private SimulatedDisk disk = new SimulatedDisk();
     private GroupStore store;
     private long clockMillis;
 
     public LocalReplica() {
+        this(Settings.WITH_UPGRADED_EXTENSION);
+    }
+
+    public LocalReplica(int format) {
         try {
             // Names the class, so that a check of the exercises compiles it although it is only loaded as a service.
             assertThat(Extension.load()).isInstanceOf(EtcdExtension.class);
-            store = GroupStore.open(DIRECTORY, options);
-            var unused = append(LogEntry.newBuilder().addWrites(Settings.raiseFormat(Settings.WITH_EXTENSION)));
+            store = open();
+            write(Settings.raiseFormat(format));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Applies a log entry with one write, such as that of a setting. */
+    public void write(Write write) throws IOException {
+        var unused = append(LogEntry.newBuilder().addWrites(write));
     }
 
     public GroupStore store() {
@@ -70,7 +80,18 @@ public final class LocalReplica implements Replica, Closeable {
     public void restart() throws IOException {
         store.flush();
         store.close();
-        store = GroupStore.open(DIRECTORY, options);
+        store = open();
+    }
+
+    /** Reopens the store as after {@code kill -9}, which loses the log entries since its last flush. */
+    public void crash() throws IOException {
+        disk = disk.killed();
+        store.close();
+        store = open();
+    }
+
+    private GroupStore open() throws IOException {
+        return GroupStore.open(DIRECTORY, StoreOptions.defaults().withDisk(disk));
     }
 
     private GroupStore.Applied append(LogEntry.Builder entry) throws IOException {
@@ -114,6 +135,29 @@ public final class LocalReplica implements Replica, Closeable {
         return response;
     }
 
+    /** Puts a multiple of 100 keys, which are the prefix and a number. */
+    public void putKeys(String prefix, int count) throws IOException {
+        for (int first = 0; first < count; first += 100) {
+            apply(Requests.puts(prefix, first, 100));
+        }
+    }
+
+    /** Returns the number of records that a range request reads. */
+    public int readsOf(RangeRequest.Builder request) throws IOException {
+        AtomicInteger reads = new AtomicInteger();
+        Budget counting = new Budget() {
+            @Override
+            public void hold(long bytes) {}
+
+            @Override
+            public void read(int bytes) {
+                reads.incrementAndGet();
+            }
+        };
+        read(counting, keys -> RangeQuery.run(keys, request.build(), new CountCache()));
+        return reads.get();
+    }
+
     /** Advances the clock, and applies one log entry without commands. */
     public void tick(long millis) throws IOException {
         clockMillis += millis;
@@ -123,6 +167,11 @@ public final class LocalReplica implements Replica, Closeable {
     /** Advances the clock past the grace period of a compaction, and applies entries until no work is due. */
     public void collectGarbage() throws IOException {
         tick(1_001);
+        settle();
+    }
+
+    /** Applies log entries until no work is due. */
+    public void settle() throws IOException {
         while (store.needsTime(clockMillis)) {
             tick(0);
         }

@@ -5,6 +5,7 @@ import static kvstore.etcd.testing.Requests.bytes;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.v3.CompactionRequest;
@@ -73,6 +74,13 @@ public final class Requests {
     public static TxnRequest.Builder txn(Message.Builder... operations) {
         return TxnRequest.newBuilder()
                 .addAllSuccess(Stream.of(operations).map(Requests::op).toList());
+    }
+
+    /** Returns a transaction that puts keys with a prefix and consecutive numbers. */
+    public static TxnRequest.Builder puts(String prefix, int first, int count) {
+        return txn(IntStream.range(first, first + count)
+                .mapToObj(i -> put(prefix + i, "x"))
+                .toArray(Message.Builder[]::new));
     }
 
     public static RequestOp op(Message.Builder operation) {

@@ -38,7 +38,7 @@ public final class JoiningNode {
      */
     public void join(PeerClient cluster, String replaces) throws IOException {
         JoinRequest request = JoinRequest.newBuilder()
-                .setLogVersion(Settings.EXTENSION_LOG_VERSION)
+                .setLogVersion(Settings.UPGRADED_EXTENSION_LOG_VERSION)
                 .setMember(self)
                 .setReplaces(replaces.isEmpty() ? "" : idOf(replaces, cluster.members()))
                 .build();

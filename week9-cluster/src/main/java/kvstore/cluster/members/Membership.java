@@ -105,6 +105,11 @@ public final class Membership {
             throw new IllegalArgumentException(
                     "this cluster uses the etcd API, which the release of the new node does not support; upgrade it first");
         }
+        if (format >= Settings.WITH_UPGRADED_EXTENSION
+                && request.getLogVersion() < Settings.UPGRADED_EXTENSION_LOG_VERSION) {
+            throw new IllegalArgumentException(
+                    "this cluster uses a newer etcd format than the release of the new node; upgrade it first");
+        }
         if (format >= Settings.WITH_TRANSACTIONS && request.getLogVersion() < Settings.TRANSACTIONS_LOG_VERSION) {
             throw new IllegalArgumentException(
                     "this cluster uses transactions, which the release of the new node does not support; upgrade it first");

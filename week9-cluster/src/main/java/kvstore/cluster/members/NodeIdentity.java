@@ -39,7 +39,7 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
     /** The file that an interrupted {@link #write} may leave behind. */
     public static final String TEMPORARY_FILE = FileNames.temporary(FILE);
 
-    private static final int FORMAT_VERSION = Settings.WITH_EXTENSION;
+    private static final int FORMAT_VERSION = Settings.WITH_UPGRADED_EXTENSION;
     private static final String FIRST_LINE = "kvstore node format ";
     private static final int MAX_BYTES = 64 << 10;
 

@@ -40,6 +40,7 @@ final class ClusterSettings {
     private static final ChangeSettingRequest ENABLE_TRANSACTIONS = raising(Settings.WITH_TRANSACTIONS);
 
     static final ChangeSettingRequest ENABLE_EXTENSION = raising(Settings.WITH_EXTENSION);
+    static final ChangeSettingRequest UPGRADE_EXTENSION = raising(Settings.WITH_UPGRADED_EXTENSION);
 
     private final HostedGroup first;
     private final GroupMember member;
@@ -137,8 +138,12 @@ final class ClusterSettings {
     private Write writeFor(ChangeSettingRequest request) throws IOException {
         ChangeSettingRequest original = request.toBuilder().clearForwarded().build();
         if (original.equals(ENABLE_EXTENSION)) {
-            requireExtensionSupport();
+            requireExtensionSupport(Settings.WITH_EXTENSION, Settings.EXTENSION_LOG_VERSION);
             return Settings.raiseFormat(Settings.WITH_EXTENSION);
+        }
+        if (original.equals(UPGRADE_EXTENSION)) {
+            requireExtensionSupport(Settings.WITH_UPGRADED_EXTENSION, Settings.UPGRADED_EXTENSION_LOG_VERSION);
+            return Settings.raiseFormat(Settings.WITH_UPGRADED_EXTENSION);
         }
         if (original.equals(ENABLE_TRANSACTIONS)) {
             if (!allowTransactions()) {
@@ -159,14 +164,14 @@ final class ClusterSettings {
         }
     }
 
-    private void requireExtensionSupport() throws IOException {
-        if (Settings.formatOf(member.settings()) >= Settings.WITH_EXTENSION) {
+    private void requireExtensionSupport(int format, int logVersion) throws IOException {
+        if (Settings.formatOf(member.settings()) >= format) {
             return;
         }
         var unused = Extension.load(); // without it, applying the new format would stop this node
-        Optional<Unsupported> node = findMemberBelow(Settings.EXTENSION_LOG_VERSION);
+        Optional<Unsupported> node = findMemberBelow(logVersion);
         if (node.isPresent()) {
-            throw new IllegalArgumentException("nothing was changed: all nodes must support the etcd API, and "
+            throw new IllegalArgumentException("nothing was changed: all nodes must support the etcd API's format, and "
                     + node.get().describe());
         }
     }
@@ -213,7 +218,7 @@ final class ClusterSettings {
 
     /** Raises the directory's format to that of the log. Call periodically. */
     synchronized void markDirectory() throws IOException {
-        int format = Math.min(Settings.formatOf(member.settings()), Settings.WITH_EXTENSION);
+        int format = Math.min(Settings.formatOf(member.settings()), Settings.WITH_UPGRADED_EXTENSION);
         if (identity.format() < format) {
             identity.withFormat(format).write(directory, disk);
             identity = identity.withFormat(format);

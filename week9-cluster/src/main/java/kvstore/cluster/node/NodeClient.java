@@ -142,18 +142,40 @@ public final class NodeClient extends PeerClient {
     }
 
     /**
-     * Raises the cluster's format for the etcd API, unless that has been done.
+     * Raises the cluster's format for the etcd API, unless that has been done. Chooses the newest format that all
+     * nodes support.
      *
      * @throws IllegalArgumentException if a member is unreachable or runs an older release
      */
     public SettingsReply enableExtension() throws IOException {
-        for (NodeStatus status : statuses()) { // the leader checks too, but only if it is not an older node itself
-            if (status.getLogVersion() < Settings.EXTENSION_LOG_VERSION) {
-                throw new IllegalArgumentException("nothing was changed: all nodes must support the etcd API, and node "
-                        + NodeName.of(status.getNode()) + " runs an older release; upgrade it first");
+        boolean isEnabled = Settings.formatOf(settings().getSettingsMap()) >= Settings.WITH_EXTENSION;
+        boolean supportsUpgrade = requireLogVersion(Settings.EXTENSION_LOG_VERSION).stream()
+                .allMatch(status -> status.getLogVersion() >= Settings.UPGRADED_EXTENSION_LOG_VERSION);
+        return changeSetting(
+                supportsUpgrade && !isEnabled ? ClusterSettings.UPGRADE_EXTENSION : ClusterSettings.ENABLE_EXTENSION);
+    }
+
+    /**
+     * Raises the cluster's format to the newest one of the etcd API, unless that has been done.
+     *
+     * @throws IllegalArgumentException if a member is unreachable or runs an older release
+     */
+    public SettingsReply upgradeExtension() throws IOException {
+        var unused = requireLogVersion(Settings.UPGRADED_EXTENSION_LOG_VERSION);
+        return changeSetting(ClusterSettings.UPGRADE_EXTENSION);
+    }
+
+    /** Returns the statuses that it has checked. The leader checks too, but only if it is not an older node itself. */
+    private List<NodeStatus> requireLogVersion(int logVersion) throws IOException {
+        List<NodeStatus> statuses = statuses();
+        for (NodeStatus status : statuses) {
+            if (status.getLogVersion() < logVersion) {
+                throw new IllegalArgumentException(
+                        "nothing was changed: all nodes must support the etcd API's format, and node "
+                                + NodeName.of(status.getNode()) + " runs an older release; upgrade it first");
             }
         }
-        return changeSetting(ClusterSettings.ENABLE_EXTENSION);
+        return statuses;
     }
 
     /** Notifies all nodes that a backup has just been made. Unreachable and older nodes are skipped. */

@@ -25,6 +25,9 @@ public final class ClusterLimits {
     public static final int MAX_VALUE_BYTES = 1 << 20;
     static final int MAX_WRITE_BYTES = 3 << 20;
 
+    /** Allows for the user's rights, which a node adds to an extension's request. */
+    private static final int MAX_COMMAND_BYTES = MAX_WRITE_BYTES + (128 << 10);
+
     /** A hundred years. */
     static final long MAX_TTL_MILLIS = TimeUnit.DAYS.toMillis(36_500);
 
@@ -32,7 +35,7 @@ public final class ClusterLimits {
 
     /** Rejects a write that exceeds a limit, with a message that names the limit. */
     static void check(Write write) {
-        if (ExtensionState.isCommand(write) && write.getSerializedSize() <= MAX_WRITE_BYTES) {
+        if (ExtensionState.isCommand(write) && write.getSerializedSize() <= MAX_COMMAND_BYTES) {
             return; // the extension validates its commands
         }
         write.getConditionsList().forEach(ClusterLimits::check);

@@ -155,6 +155,11 @@ public final class ExtensionHost {
         member.whenAdvanced(listener);
     }
 
+    /** Returns the cluster's settings, as this replica has applied them. */
+    public Map<String, ByteString> settings() {
+        return member.settings();
+    }
+
     public boolean leads() {
         return member.leads();
     }

@@ -2,6 +2,7 @@ package kvstore.cluster.state;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.Map;
 import java.util.ServiceLoader;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
@@ -31,7 +32,7 @@ public interface Extension {
     }
 
     /** Opens the state machine on a store, which may not have any of its records yet. */
-    Machine open(Reader store) throws IOException;
+    Machine open(Reader store, Map<String, ByteString> settings) throws IOException;
 
     /** Returns whether a stored record stands for a live key, so that keys can be counted. */
     boolean isLiveKey(byte[] key, byte[] value) throws IOException;
@@ -59,6 +60,9 @@ public interface Extension {
          * @throws IOException only if the store fails
          */
         ByteString apply(ByteString command) throws IOException;
+
+        /** Adopts the settings that a write of the current log entry has changed. */
+        void configure(Map<String, ByteString> settings);
 
         /** Adds the changes of the current log entry to its batch. */
         void addTo(WriteBatch batch);

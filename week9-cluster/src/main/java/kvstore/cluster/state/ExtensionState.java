@@ -39,7 +39,7 @@ public final class ExtensionState {
     void follow(Settings settings) throws IOException {
         if (active == null && settings.format() >= Settings.WITH_EXTENSION) {
             Extension extension = Extension.load();
-            active = new Active(extension, extension.open(store));
+            active = new Active(extension, extension.open(store, settings.all()));
         }
     }
 
@@ -58,6 +58,13 @@ public final class ExtensionState {
             result.setValue(current.machine.apply(command.getChanges(0).getValue()));
         }
         return new Outcome(Outcome.Kind.DONE, index, 0, result.build());
+    }
+
+    void configure(Settings settings) {
+        Active current = active;
+        if (current != null) {
+            current.machine.configure(settings.pending());
+        }
     }
 
     void addTo(WriteBatch batch) {

@@ -198,6 +198,7 @@ public final class GroupStore implements Closeable {
         for (Write write : entry.getWritesList()) {
             if (Settings.areIn(write)) {
                 settings.apply(write, batch);
+                extension.configure(settings);
                 outcomes.add(Outcome.done(0));
             } else if (ExtensionState.isCommand(write)) {
                 outcomes.add(extension.apply(write, index));

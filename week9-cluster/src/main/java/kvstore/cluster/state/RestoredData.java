@@ -72,7 +72,7 @@ public final class RestoredData implements Closeable {
     public KeyValueStore enableExtension() {
         batch.put(
                 Settings.record(Settings.FORMAT),
-                Settings.formatValue(Settings.WITH_EXTENSION).toByteArray());
+                Settings.formatValue(Settings.WITH_UPGRADED_EXTENSION).toByteArray());
         return store;
     }
 

@@ -42,6 +42,12 @@ public final class Settings {
     /** The log version that a node reports in its status if it also supports the extension. */
     public static final int EXTENSION_LOG_VERSION = 5;
 
+    /** The value of {@link #FORMAT} when the extension uses its second record layout, and the rules that come with it. */
+    public static final int WITH_UPGRADED_EXTENSION = 5;
+
+    /** The log version that a node reports in its status if it also supports that layout. */
+    public static final int UPGRADED_EXTENSION_LOG_VERSION = 6;
+
     private static final ByteString RECORD = ByteString.copyFrom(new byte[] {0, 'o'});
 
     private volatile Map<String, ByteString> all;
@@ -106,6 +112,10 @@ public final class Settings {
         return value == null ? 1 : parseFormat(value);
     }
 
+    public static boolean hasUpgradedExtension(Map<String, ByteString> settings) {
+        return formatOf(settings) >= WITH_UPGRADED_EXTENSION;
+    }
+
     private static int parseFormat(ByteString value) {
         return Integer.parseInt(value.toStringUtf8());
     }
@@ -153,6 +163,10 @@ public final class Settings {
             format = formatOf(pending);
             all = pending;
         }
+    }
+
+    Map<String, ByteString> pending() {
+        return pending;
     }
 
     int format() {

@@ -6,12 +6,16 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.LongFunction;
+import java.util.function.ToIntFunction;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.TimeSpan;
+import kvstore.etcd.mvcc.RequestLimits;
 import kvstore.etcd.server.HistoryRetention;
 import kvstore.production.limits.DiskLimit;
 import kvstore.production.settings.SettingsClient;
@@ -30,24 +34,27 @@ import picocli.CommandLine.Parameters;
             "few nodes have enough, deletes are the only writes accepted.",
             "",
             "The etcd API compacts history that is older than etcd-history; 'off' keeps it.",
+            "etcd-request-size and etcd-txn-ops raise its limits for one request.",
             "",
             "Example: kv cluster set disk-refuse 3%%"
         })
 final class ClusterSetCommand extends Subcommand {
     private static final String ETCD_HISTORY = "etcd-history";
+    private static final String ETCD_REQUEST_SIZE = "etcd-request-size";
+    private static final String ETCD_TXN_OPS = "etcd-txn-ops";
 
     @Parameters(
             index = "0",
             arity = "0..1",
             paramLabel = "LIMIT",
-            description = "disk-warn, disk-refuse or etcd-history.")
+            description = "disk-warn, disk-refuse, etcd-history, etcd-request-size or etcd-txn-ops.")
     String name = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = "A percentage such as 3%%, a size such as 2GB, a time such as 12h, or default.")
+            description = "A percentage such as 3%%, a size such as 2GB, a time such as 12h, a number, or default.")
     String value = "";
 
     @Mixin
@@ -62,12 +69,23 @@ final class ClusterSetCommand extends Subcommand {
         if (name.isEmpty()) {
             return ClusterCommand.nodes(context).ask(node -> show(new SettingsClient(node)));
         }
-        boolean isHistory = name.equals(ETCD_HISTORY);
-        String setting =
-                isHistory ? HistoryRetention.SETTING : DiskLimit.named(name).setting();
-        ByteString wanted = isHistory ? retention() : DiskLimit.named(name).toSetting(value);
+        return switch (name) {
+            case ETCD_HISTORY -> set(HistoryRetention.SETTING, retention(), false);
+            case ETCD_REQUEST_SIZE -> set(RequestLimits.BYTES_SETTING, requestLimit(RequestLimits::bytes), true);
+            case ETCD_TXN_OPS -> set(RequestLimits.OPERATIONS_SETTING, requestLimit(RequestLimits::operations), true);
+            default ->
+                set(DiskLimit.named(name).setting(), DiskLimit.named(name).toSetting(value), false);
+        };
+    }
+
+    private int set(String setting, ByteString wanted, boolean needsUpgradedEtcd)
+            throws IOException, InterruptedException {
         return ClusterCommand.nodes(context).ask(node -> {
             SettingsClient settings = new SettingsClient(node);
+            if (needsUpgradedEtcd && !wanted.isEmpty() && !settings.hasUpgradedEtcd()) {
+                throw new IllegalArgumentException(name + " needs the etcd API in its newest format; run 'kv etcd "
+                        + (settings.hasEtcd() ? "upgrade" : "enable") + "' first");
+            }
             if (!wanted.isEmpty() && !confirmation.isGivenFor(context, settings)) {
                 return ExitStatus.USAGE;
             }
@@ -82,6 +100,22 @@ final class ClusterSetCommand extends Subcommand {
                 : HistoryRetention.toSetting(value.equals("off") ? Duration.ZERO : TimeSpan.parse(ETCD_HISTORY, value));
     }
 
+    private ByteString requestLimit(ToIntFunction<RequestLimits> limit) {
+        if (value.equals(DiskLimit.DEFAULT)) {
+            return ByteString.EMPTY;
+        }
+        boolean isSize = name.equals(ETCD_REQUEST_SIZE);
+        long number = isSize || value.matches("[0-9]{1,9}") ? ByteSize.parse(value) : -1;
+        int lowest = limit.applyAsInt(RequestLimits.DEFAULT);
+        int highest = limit.applyAsInt(RequestLimits.HIGHEST);
+        if (number < lowest || number > highest) {
+            LongFunction<String> text = isSize ? ByteSize::exact : Long::toString;
+            throw new IllegalArgumentException(name + " is " + text.apply(lowest) + " to " + text.apply(highest)
+                    + ", or 'default', not '" + Escaping.visible(value) + "'");
+        }
+        return ByteString.copyFromUtf8(Long.toString(number));
+    }
+
     /** Shows the named limit, or all that apply. */
     private int show(SettingsClient settings) throws IOException {
         Map<String, ByteString> all = settings.all();
@@ -92,6 +126,9 @@ final class ClusterSetCommand extends Subcommand {
         if (!name.isEmpty() || settings.hasEtcd()) {
             Duration retention = HistoryRetention.in(all);
             limits.put(ETCD_HISTORY, retention.isZero() ? "off" : TimeSpan.format(retention));
+            RequestLimits requests = RequestLimits.in(all);
+            limits.put(ETCD_REQUEST_SIZE, ByteSize.exact(requests.bytes()));
+            limits.put(ETCD_TXN_OPS, Integer.toString(requests.operations()));
         }
         for (Map.Entry<String, String> limit : limits.entrySet()) {
             if (name.isEmpty() || name.equals(limit.getKey())) {
