@@ -20,15 +20,24 @@ final class EtcdNodes implements AutoCloseable {
     private final int firstPort = FreePorts.firstOf(PORTS);
     private String data = "cluster";
 
+    private EtcdNodes(KvProcess process) throws IOException {
+        this.process = process;
+    }
+
     /** @param options more options of {@code kv cluster start} */
     EtcdNodes(Path directory, String... options) throws Exception {
-        this.process = new KvProcess(directory);
+        this(new KvProcess(directory));
         try {
             start(data, options);
         } catch (Exception | Error e) {
             close();
             throw e;
         }
+    }
+
+    /** Only reserves the ports. */
+    static EtcdNodes unstarted(Path directory) throws IOException {
+        return new EtcdNodes(new KvProcess(directory));
     }
 
     /** Starts the cluster in a directory, at the same ports as any earlier one. */

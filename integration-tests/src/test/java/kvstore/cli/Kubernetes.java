@@ -103,16 +103,11 @@ final class Kubernetes implements AutoCloseable {
 
     /** Starts the API server, after killing the previous one, and waits until it is ready. */
     void startServer(String... options) throws Exception {
-        if (isStarted) {
-            daemons.kill(SERVER);
-        }
+        stopServer();
         isStarted = true;
         List<String> command = new ArrayList<>(List.of(
                 PROGRAMS.resolve(SERVER).toString(),
                 "--etcd-servers=" + String.join(",", etcd),
-                "--etcd-cafile=" + certificates.resolve("kubernetes/ca.crt"),
-                "--etcd-certfile=" + certificates.resolve("kubernetes/tls.crt"),
-                "--etcd-keyfile=" + certificates.resolve("kubernetes/tls.key"),
                 "--bind-address=127.0.0.1",
                 "--advertise-address=127.0.0.1",
                 "--secure-port=" + port,
@@ -126,9 +121,25 @@ final class Kubernetes implements AutoCloseable {
                 "--service-cluster-ip-range=192.0.2.0/24", // reserved for documentation; nothing connects to it
                 "--disable-admission-plugins=ServiceAccount",
                 "--event-ttl=" + EVENT_TTL.toSeconds() + "s"));
+        if (etcd.get(0).startsWith("https:")) {
+            command.add("--etcd-cafile=" + certificates.resolve("kubernetes/ca.crt"));
+            command.add("--etcd-certfile=" + certificates.resolve("kubernetes/tls.crt"));
+            command.add("--etcd-keyfile=" + certificates.resolve("kubernetes/tls.key"));
+        }
         command.addAll(List.of(options));
         daemons.start(SERVER, command);
         await(() -> call("GET", "/readyz", "").status == 200);
+    }
+
+    void stopServer() {
+        if (isStarted) {
+            daemons.kill(SERVER);
+        }
+        isStarted = false;
+    }
+
+    void stopControllers() {
+        daemons.kill("controllers");
     }
 
     void startControllers() throws IOException {

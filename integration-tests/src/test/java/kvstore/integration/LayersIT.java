@@ -298,7 +298,7 @@ class LayersIT {
 
     @ArchTest
     static void thePartsOfTheEtcdApiUseOnlyEarlierOnes(JavaClasses classes) {
-        checkOrder(classes, "kvstore.etcd.", "mvcc", "watch", "server", "migration");
+        checkOrder(classes, "kvstore.etcd.", "mvcc", "watch", "snapshot", "server", "migration");
     }
 
     private static void checkOrder(JavaClasses classes, String parent, String... parts) {

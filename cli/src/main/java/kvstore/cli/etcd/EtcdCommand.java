@@ -1,10 +1,12 @@
 package kvstore.cli.etcd;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.cluster.admin.FirstNode;
 import kvstore.cli.command.CommandContext;
@@ -17,6 +19,7 @@ import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.etcd.migration.EtcdImport;
 import kvstore.etcd.migration.SourceEtcd;
+import kvstore.etcd.snapshot.SnapshotReader;
 import kvstore.io.RealDisk;
 import kvstore.production.settings.SettingsClient;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +32,7 @@ import picocli.CommandLine.Parameters;
 /** {@code kv etcd enable|import}. */
 @Command(
         name = "etcd",
-        description = "Enables etcd's API in a cluster, or imports a running etcd.",
+        description = "Enables etcd's API in a cluster, or imports etcd's data.",
         footer = {
             "",
             "A new cluster needs only an option. etcdctl, Kubernetes and other etcd clients",
@@ -39,7 +42,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class EtcdCommand extends CommandGroup {
     private EtcdCommand() {
-        super("etcd needs a subcommand: kv etcd enable, or kv etcd import URL --data DIR");
+        super("etcd needs a subcommand: kv etcd enable, or kv etcd import FILE|URL --data DIR");
     }
 
     public static CommandLine with(CommandContext context) {
@@ -91,17 +94,23 @@ public final class EtcdCommand extends CommandGroup {
 
     @Command(
             name = "import",
-            description = "Copies a running etcd into the first node of a new cluster, and verifies the copy.",
+            description =
+                    "Copies a snapshot file or a running etcd into the first node of a new cluster, and verifies the copy.",
             footer = {
                 "",
-                "Keys keep their revisions and leases. Stop etcd's clients first. etcd is only",
-                "read. If it has users, set ETCDCTL_USER to name:password.",
+                "Keys keep their revisions and leases. Stop etcd's clients first. The source is",
+                "only read. If a running etcd has users, set ETCDCTL_USER to name:password.",
                 "",
-                "Example: kv etcd import http://10.0.0.9:2379 --data n1 --address 10.0.0.1:7401"
+                "Example: kv etcd import etcd.db --data n1 --address 10.0.0.1:7401"
             })
     static final class Import extends Subcommand {
-        @Parameters(paramLabel = "URL", description = "One endpoint of etcd, such as http://10.0.0.9:2379.")
-        String endpoint = "";
+        private static final Pattern ENDPOINT = Pattern.compile("https?://.*|[^/]+:\\d+/?");
+
+        @Parameters(
+                paramLabel = "FILE|URL",
+                description =
+                        "A file of 'etcdctl snapshot save', or one endpoint of etcd, such as http://10.0.0.9:2379.")
+        String source = "";
 
         @Option(names = "--cacert", paramLabel = "FILE", description = "The CA certificate that signed etcd's.")
         @Nullable
@@ -128,19 +137,38 @@ public final class EtcdCommand extends CommandGroup {
                 throw new IllegalArgumentException(
                         "the import creates the first node of a new cluster; add --data with a new directory");
             }
+            if (new File(source).isFile()) { // unlike Path, File accepts a URL on Windows
+                try (SnapshotReader file = SnapshotReader.open(Path.of(source), RealDisk.instance())) {
+                    return createNode((cluster, progress) -> EtcdImport.run(file, cluster, progress));
+                }
+            }
+            if (!ENDPOINT.matcher(source.strip()).matches()) {
+                throw new IllegalArgumentException(source + " is neither a file nor an endpoint; give a file of"
+                        + " 'etcdctl snapshot save', or a URL such as http://10.0.0.9:2379");
+            }
             SourceEtcd.Options options = new SourceEtcd.Options(
-                    endpoint,
+                    source,
                     Optional.ofNullable(caCertificate),
                     Optional.ofNullable(certificate),
                     Optional.ofNullable(key),
                     Optional.ofNullable(context.environment().variable("ETCDCTL_USER")));
+            try (SourceEtcd etcd = SourceEtcd.connect(options, RealDisk.instance())) {
+                return createNode((cluster, progress) -> EtcdImport.run(etcd, cluster, progress));
+            }
+        }
+
+        @FunctionalInterface
+        private interface Copy {
+            EtcdImport.Result into(ContinuedCluster cluster, EtcdImport.Progress progress) throws IOException;
+        }
+
+        private int createNode(Copy copy) throws IOException {
             Path data = context.flags().directoryPath();
-            try (SourceEtcd source = SourceEtcd.connect(options, RealDisk.instance());
-                    ContinuedCluster cluster = ContinuedCluster.begin(
-                            data, node.member(), context.flags().storeOptions())) {
+            try (ContinuedCluster cluster =
+                    ContinuedCluster.begin(data, node.member(), context.flags().storeOptions())) {
                 EtcdImport.Result result;
                 try (ProgressDisplay bar = new ProgressDisplay(context, "import", "reads")) {
-                    result = EtcdImport.run(source, cluster, bar::of);
+                    result = copy.into(cluster, bar::of);
                 }
                 var unused = cluster.finish();
                 context.printDone(String.format(

@@ -1,5 +1,5 @@
 /**
- * {@code kv etcd}: enables the etcd API, and imports a running etcd.
+ * {@code kv etcd}: enables the etcd API, and imports a running etcd or its snapshot.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */

@@ -1,7 +1,6 @@
 package kvstore.etcd.migration;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import kvstore.KeyValueStore;
 import kvstore.cluster.node.ContinuedCluster;
@@ -10,22 +9,22 @@ import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.BulkLoader;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.MvccKeys;
+import kvstore.etcd.snapshot.SnapshotReader;
 import kvstore.etcd.v3.Event;
 import kvstore.etcd.v3.KeyValue;
 import kvstore.etcd.v3.LeaseStatus;
 import kvstore.etcd.v3.RangeResponse;
 
 /**
- * Copies a running etcd at one revision, and verifies the copy with a second read. Keys keep their revisions, versions
- * and leases, so clients such as Kubernetes can continue with the resource versions that they know.
+ * Copies a running etcd or a snapshot file at one revision, and verifies the copy with a second read. Keys keep their
+ * revisions, versions and leases, so clients such as Kubernetes can continue with the resource versions that they know.
  *
- * <p>The import fails if a client writes to etcd meanwhile. Leases keep expiring although the clients are stopped; the
- * keys of those leases are imported, and expire when the new cluster starts.
+ * <p>The import of a running etcd fails if a client writes meanwhile. Leases keep expiring although the clients are
+ * stopped; the keys of those leases are imported, and expire when the new cluster starts.
  */
 public final class EtcdImport {
     private static final int SHOWN_KEY_BYTES = 100;
 
-    private final SourceEtcd source;
     private final KeyValueStore target;
     private final Progress progress;
     private long done;
@@ -43,18 +42,38 @@ public final class EtcdImport {
      */
     public record Result(long keys, long leases, long revision) {}
 
-    private EtcdImport(SourceEtcd source, KeyValueStore target, Progress progress) {
-        this.source = source;
+    private EtcdImport(KeyValueStore target, Progress progress) {
         this.target = target;
         this.progress = progress;
     }
 
     /** Imports into a new cluster, which the caller finishes afterwards. */
     public static Result run(SourceEtcd source, ContinuedCluster cluster, Progress progress) throws IOException {
-        return new EtcdImport(source, cluster.enableExtension(), progress).run();
+        return new EtcdImport(cluster.enableExtension(), progress).copy(source);
     }
 
-    private Result run() throws IOException {
+    /** Imports a snapshot file into a new cluster, which the caller finishes afterwards. */
+    public static Result run(SnapshotReader source, ContinuedCluster cluster, Progress progress) throws IOException {
+        return new EtcdImport(cluster.enableExtension(), progress).copy(source);
+    }
+
+    private Result copy(SnapshotReader source) throws IOException {
+        BulkLoader loader = new BulkLoader(target);
+        source.readLeases(loader::addLease);
+        source.readKeys(pair -> {
+            add(pair, loader);
+            advance(1, source.keyCount());
+        });
+        long keys = loader.finish(source.revision() + 1);
+        MvccKeys copy = new MvccKeys(target, Budget.UNLIMITED);
+        source.readKeys(pair -> {
+            verify(pair, copy);
+            advance(1, source.keyCount());
+        });
+        return new Result(keys, source.leaseCount(), source.revision());
+    }
+
+    private Result copy(SourceEtcd source) throws IOException {
         RangeResponse start = source.count();
         long revision = start.getHeader().getRevision();
         BulkLoader loader = new BulkLoader(target);
@@ -62,12 +81,15 @@ public final class EtcdImport {
             for (KeyValue pair : page) {
                 add(pair, loader);
             }
-            advance(page, start);
+            advance(page.size(), start.getCount());
         });
         loader.flush();
+        MvccKeys copy = new MvccKeys(target, Budget.UNLIMITED);
         source.readAll(revision, page -> {
-            verify(page);
-            advance(page, start);
+            for (KeyValue pair : page) {
+                verify(pair, copy);
+            }
+            advance(page.size(), start.getCount());
         });
         long leases = 0;
         for (LeaseStatus lease : source.leases()) {
@@ -77,7 +99,7 @@ public final class EtcdImport {
         long last = source.count().getHeader().getRevision(); // after everything that is copied has been read
         if (last > revision) {
             source.readEvents(revision, last, event -> {
-                requireExpiry(event);
+                requireExpiry(event, source);
                 loader.addLease(event.getPrevKv().getLease(), 0); // it may have ended after its TTL was read
             });
         }
@@ -89,9 +111,9 @@ public final class EtcdImport {
         return new Result(keys, leases, last);
     }
 
-    private void advance(List<KeyValue> page, RangeResponse start) {
-        done += page.size();
-        progress.at(done, 2 * start.getCount());
+    private void advance(int keys, long totalKeys) {
+        done += keys;
+        progress.at(done, 2 * totalKeys);
     }
 
     private static void add(KeyValue pair, BulkLoader loader) throws IOException {
@@ -105,17 +127,14 @@ public final class EtcdImport {
         }
     }
 
-    private void verify(List<KeyValue> page) throws IOException {
-        MvccKeys copy = new MvccKeys(target, Budget.UNLIMITED);
-        for (KeyValue expected : page) {
-            if (!copy.latest(expected.getKey()).equals(Optional.of(expected))) {
-                throw new IOException("the copy of the key " + describe(expected)
-                        + " differs from etcd's; nothing was imported, so check the disk and try again");
-            }
+    private static void verify(KeyValue expected, MvccKeys copy) throws IOException {
+        if (!copy.latest(expected.getKey()).equals(Optional.of(expected))) {
+            throw new IOException("the copy of the key " + describe(expected)
+                    + " differs from etcd's; nothing was imported, so check the disk and try again");
         }
     }
 
-    private void requireExpiry(Event event) throws IOException {
+    private static void requireExpiry(Event event, SourceEtcd source) throws IOException {
         long lease = event.getPrevKv().getLease();
         if (event.getType() != Event.EventType.DELETE || lease == 0 || source.grantedTtl(lease) > 0) {
             throw new IOException(

@@ -1,5 +1,5 @@
 /**
- * Imports the keys and leases of a running etcd into the first node of a new cluster.
+ * Imports the keys and leases of a running etcd, or of a snapshot file, into the first node of a new cluster.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */

@@ -45,6 +45,7 @@ public final class EtcdServer implements Closeable {
     private final NodeControl node;
     private final Backend backend;
     private final Dispatcher dispatcher;
+    private final SnapshotService snapshots;
     private final GrpcHttpPort port;
     private final String url;
     private final ExecutorService watching = Executors.newSingleThreadExecutor(Workers.named("kv-etcd-watch"));
@@ -70,6 +71,8 @@ public final class EtcdServer implements Closeable {
         EtcdMetrics metrics = new EtcdMetrics(clusterNode, dispatcher, backend.scans());
         ClientUrls urls = new ClientUrls(host, backend.scans());
         new AdminService(clusterNode, backend, identity, health, urls).addTo(dispatcher);
+        this.snapshots = new SnapshotService(backend);
+        snapshots.addTo(dispatcher);
         host.whenAdvanced(hub::advanced);
 
         this.port = new GrpcHttpPort(
@@ -147,6 +150,7 @@ public final class EtcdServer implements Closeable {
         housekeeping.close();
         dispatcher.endStreams();
         port.close();
+        snapshots.close();
         Workers.close(watching);
         backend.close();
     }

@@ -79,6 +79,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
             Map.entry("maintenance/alarm", MaintenanceGrpc.getAlarmMethod()),
             Map.entry("maintenance/status", MaintenanceGrpc.getStatusMethod()),
             Map.entry("maintenance/defragment", MaintenanceGrpc.getDefragmentMethod()),
+            Map.entry("maintenance/snapshot", MaintenanceGrpc.getSnapshotMethod()),
             Map.entry("maintenance/transfer-leadership", MaintenanceGrpc.getMoveLeaderMethod()),
             Map.entry("auth/status", AuthGrpc.getAuthStatusMethod()),
             Map.entry("auth/authenticate", AuthGrpc.getAuthenticateMethod()));

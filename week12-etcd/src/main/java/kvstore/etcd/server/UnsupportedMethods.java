@@ -21,7 +21,6 @@ final class UnsupportedMethods {
             Map.entry("memberremove", "remove a node with 'kv cluster remove'"),
             Map.entry("memberupdate", "change a node's address with 'kv node --address'"),
             Map.entry("memberpromote", "learners are promoted automatically; see 'kv cluster status'"),
-            Map.entry("snapshot", "take a backup with 'kv backup'"),
             Map.entry("hash", "compare the replicas with 'kv cluster check'"),
             Map.entry("downgrade", "check whether a release can read a node's data with 'kv node --check'"),
             Map.entry("rangestream", "use Range with a limit"));

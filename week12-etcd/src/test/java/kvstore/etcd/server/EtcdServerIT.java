@@ -11,6 +11,8 @@ import static kvstore.etcd.testing.Requests.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import com.google.protobuf.Message;
 import io.grpc.health.v1.HealthCheckRequest;
 import io.grpc.health.v1.HealthCheckResponse.ServingStatus;
@@ -18,6 +20,7 @@ import io.grpc.health.v1.HealthGrpc;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -25,8 +28,10 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.Iterator;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
@@ -34,11 +39,13 @@ import kvstore.cluster.node.TestCluster;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
 import kvstore.etcd.testing.LocalReplica;
+import kvstore.etcd.testing.SnapshotFiles;
 import kvstore.etcd.testing.WatchClient;
 import kvstore.etcd.v3.CampaignRequest;
 import kvstore.etcd.v3.CampaignResponse;
 import kvstore.etcd.v3.ElectionGrpc;
 import kvstore.etcd.v3.Event;
+import kvstore.etcd.v3.KeyValue;
 import kvstore.etcd.v3.LeaderKey;
 import kvstore.etcd.v3.LeaderRequest;
 import kvstore.etcd.v3.LeaderResponse;
@@ -329,6 +336,23 @@ class EtcdServerIT {
     }
 
     @Test
+    void gatewayStreamsASnapshot(@TempDir Path files) throws Exception {
+        post("/v3/kv/put", "{\"key\": \"c2F2ZWQ=\"}");
+        Path file = files.resolve("saved.db");
+
+        try (OutputStream out = Files.newOutputStream(file)) {
+            for (String line :
+                    post("/v3/maintenance/snapshot", "{}").body().lines().toList()) {
+                JsonObject chunk =
+                        JsonParser.parseString(line).getAsJsonObject().getAsJsonObject("result");
+                out.write(Base64.getDecoder().decode(chunk.get("blob").getAsString()));
+            }
+        }
+
+        assertThat(SnapshotFiles.keys(file)).extracting(KeyValue::getKey).contains(bytes("saved"));
+    }
+
+    @Test
     void gatewayRejectsAnOversizedBody() throws Exception {
         assertThat(post("/v3/kv/put", " ".repeat(7 << 20)).body()).contains("request is too large");
     }
@@ -345,7 +369,7 @@ class EtcdServerIT {
             /v3/lease/revoke           | {"ID": 404}                 | 404 | requested lease not found
             /v3/auth/authenticate      | {"name": "a"}               | 400 | authentication is not enabled
             /v3/auth/user/add          | {}                          | 501 | kv users
-            /v3/maintenance/snapshot   | {}                          | 501 | kv backup
+            /v3/maintenance/hash       | {}                          | 501 | kv cluster check
             /v3/maintenance/alarm      | {"action": "ACTIVATE"}      | 400 | cleared automatically
             /v2/keys                   | {}                          | 404 | /v3/
             """)

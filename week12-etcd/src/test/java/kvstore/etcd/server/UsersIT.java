@@ -28,6 +28,7 @@ import kvstore.cluster.node.TestCluster;
 import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
+import kvstore.etcd.testing.SnapshotFiles;
 import kvstore.etcd.testing.WatchClient;
 import kvstore.etcd.v3.AuthenticateRequest;
 import kvstore.etcd.v3.AuthenticateResponse;
@@ -111,6 +112,20 @@ class UsersIT {
             assertDenied(ann, LockRequest.newBuilder().setName(bytes("shared")));
             assertDenied(ann, txn(put("ann/1", "x")).addFailure(op(txn(put("other", "x")))));
             assertDenied(ann, txn().addCompare(compare("other", Compare.CompareTarget.VALUE)));
+        }
+    }
+
+    @Test
+    void snapshotNeedsReadAccessToAllEtcdKeys() throws Exception {
+        List<ByteString> all = List.of(ByteString.EMPTY);
+        Path file = directory.resolve("saved.db");
+        try (EtcdClient backup = withCertificate(new Rights("backup", List.of(), List.of(), false, all, List.of()));
+                EtcdClient partial =
+                        withCertificate(new Rights("partial", all, all, false, List.of(bytes("\0")), List.of()));
+                EtcdClient stranger = anonymous(url)) {
+            assertThat(SnapshotFiles.save(backup, file)).isNotEmptyFile();
+            assertThatThrownBy(() -> SnapshotFiles.start(partial).next()).hasMessageContaining("permission denied");
+            assertThatThrownBy(() -> SnapshotFiles.start(stranger).next()).hasMessageContaining("user name is empty");
         }
     }
 
