@@ -67,6 +67,13 @@ class EtcdImportTest {
     }
 
     @Test
+    void keyBeyondTheDefaultRequestSizeIsImportedWithAWarning() throws IOException {
+        assertThat(importFrom(snapshot(1_800_000))).isZero();
+
+        assertThat(run.errors()).contains("warning", "'city'", "kv cluster set etcd-request-size");
+    }
+
+    @Test
     void truncatedSnapshotLeavesNoDirectory() throws IOException {
         Path file = snapshot(1);
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 20_000));

@@ -171,6 +171,7 @@ public final class EtcdCommand extends CommandGroup {
                     result = copy.into(cluster, bar::of);
                 }
                 var unused = cluster.finish();
+                result.warning().ifPresent(warning -> context.note("kv: warning: " + warning));
                 context.printDone(String.format(
                         Locale.ROOT,
                         "Imported and verified revision %d (keys: %,d, leases: %,d); %s",

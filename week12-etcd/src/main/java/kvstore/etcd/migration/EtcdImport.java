@@ -39,8 +39,9 @@ public final class EtcdImport {
      * What was imported.
      *
      * @param revision etcd's last revision; the new cluster starts at the next one
+     * @param warning advice if a key is too large for the default limits
      */
-    public record Result(long keys, long leases, long revision) {}
+    public record Result(long keys, long leases, long revision, Optional<String> warning) {}
 
     private EtcdImport(KeyValueStore target, Progress progress) {
         this.target = target;
@@ -70,7 +71,7 @@ public final class EtcdImport {
             verify(pair, copy);
             advance(1, source.keyCount());
         });
-        return new Result(keys, source.leaseCount(), source.revision());
+        return new Result(keys, source.leaseCount(), source.revision(), loader.warning());
     }
 
     private Result copy(SourceEtcd source) throws IOException {
@@ -108,7 +109,7 @@ public final class EtcdImport {
             throw new IOException(
                     "etcd counts " + start.getCount() + " keys, but returned " + keys + "; nothing was imported");
         }
-        return new Result(keys, leases, last);
+        return new Result(keys, leases, last, loader.warning());
     }
 
     private void advance(int keys, long totalKeys) {

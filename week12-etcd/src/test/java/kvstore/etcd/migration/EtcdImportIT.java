@@ -77,7 +77,7 @@ class EtcdImportIT {
             EtcdImport.Result result = importFrom(SourceEtcd.Options.of(etcd.url()), (done, total) -> {});
 
             assertThat(result)
-                    .isEqualTo(new EtcdImport.Result(402, 2, before.getHeader().getRevision()));
+                    .isEqualTo(new EtcdImport.Result(402, 2, before.getHeader().getRevision(), Optional.empty()));
             try (EtcdCluster cluster = EtcdCluster.continued(directory);
                     WatchClient watches = cluster.leader().client().watches()) {
                 EtcdClient target = cluster.leader().client();

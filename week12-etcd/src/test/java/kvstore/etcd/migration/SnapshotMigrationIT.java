@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.TestCluster;
@@ -117,7 +118,7 @@ class SnapshotMigrationIT {
         long revision = original.getHeader().getRevision();
         long continued;
 
-        assertThat(importSaved()).isEqualTo(new EtcdImport.Result(original.getCount(), 2, revision));
+        assertThat(importSaved()).isEqualTo(new EtcdImport.Result(original.getCount(), 2, revision, Optional.empty()));
         try (EtcdCluster cluster = EtcdCluster.continued(directory)) {
             assertSameKeysAndLeases(cluster.leader().client(), original);
             continued = revision(cluster.leader().client());
@@ -171,7 +172,7 @@ class SnapshotMigrationIT {
             client.call(put("a", "1"), delete("a"), compact(3).setPhysical(true));
             save(etcd.url());
         }
-        assertThat(importSaved()).isEqualTo(new EtcdImport.Result(0, 0, 3));
+        assertThat(importSaved()).isEqualTo(new EtcdImport.Result(0, 0, 3, Optional.empty()));
         long continued;
         try (EtcdCluster cluster = EtcdCluster.continued(directory)) {
             continued = revision(cluster.leader().client());
