@@ -53,6 +53,7 @@ final class HttpDetector extends ChannelDuplexHandler {
         ByteBuf first = received;
         received = Unpooled.EMPTY_BUFFER;
         if (first.getByte(first.readerIndex()) == 'P' && first.getByte(first.readerIndex() + 1) == 'R') {
+            context.pipeline().addBefore(context.name(), null, new StreamMonitor());
             Objects.requireNonNull(held).removeAndWriteAll();
             context.flush();
         } else {

@@ -6,6 +6,7 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.bootstrap.ServerBootstrap;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelFuture;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInitializer;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
@@ -41,7 +42,10 @@ public final class Listeners {
         ServerBuilder<?> server = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
-                .channelFactory(() -> new ListeningChannel(limit, authentication::accepted))
+                .channelFactory(() -> new ListeningChannel(limit, connection -> {
+                    authentication.accepted(connection);
+                    connection.pipeline().addLast(new StreamMonitor());
+                }))
                 .maxInboundMessageSize(MessageSizes.MAX_MESSAGE_BYTES)
                 .keepAliveTime(Timeouts.PING_CLIENT.toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(Timeouts.PING_CLIENT.toMillis() / 2, TimeUnit.MILLISECONDS)
@@ -83,6 +87,15 @@ public final class Listeners {
             throw new Address(address.getHostString(), address.getPort()).cannotListen(bound.cause());
         }
         return bound.channel();
+    }
+
+    /**
+     * Closes a connection at once, and frees its unsent data. {@link Channel#close} is graceful instead: gRPC waits for
+     * all open calls, and TLS waits several seconds for the client to read.
+     */
+    public static void abort(Channel connection) {
+        ChannelHandlerContext nextToSocket = connection.pipeline().firstContext();
+        var unused = nextToSocket == null ? connection.close() : nextToSocket.close();
     }
 
     /** Returns an HTTP server that has not been started. */

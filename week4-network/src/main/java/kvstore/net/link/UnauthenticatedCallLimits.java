@@ -86,7 +86,7 @@ final class UnauthenticatedCallLimits extends ServerStreamTracer.Factory {
 
         private void closeConnection() {
             if (connection != null) {
-                var unused = connection.close();
+                Listeners.abort(connection);
             }
         }
     }

@@ -18,6 +18,7 @@ import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.Listeners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -284,7 +285,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
      */
     @Override
     public void disconnect() {
-        channel.close();
+        Listeners.abort(channel);
         memory.changed(this, heldBytes.getAndSet(0), 0);
     }
 
