@@ -11,6 +11,14 @@ public interface Budget {
     /** Accounts for memory that the response needs; a negative number returns some. */
     void hold(long bytes);
 
+    /** Announces memory that later calls of {@link #hold} will need, so that a shortage is found before the work. */
+    default void expect(long bytes) {}
+
+    /** Returns how much more memory this request could hold if it were the only one. */
+    default long capacity() {
+        return Long.MAX_VALUE;
+    }
+
     /** Accounts for reading one record. */
     default void read(int bytes) {}
 }

@@ -1,5 +1,7 @@
 package kvstore.etcd.mvcc;
 
+import com.google.protobuf.ByteString;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -16,10 +18,22 @@ public final class CountCache {
 
     private final Map<Query, Long> counts = new LinkedHashMap<>();
 
-    private record Query(KeySpan span, long revision) {}
+    private record Query(KeySpan span, long revision) {
+        boolean encloses(KeySpan other, long otherRevision) {
+            return revision == otherRevision && span.end().equals(other.end()) && span.contains(other.key());
+        }
+    }
 
-    synchronized @Nullable Long get(KeySpan span, long revision) {
-        return counts.get(new Query(span, revision));
+    /** The number of keys from {@code start} to the end of a span. */
+    record Count(ByteString start, long keys) {}
+
+    /** Returns the count of the smallest cached span that includes a span and has the same end. */
+    synchronized @Nullable Count enclosing(KeySpan span, long revision) {
+        return counts.entrySet().stream()
+                .filter(entry -> entry.getKey().encloses(span, revision))
+                .map(entry -> new Count(entry.getKey().span.key(), entry.getValue()))
+                .max(Comparator.comparing(Count::start, KeySpan.KEY_ORDER))
+                .orElse(null);
     }
 
     synchronized void put(KeySpan span, long revision, long count) {

@@ -18,10 +18,12 @@ import org.jspecify.annotations.Nullable;
  * of only those.
  */
 public final class RangeQuery {
+    /** A cached count that is more pages away than this probably belongs to another list. */
+    private static final int MAX_SKIPPED_PAGES = 32;
+
     private final MvccKeys keys;
     private final RangeRequest request;
     private final KeySpan span;
-    private final long limit;
     private final boolean isInKeyOrder;
 
     /** The candidates if they arrive in the requested order. */
@@ -30,6 +32,9 @@ public final class RangeQuery {
     /** The candidates otherwise, with the last in the requested order on top. */
     private final PriorityQueue<Candidate> best;
 
+    private long limit;
+    private long maxPageBytes = Long.MAX_VALUE;
+    private long pageBytes;
     private long count;
     private boolean more;
 
@@ -49,15 +54,22 @@ public final class RangeQuery {
         this.best = new PriorityQueue<>(1, isInKeyOrder ? null : order(request).reversed());
     }
 
-    /** Evaluates a request outside a transaction. */
+    /**
+     * Evaluates a request outside a transaction. If a page in key order could never fit into the budget, it is shortened,
+     * because its client can continue after the last key.
+     */
     public static RangeResponse run(MvccKeys keys, RangeRequest request, CountCache counts) throws IOException {
         keys.checkReadable(request.getRevision());
         long revision = request.getRevision() > 0 ? request.getRevision() : keys.revision();
         RangeQuery query = new RangeQuery(keys, request);
-        boolean isPage = query.isInKeyOrder && request.getLimit() > 0 && !query.hasFilter();
-        Long known = isPage ? counts.get(query.span, revision) : null;
+        boolean isPage = query.isInKeyOrder && request.getLimit() > 0;
+        if (isPage) {
+            query.maxPageBytes = keys.records().budget().capacity();
+        }
+        boolean isCacheable = isPage && !query.hasFilter();
+        Long known = isCacheable ? query.countFrom(counts, revision) : null;
         RangeResponse response = query.run(revision, known, keys.revision());
-        if (isPage && response.getMore()) {
+        if (isCacheable && response.getMore()) {
             ByteString last = response.getKvs(response.getKvsCount() - 1).getKey();
             counts.put(query.span.after(last), revision, response.getCount() - response.getKvsCount());
         }
@@ -68,6 +80,18 @@ public final class RangeQuery {
     static RangeResponse run(MvccKeys keys, RangeRequest request, long currentRevision) throws IOException {
         long revision = request.getRevision() > 0 ? request.getRevision() : MvccKeys.LATEST;
         return new RangeQuery(keys, request).run(revision, null, currentRevision);
+    }
+
+    /** Derives the count from an earlier page. Other nodes may have served the pages since, so their keys are counted. */
+    private @Nullable Long countFrom(CountCache counts, long revision) throws IOException {
+        CountCache.Count earlier = counts.enclosing(span, revision);
+        if (earlier == null) {
+            return null;
+        }
+        long maxSkipped = MAX_SKIPPED_PAGES * Math.min(limit, Integer.MAX_VALUE);
+        long[] skipped = {0};
+        keys.forEach(new KeySpan(earlier.start(), span.key()), revision, (key, version) -> ++skipped[0] <= maxSkipped);
+        return skipped[0] <= maxSkipped ? earlier.keys() - skipped[0] : null;
     }
 
     private RangeResponse run(long revision, @Nullable Long knownCount, long currentRevision) throws IOException {
@@ -86,11 +110,18 @@ public final class RangeQuery {
                 .setHeader(MvccKeys.header(currentRevision))
                 .setCount(knownCount == null ? count : knownCount)
                 .setMore(more);
+        keys.records()
+                .budget()
+                .expect(page.stream().mapToLong(this::unreadBytes).sum());
         for (Candidate candidate : page) {
             keys.records().budget().hold(-candidate.bytes());
             response.addKvs(keys.keyValue(candidate.key, candidate.version, valueOf(candidate)));
         }
         return response.build();
+    }
+
+    private long unreadBytes(Candidate candidate) {
+        return request.getKeysOnly() ? 0 : candidate.version.getValueBytes() - candidate.value.size();
     }
 
     private ByteString valueOf(Candidate candidate) throws IOException {
@@ -107,12 +138,29 @@ public final class RangeQuery {
         }
         boolean needsValue = request.getSortTarget() == SortTarget.VALUE;
         Candidate candidate = new Candidate(key, version, needsValue ? keys.value(version) : ByteString.EMPTY);
+        long bytes = candidate.bytes() + unreadBytes(candidate);
+        if (pageBytes + bytes > maxPageBytes && !page.isEmpty()) {
+            shortenPage();
+            return;
+        }
+        pageBytes += bytes;
         keys.records().budget().hold(candidate.bytes());
         (isInKeyOrder ? page : best).add(candidate);
         if (best.size() > limit) {
             more = true;
             keys.records().budget().hold(-best.remove().bytes());
         }
+    }
+
+    /** Keeps a quarter of the maximum size, so that several such lists can proceed at once. */
+    private void shortenPage() {
+        while (page.size() > 1 && pageBytes > maxPageBytes / 4) {
+            Candidate last = page.remove(page.size() - 1);
+            pageBytes -= last.bytes() + unreadBytes(last);
+            keys.records().budget().hold(-last.bytes());
+        }
+        limit = page.size();
+        more = true;
     }
 
     private boolean hasFilter() {
