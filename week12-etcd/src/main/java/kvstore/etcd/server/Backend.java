@@ -16,6 +16,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.state.Settings;
 import kvstore.etcd.mvcc.Budget;
@@ -66,6 +67,7 @@ final class Backend implements Replica, Closeable {
     private final ExecutorService gets = Workers.few("kv-etcd-get");
 
     private final ExecutorService scans = Workers.few("kv-etcd-scan");
+    private final ExecutorService bulk = Workers.few("kv-etcd-bulk");
 
     /** @param hasCaughtUp whether this replica has every write that was committed before the node started */
     Backend(ExtensionHost host, BooleanSupplier hasCaughtUp) {
@@ -95,6 +97,11 @@ final class Backend implements Replica, Closeable {
     /** Returns the threads for work that may block. */
     Executor scans() {
         return scans;
+    }
+
+    /** Returns the threads for work on responses that are known to be large. */
+    Executor bulk() {
+        return bulk;
     }
 
     /**
@@ -144,16 +151,17 @@ final class Backend implements Replica, Closeable {
     }
 
     private <T> CompletableFuture<T> read(boolean linearizable, Executor threads, Budget budget, Read<T> read) {
-        return awaitReadable(linearizable)
-                .thenApplyAsync(
-                        ready -> {
-                            try {
-                                return read(budget, read);
-                            } catch (IOException e) {
-                                throw new CompletionException(e);
-                            }
-                        },
-                        threads);
+        Supplier<T> task = () -> {
+            try {
+                return read(budget, read);
+            } catch (IOException e) {
+                throw new CompletionException(e);
+            }
+        };
+        CompletableFuture<Void> readable = awaitReadable(linearizable);
+        return budget instanceof CallMemory.Reservation memory
+                ? readable.thenComposeAsync(ready -> memory.runOrQueue(task, bulk), threads)
+                : readable.thenApplyAsync(ready -> task.get(), threads);
     }
 
     /** Runs a transaction. One without puts and deletions stays out of the log. */
@@ -257,5 +265,6 @@ final class Backend implements Replica, Closeable {
         retries.close();
         Workers.close(gets);
         Workers.close(scans);
+        Workers.close(bulk);
     }
 }

@@ -18,6 +18,8 @@ import kvstore.etcd.watch.Responder;
 import kvstore.net.Caller;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.link.Listeners;
+import kvstore.net.link.StreamMonitor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> As for {@link Responder}; {@link #permissions} and {@link #ended} are thread-safe too.
  */
 final class Call<R extends Message> implements Responder<R> {
+    /** Lets the network thread poll its sockets first, so that a pause of this node is not taken for a stalled client. */
+    private static final int RECHECK_STALL_MILLIS = 100;
+
     private final ServerCall<?, R> transport;
     private final Dispatcher dispatcher;
     private final Channel connection;
@@ -55,9 +60,26 @@ final class Call<R extends Message> implements Responder<R> {
         this.dispatcher = dispatcher;
         this.connection = connectionOf(transport);
         this.caller = caller;
-        this.memory = memory.open(() -> {
-            var unused = connection.close();
-        });
+        this.memory = memory.open(this::onStalled);
+        if (transport instanceof HttpCall<?, ?> http) {
+            http.track(this.memory::recordProgress);
+        } else {
+            StreamMonitor.track(connection, this.memory::recordProgress);
+        }
+    }
+
+    private void onStalled() {
+        var unused =
+                connection.eventLoop().schedule(this::disconnectIfStalled, RECHECK_STALL_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    private void disconnectIfStalled() {
+        boolean awaitsServer = transport.isReady() || (transport instanceof HttpCall<?, ?> http && http.isPrinting());
+        if (awaitsServer) {
+            memory.recordProgress();
+        } else if (memory.isStalled()) {
+            Listeners.abort(connection);
+        }
     }
 
     static Channel connectionOf(ServerCall<?, ?> transport) {
@@ -184,6 +206,9 @@ final class Call<R extends Message> implements Responder<R> {
         this.status = status;
         transport.close(status, new Metadata());
         ended.complete(null);
+        if (!memory.awaitsClient()) {
+            memory.close(); // a failed read must not keep its memory until the client reads the error
+        }
     }
 
     /** Call when the transport has written the last response, or has dropped the call. */
@@ -197,9 +222,9 @@ final class Call<R extends Message> implements Responder<R> {
         return memory;
     }
 
-    /** Replaces the call's memory by that of its response. Never fails, because a write has been applied by then. */
-    void holdOnly(long responseBytes) {
-        memory.resize(responseBytes);
+    /** Accounts for the call's response. Never fails, because a write has been applied by then. */
+    void holdAtLeast(long responseBytes) {
+        memory.holdAtLeast(responseBytes);
     }
 
     @Override

@@ -1,71 +1,260 @@
 package kvstore.etcd.server;
 
 import io.grpc.Status;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Bounds the memory of all requests in flight and of the responses that clients have not read yet. A call that would
- * exceed the limit is rejected, after clients that have stopped reading were disconnected.
+ * Admission control for the memory of all requests in flight and of the responses that clients have not read yet.
+ *
+ * <p>Large reads may use the whole limit, and so may all other calls, but together only a quarter more. Neither kind can
+ * therefore starve the other. Small calls have a further reserve.
+ *
+ * <p>A read that does not fit drops its partial result, waits in a FIFO queue, and runs again. It holds no thread and
+ * only its request meanwhile, so reads cannot deadlock. Other calls that do not fit are rejected.
  *
  * <p>Thread-safe.
  */
 final class CallMemory {
-    /** Calls up to this size may use a reserve, so that large responses cannot delay them. */
+    static final Duration STALL_TIMEOUT = Duration.ofSeconds(2);
+
+    /** Bounds the wait of a read without a deadline for clients that read very slowly. */
+    static final Duration QUEUE_TIMEOUT = Duration.ofMinutes(1);
+
     private static final int SMALL_BYTES = 256 << 10;
 
-    private static final long STALLED_NANOS = TimeUnit.SECONDS.toNanos(2);
-
     private final long limit;
+
+    /** The size of each of three allowances: for small calls, for queued requests, and for reads that skip the queue. */
+    private final long allowance;
+
     private final LongSupplier nanoTime;
 
     // Guarded by this.
     private final Set<Reservation> awaitingClients = new LinkedHashSet<>();
-    private long used;
+    private final NavigableSet<QueuedRead> queue = new TreeSet<>(Comparator.comparingLong(read -> read.ticket.number));
+    private long tickets;
+    private long queuedRequestBytes;
+    private long largeReadBytes;
+    private long otherBytes;
+
+    /** The largest shortfall of a rejected call since the last {@link #reclaim}. */
+    private long rejectedShortfall;
+
+    /** A read's position in the queue, which it keeps if it must wait again. */
+    private record Ticket(long number, long issuedNanos) {}
+
+    private record QueuedRead(
+            Reservation call, Ticket ticket, long requestBytes, long bytes, CompletableFuture<Boolean> isAdmitted) {}
 
     CallMemory(long limit, LongSupplier nanoTime) {
         this.limit = limit;
+        this.allowance = limit / 8;
         this.nanoTime = nanoTime;
     }
 
-    /** @param disconnect closes the call's connection, which is the only way to free a response that gRPC has queued */
+    /**
+     * Returns an empty reservation.
+     *
+     * @param disconnect starts to close the connection of a stalled client, and may run repeatedly. The memory stays
+     *     reserved until the transport has freed it and closes the reservation.
+     */
     Reservation open(Runnable disconnect) {
         return new Reservation(disconnect);
+    }
+
+    /** Disconnects as many stalled clients as other calls need, and times out queued reads. Call periodically. */
+    void reclaim() {
+        List<Reservation> stalled = new ArrayList<>();
+        synchronized (this) {
+            long now = nanoTime.getAsLong();
+            while (!queue.isEmpty() && now - queue.first().ticket.issuedNanos >= QUEUE_TIMEOUT.toNanos()) {
+                dequeue(queue.first(), false);
+            }
+            admitQueuedReads();
+            long shortfall = Math.max(rejectedShortfall, queue.isEmpty() ? 0 : shortfallOf(queue.first()));
+            rejectedShortfall = 0;
+            for (Reservation call : awaitingClients) {
+                if (shortfall > 0 && call.isStalled()) {
+                    shortfall -= call.reserved;
+                    stalled.add(call);
+                }
+            }
+        }
+        stalled.forEach(call -> call.disconnect.run());
+    }
+
+    private static long shortfallOf(QueuedRead read) {
+        return read.call.shortfall(read.bytes, true);
+    }
+
+    private void admitQueuedReads() {
+        while (!queue.isEmpty() && shortfallOf(queue.first()) <= 0) {
+            QueuedRead next = queue.first();
+            next.call.account(next.bytes, true);
+            dequeue(next, true);
+        }
+    }
+
+    private void dequeue(QueuedRead read, boolean isAdmitted) {
+        queue.remove(read);
+        queuedRequestBytes -= read.requestBytes;
+        read.call.queued = null;
+        read.isAdmitted.complete(isAdmitted);
     }
 
     /** The memory of one call. */
     final class Reservation implements Budget {
         private final Runnable disconnect;
-        private long bytes;
-        private long awaitingSince;
+        private volatile long progressNanos;
         private volatile boolean isClosed;
+
+        // Guarded by CallMemory.this.
+        private long held;
+
+        /** Exceeds {@link #held} only while a read has memory in advance. */
+        private long reserved;
+
+        private long refused;
+        private boolean isReading;
+        private boolean isLargeRead;
+        private @Nullable QueuedRead queued;
 
         private Reservation(Runnable disconnect) {
             this.disconnect = disconnect;
         }
 
+        /**
+         * Runs a read that charges this reservation. A call runs one read at a time.
+         *
+         * @param retries runs the read again if it had to wait for memory; the first attempt runs on the calling thread
+         */
+        <T> CompletableFuture<T> runOrQueue(Supplier<T> read, Executor retries) {
+            return attempt(read, retries, null);
+        }
+
+        private <T> CompletableFuture<T> attempt(Supplier<T> read, Executor retries, @Nullable QueuedRead previous) {
+            long requestBytes;
+            synchronized (CallMemory.this) {
+                requestBytes = held;
+                isReading = true;
+            }
+            try {
+                T result = read.get();
+                synchronized (CallMemory.this) {
+                    isReading = false;
+                    resize(held);
+                }
+                return CompletableFuture.completedFuture(result);
+            } catch (EtcdException e) {
+                if (!e.is(EtcdError.TOO_MANY_REQUESTS)) {
+                    throw e; // fails the call, which closes this reservation
+                }
+            }
+            QueuedRead waiting = enqueue(requestBytes, previous);
+            return waiting.isAdmitted.thenComposeAsync(
+                    isAdmitted -> {
+                        checkOpen();
+                        if (!isAdmitted) {
+                            throw EtcdError.TOO_MANY_REQUESTS.exception();
+                        }
+                        return attempt(read, retries, waiting);
+                    },
+                    retries);
+        }
+
+        /** Doubles the size at each further attempt, so that a read of unknown size needs only a few. */
+        private QueuedRead enqueue(long requestBytes, @Nullable QueuedRead previous) {
+            synchronized (CallMemory.this) {
+                checkOpen();
+                if (queuedRequestBytes + requestBytes > allowance) {
+                    throw EtcdError.TOO_MANY_REQUESTS.exception();
+                }
+                Ticket ticket = previous == null ? new Ticket(tickets++, nanoTime.getAsLong()) : previous.ticket;
+                long bytes = previous == null ? refused : Math.max(refused, Math.min(limit, 2 * reserved));
+                QueuedRead read = new QueuedRead(this, ticket, requestBytes, bytes, new CompletableFuture<>());
+                queued = read;
+                queue.add(read);
+                queuedRequestBytes += requestBytes;
+                account(requestBytes, false);
+                resize(requestBytes);
+                return read;
+            }
+        }
+
         @Override
         public void hold(long more) {
             synchronized (CallMemory.this) {
+                expect(more);
+                held += more;
+                if (more < 0 && !isReading) {
+                    resize(held);
+                }
+            }
+        }
+
+        @Override
+        public void expect(long more) {
+            synchronized (CallMemory.this) {
                 checkOpen();
-                if (bytes + more > limit) {
+                long size = held + more;
+                if (size <= reserved) {
+                    return;
+                }
+                if (size > limit) {
                     throw new EtcdException(
                             Status.Code.RESOURCE_EXHAUSTED,
                             "etcdserver: the response needs more than this node's " + (limit >> 20)
                                     + " MB for responses; read it in pages with a limit, or give the node a larger heap");
                 }
-                long allowed = bytes + more <= SMALL_BYTES ? limit + limit / 4 : limit;
-                while (more > 0 && used + more > allowed) {
-                    disconnectStalledClient();
-                    checkOpen();
+                boolean becomesLargeRead = isReading && !isLargeRead && !maySkipQueue(size);
+                long shortfall = shortfall(size, isLargeRead || becomesLargeRead);
+                if (shortfall > 0 || (becomesLargeRead && !queue.isEmpty())) {
+                    refused = size;
+                    rejectedShortfall = Math.max(rejectedShortfall, isReading ? 0 : shortfall);
+                    throw EtcdError.TOO_MANY_REQUESTS.exception();
                 }
-                bytes += more;
-                used += more;
+                account(size, isLargeRead || becomesLargeRead);
+            }
+        }
+
+        /** Keeps a get of one large value from waiting for whole lists. */
+        private boolean maySkipQueue(long size) {
+            return size <= SMALL_BYTES || (size <= allowance / 4 && otherBytes - reserved + size <= allowance);
+        }
+
+        /** Returns how many bytes other calls must release before this one may have a size; not positive if none. */
+        private long shortfall(long size, boolean asLargeRead) {
+            long ofKind = (asLargeRead ? largeReadBytes : otherBytes) - (asLargeRead == isLargeRead ? reserved : 0);
+            long ofAll = largeReadBytes + otherBytes - reserved;
+            return Math.max(ofKind, ofAll - limit / 4) + size - limit - (size <= SMALL_BYTES ? allowance : 0);
+        }
+
+        private void account(long size, boolean asLargeRead) {
+            largeReadBytes += (asLargeRead ? size : 0) - (isLargeRead ? reserved : 0);
+            otherBytes += (asLargeRead ? 0 : size) - (isLargeRead ? 0 : reserved);
+            reserved = size;
+            isLargeRead = asLargeRead && size > 0;
+        }
+
+        @Override
+        public long capacity() {
+            synchronized (CallMemory.this) {
+                return limit - held;
             }
         }
 
@@ -84,39 +273,56 @@ final class CallMemory {
         /** Records that only the client can free this memory now. */
         void awaitClient() {
             synchronized (CallMemory.this) {
-                if (bytes > 0 && awaitingClients.add(this)) {
-                    awaitingSince = nanoTime.getAsLong();
+                if (reserved > 0 && awaitingClients.add(this)) {
+                    recordProgress();
                 }
             }
         }
 
-        void release() {
-            resize(0);
+        /** Records that the client has sent or received some data. */
+        void recordProgress() {
+            progressNanos = nanoTime.getAsLong();
         }
 
-        /** Sets the reservation's size, even beyond the limit. New calls are then rejected until it is released. */
-        void resize(long size) {
+        boolean awaitsClient() {
             synchronized (CallMemory.this) {
-                used -= bytes;
-                bytes = isClosed ? 0 : size;
-                used += bytes;
-                awaitingClients.remove(this);
+                return awaitingClients.contains(this);
             }
         }
 
-        void close() {
-            isClosed = true;
-            release();
+        boolean isStalled() {
+            return awaitsClient() && nanoTime.getAsLong() - progressNanos >= STALL_TIMEOUT.toNanos();
         }
-    }
 
-    private void disconnectStalledClient() {
-        Reservation oldest =
-                awaitingClients.isEmpty() ? null : awaitingClients.iterator().next();
-        if (oldest == null || nanoTime.getAsLong() - oldest.awaitingSince < STALLED_NANOS) {
-            throw EtcdError.TOO_MANY_REQUESTS.exception();
+        /** Grows the reservation, even beyond the limit. */
+        void holdAtLeast(long size) {
+            synchronized (CallMemory.this) {
+                resize(Math.max(held, size));
+            }
         }
-        oldest.close();
-        oldest.disconnect.run();
+
+        void release() {
+            synchronized (CallMemory.this) {
+                awaitingClients.remove(this);
+                resize(0);
+            }
+        }
+
+        private void resize(long size) {
+            held = isClosed ? 0 : size;
+            account(held, isLargeRead);
+            admitQueuedReads();
+        }
+
+        /** Releases the memory for good, and aborts the call's read. Idempotent. */
+        void close() {
+            synchronized (CallMemory.this) {
+                isClosed = true;
+                if (queued != null) {
+                    dequeue(queued, false);
+                }
+                release();
+            }
+        }
     }
 }

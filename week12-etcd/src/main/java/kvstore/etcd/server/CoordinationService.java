@@ -133,6 +133,7 @@ final class CoordinationService {
         private WatchHub.@Nullable Subscription subscription;
         private KeyValue lastSent = KeyValue.getDefaultInstance();
         private boolean isDue;
+        private boolean isReading;
 
         /** The leader, if there was one, at the revision of the next change in the queue. */
         private record Step(List<KeyValue> leader, long revision) {}
@@ -151,6 +152,7 @@ final class CoordinationService {
                 WatchHub.Subscription started = hub.subscribe(queue, revision + 1, () -> call.execute(this::onEvents));
                 subscription = started;
                 Callbacks.whenDone(call.ended(), (none, failure) -> hub.unsubscribe(started));
+                onReady();
             });
         }
 
@@ -162,17 +164,21 @@ final class CoordinationService {
         @Override
         public void onReady() {
             WatchHub.Subscription current = subscription;
-            if (current == null || !isDue || !call.isReady()) {
+            if (current == null || isReading || !call.isReady()) {
+                return;
+            }
+            call.releaseMemory();
+            if (!isDue) {
                 return;
             }
             isDue = false;
-            call.releaseMemory();
+            isReading = true;
             long from = hub.next(current);
             call.when(backend.read(false, call.budget(), keys -> nextStep(keys, from)), step -> {
+                isReading = false;
                 send(step);
-                if (hub.delivered(current, step.revision)) {
-                    onEvents();
-                }
+                isDue |= hub.delivered(current, step.revision);
+                onReady();
             });
         }
 

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -55,6 +56,7 @@ final class Dispatcher extends HandlerRegistry {
     private final Access access;
     private final Identity identity;
     private final CallMemory memory;
+    private final Executor printers;
     private final RequestMetrics metrics;
     private final RequestMetrics.OfProtocol latencies;
     private final BooleanSupplier knowsLeader;
@@ -71,11 +73,13 @@ final class Dispatcher extends HandlerRegistry {
             Supervision supervision,
             Identity identity,
             CallMemory memory,
+            Executor printers,
             BooleanSupplier knowsLeader,
             BooleanSupplier isInContact) {
         this.access = new Access(supervision);
         this.identity = identity;
         this.memory = memory;
+        this.printers = printers;
         this.metrics = supervision.requests();
         this.latencies = metrics.of("etcd");
         this.knowsLeader = knowsLeader;
@@ -92,6 +96,11 @@ final class Dispatcher extends HandlerRegistry {
 
     Identity identity() {
         return identity;
+    }
+
+    /** Returns the threads that print large JSON responses. */
+    Executor printers() {
+        return printers;
     }
 
     static boolean isOpen(String method) {
@@ -124,7 +133,7 @@ final class Dispatcher extends HandlerRegistry {
             long begun = System.nanoTime();
             call.budget().hold(CALL_BYTES + 2L * request.getSerializedSize()); // a copy is in the log entry
             call.when(service.call(request, call), response -> {
-                call.holdOnly(response.getSerializedSize());
+                call.holdAtLeast(response.getSerializedSize());
                 call.respond(response);
                 call.finish();
                 latencyOf(request).addSince(begun);

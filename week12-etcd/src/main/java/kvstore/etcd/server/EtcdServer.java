@@ -7,6 +7,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeControl;
 import kvstore.cluster.peers.Housekeeping;
@@ -42,6 +44,8 @@ public final class EtcdServer implements Closeable {
     /** As in etcd, a request slightly over the limit is read, so that it gets etcd's error instead of gRPC's. */
     private static final int MAX_MESSAGE_BYTES = RequestLimits.HIGHEST.bytes() + (512 << 10);
 
+    private static final int RECLAIM_MILLIS = 250;
+
     private final NodeControl node;
     private final Backend backend;
     private final Dispatcher dispatcher;
@@ -49,11 +53,12 @@ public final class EtcdServer implements Closeable {
     private final GrpcHttpPort port;
     private final String url;
     private final ExecutorService watching = Executors.newSingleThreadExecutor(Workers.named("kv-etcd-watch"));
+    private final ScheduledExecutorService reclaiming =
+            Executors.newSingleThreadScheduledExecutor(Workers.named("kv-etcd-memory"));
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
     private final HistoryRetention retention = new HistoryRetention();
 
-    private EtcdServer(
-            ClusterNode clusterNode, Supervision supervision, int portNumber, Encryption encryption, long heapBytes)
+    EtcdServer(ClusterNode clusterNode, Supervision supervision, int portNumber, Encryption encryption, long heapBytes)
             throws IOException {
         this.node = clusterNode.control();
         ExtensionHost host = node.extension();
@@ -62,7 +67,12 @@ public final class EtcdServer implements Closeable {
         this.backend = new Backend(host, node::knowsSettings);
         WatchHub hub = new WatchHub(backend, this::dispatchWatches, heapBytes / 8);
         this.dispatcher = new Dispatcher(
-                supervision, identity, memory, () -> host.leader().isPresent(), node::hasRecentSettings);
+                supervision,
+                identity,
+                memory,
+                backend.bulk(),
+                () -> host.leader().isPresent(),
+                node::hasRecentSettings);
         new KvService(backend).addTo(dispatcher);
         new WatchService(backend, hub).addTo(dispatcher);
         new LeaseService(backend).addTo(dispatcher);
@@ -92,6 +102,7 @@ public final class EtcdServer implements Closeable {
         housekeeping.repeat("cannot count leader changes", metrics::countLeaderChanges);
         housekeeping.repeat("cannot query the etcd URLs of the other nodes", urls::discover);
         housekeeping.repeat("cannot compact the history of the etcd API", this::compactOldHistory);
+        var unused = reclaiming.scheduleWithFixedDelay(memory::reclaim, 0, RECLAIM_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -148,6 +159,7 @@ public final class EtcdServer implements Closeable {
     @Override
     public synchronized void close() {
         housekeeping.close();
+        Workers.close(reclaiming);
         dispatcher.endStreams();
         port.close();
         snapshots.close();

@@ -2,7 +2,6 @@ package kvstore.etcd.server;
 
 import com.google.gson.JsonObject;
 import com.google.protobuf.Message;
-import com.google.protobuf.util.JsonFormat;
 import io.grpc.Attributes;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
@@ -10,7 +9,6 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBufOutputStream;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.DefaultFullHttpResponse;
@@ -24,27 +22,24 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpResponseStatus;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpUtil;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.HttpVersion;
 import io.grpc.netty.shaded.io.netty.handler.codec.http.LastHttpContent;
-import java.io.IOException;
-import java.io.OutputStreamWriter;
-import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.link.StreamMonitor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Presents one HTTP request as a gRPC call, so that the JSON gateway shares every service with gRPC. The body is one
  * JSON object per request message. A streaming response has one line {@code {"result":…}} per message.
  *
- * <p><b>Threads.</b> Confined to the connection's network thread.
+ * <p><b>Threads.</b> Confined to the connection's network thread. Only the printing of large messages runs elsewhere.
  */
 @SuppressWarnings("FutureReturnValueIgnored") // a write fails only if the client is gone
 final class HttpCall<Q, R> extends ServerCall<Q, R> {
-    private static final JsonFormat.Printer PRINTER =
-            JsonFormat.printer().preservingProtoFieldNames().omittingInsignificantWhitespace();
-
     private final Channel connection;
     private final MethodDescriptor<Q, R> method;
     private final RequestBody body;
@@ -52,12 +47,19 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
     private final Dispatcher dispatcher;
     private final Runnable onFinished;
     private final Queue<Q> requests = new ArrayDeque<>();
+    private final Queue<Message> unprinted = new ArrayDeque<>();
+    private final Queue<ByteBuf> unwritten = new ArrayDeque<>();
     private Listener<Q> listener = new Listener<>() {};
+    private Runnable onProgress = () -> {};
 
     private int requested;
     private boolean isHalfClosed;
     private boolean hasSentHead;
     private boolean isClosed;
+    private boolean isPrinting;
+
+    /** The status of a closed call, until all its messages have been written. */
+    private @Nullable Status pendingStatus;
 
     /** @param onFinished runs when the response is complete, and the connection is free for the next request */
     HttpCall(
@@ -79,8 +81,20 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
         listener = service.startCall(this, headers);
     }
 
+    /** The counterpart of {@link StreamMonitor#track}. */
+    void track(Runnable onProgress) {
+        this.onProgress = onProgress;
+    }
+
+    boolean isPrinting() {
+        return isPrinting;
+    }
+
     /** Receives a part of the body. Its messages are delivered as the service requests them. */
     void onContent(HttpContent content) {
+        if (isClosed) {
+            return;
+        }
         try {
             body.append(content.content(), content instanceof LastHttpContent);
         } catch (EtcdException e) {
@@ -90,7 +104,7 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
     }
 
     boolean awaitsClient() {
-        return body.awaitsClient();
+        return body.awaitsClient() || (isClosed && !isPrinting);
     }
 
     @Override
@@ -135,59 +149,118 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
         if (isClosed) {
             return; // a malformed request has ended the stream, and the service has not been notified yet
         }
-        boolean isStream = !method.getType().serverSendsOneMessage();
-        ByteBuf json = connection.alloc().buffer();
-        try (Writer text = new OutputStreamWriter(new ByteBufOutputStream(json), StandardCharsets.UTF_8)) {
-            text.write(isStream ? "{\"result\":" : "");
-            PRINTER.appendTo((Message) message, text);
-            text.write(isStream ? "}\n" : "");
-        } catch (IOException e) {
-            json.release();
-            throw new UncheckedIOException(e);
+        unprinted.add((Message) message);
+        if (isStream()) {
+            writeSome(); // a single response waits for close, so that the client's next request cannot precede that
         }
-        if (!isStream) {
-            connection.write(response(HttpResponseStatus.OK, json));
-        } else {
-            if (!hasSentHead) {
-                HttpResponse head = withType(new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK));
-                HttpUtil.setTransferEncodingChunked(head, supportsChunks);
-                connection.write(head);
-            }
-            connection.writeAndFlush(new DefaultHttpContent(json));
-        }
-        hasSentHead = true;
+    }
+
+    private boolean isStream() {
+        return !method.getType().serverSendsOneMessage();
     }
 
     @Override
     public void close(Status status, Metadata trailers) {
-        if (isClosed) {
-            return;
+        if (!isClosed) {
+            isClosed = true;
+            pendingStatus = status;
+            writeSome();
         }
-        isClosed = true;
-        Object last;
+    }
+
+    private boolean hasBacklog() {
+        return isPrinting || !unprinted.isEmpty() || !unwritten.isEmpty();
+    }
+
+    /**
+     * Prints and writes the messages in order, and then ends a closed call. It stops when the connection's small write
+     * buffer is full, so other connections get their turn before {@link #onWritable} resumes it.
+     */
+    private void writeSome() {
+        while (hasBacklog() && !isPrinting && connection.isWritable()) {
+            if (unwritten.isEmpty()) {
+                print(unprinted.remove());
+            } else {
+                connection.write(new DefaultHttpContent(unwritten.remove()));
+            }
+            onProgress.run();
+        }
+        Status status = pendingStatus;
+        if (status != null && !hasBacklog()) {
+            pendingStatus = null;
+            writeEnd(status);
+        }
+        connection.flush();
+    }
+
+    private void print(Message message) {
+        if (message.getSerializedSize() <= JsonOutput.CHUNK_BYTES) {
+            enqueue(JsonOutput.print(message, isStream(), connection));
+        } else {
+            isPrinting = true;
+            CompletableFuture.supplyAsync(
+                            () -> JsonOutput.print(message, isStream(), connection), dispatcher.printers())
+                    .whenCompleteAsync(this::onPrinted, connection.eventLoop());
+        }
+    }
+
+    private void onPrinted(List<ByteBuf> json, @Nullable Throwable failure) {
+        isPrinting = false;
+        if (failure == null && connection.isActive()) {
+            enqueue(json);
+            onWritable();
+        } else if (failure == null) {
+            json.forEach(ByteBuf::release);
+        } else if (connection.isActive()) {
+            unprinted.clear();
+            isClosed = true;
+            pendingStatus = dispatcher.report(failure);
+            writeSome();
+        }
+    }
+
+    private void enqueue(List<ByteBuf> json) {
+        unwritten.addAll(json);
+        if (!hasSentHead) {
+            hasSentHead = true;
+            HttpResponse head = withType(new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.OK));
+            if (isStream()) {
+                HttpUtil.setTransferEncodingChunked(head, supportsChunks);
+            } else {
+                HttpUtil.setContentLength(
+                        head, json.stream().mapToLong(ByteBuf::readableBytes).sum());
+            }
+            connection.write(head);
+        }
+    }
+
+    private void writeEnd(Status status) {
+        Object last = LastHttpContent.EMPTY_LAST_CONTENT;
         if (!hasSentHead) {
             last = status.isOk() ? response(HttpResponseStatus.OK, Unpooled.EMPTY_BUFFER) : error(status);
-        } else if (method.getType().serverSendsOneMessage()) {
-            last = Unpooled.EMPTY_BUFFER;
-        } else {
-            if (!status.isOk()) {
-                connection.write(new DefaultHttpContent(bytes(streamError(status) + "\n")));
-            }
-            last = LastHttpContent.EMPTY_LAST_CONTENT;
+        } else if (isStream() && !status.isOk()) {
+            connection.write(new DefaultHttpContent(bytes(streamError(status) + "\n")));
         }
         onFinished.run();
-        connection.writeAndFlush(last).addListener(written -> listener.onComplete());
+        connection.write(last).addListener(written -> listener.onComplete());
     }
 
     /** Call when the connection has closed. */
     void onDisconnected() {
         isClosed = true;
+        pendingStatus = null;
+        unprinted.clear();
+        unwritten.forEach(ByteBuf::release);
+        unwritten.clear();
         listener.onCancel();
     }
 
     /** Call when the connection accepts data again. */
     void onWritable() {
-        listener.onReady();
+        writeSome();
+        if (isReady()) {
+            listener.onReady();
+        }
     }
 
     static FullHttpResponse error(Status status) {
@@ -241,7 +314,7 @@ final class HttpCall<Q, R> extends ServerCall<Q, R> {
 
     @Override
     public boolean isReady() {
-        return connection.isWritable();
+        return !isClosed && !hasBacklog() && connection.isWritable();
     }
 
     @Override

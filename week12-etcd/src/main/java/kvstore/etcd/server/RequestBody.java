@@ -44,6 +44,7 @@ final class RequestBody {
         }
         bytes.readBytes(buffer, end, length);
         end += length;
+        memory.recordProgress();
         isComplete = isLast;
         skipWhitespace();
     }
