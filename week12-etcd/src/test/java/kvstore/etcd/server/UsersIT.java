@@ -25,6 +25,8 @@ import java.time.Clock;
 import java.util.List;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
+import kvstore.cluster.state.Settings;
+import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
@@ -158,6 +160,30 @@ class UsersIT {
             assertDenied(eve, put("eve/2", "x").setLease(6));
             assertDenied(eve, txn().addFailure(op(txn(put("eve/2", "x").setLease(6)))));
             assertDenied(eve, lock("eve/other", 6));
+        }
+    }
+
+    @Test
+    void leaseOfAnotherUserIsAlsoProtectedBeforeTheFormatUpgrade(@TempDir Path home) throws Exception {
+        Encryption tls = Login.certificates(certificates.of("127.0.0.1")).encryption();
+        certificates.forUser("gus", CertificateAuthority.DEFAULT_VALIDITY);
+        try (EtcdCluster older = new EtcdCluster(home, tls, TestCluster.STABLE).create(1);
+                NodeClient admin = older.admin();
+                EtcdClient gus =
+                        EtcdClient.to(older.leader().server().url(), Login.certificates(certificates.of("gus")))) {
+            var unused = admin.changeSetting(ChangeSettingRequest.newBuilder()
+                    .setName(Settings.FORMAT)
+                    .setValue(Settings.formatValue(Settings.WITH_EXTENSION))
+                    .build());
+            SettingsClient settings = new SettingsClient(admin);
+            settings.enableEtcd();
+            assertThat(settings.hasUpgradedEtcd()).as("enabling again upgrades").isFalse();
+            var unusedPassword = new Users(settings).add(ownKeys("gus"));
+            gus.call(grant(1, 600), put("gus/1", "x").setLease(1));
+            older.leader().client().call(put("shared/lock", "x").setLease(1));
+
+            assertDenied(gus, keepAlive(1));
+            assertDenied(gus, put("gus/2", "x").setLease(1));
         }
     }
 
