@@ -1,9 +1,11 @@
 package kvstore.etcd.migration;
 
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Optional;
 import kvstore.KeyValueStore;
 import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.state.InitialRevision;
 import kvstore.codec.Printable;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.BulkLoader;
@@ -38,7 +40,7 @@ public final class EtcdImport {
     /**
      * What was imported.
      *
-     * @param revision etcd's last revision; the new cluster starts at the next one
+     * @param revision etcd's last revision; the new cluster starts above it
      * @param warning advice if a key is too large for the default limits
      */
     public record Result(long keys, long leases, long revision, Optional<String> warning) {}
@@ -65,7 +67,8 @@ public final class EtcdImport {
             add(pair, loader);
             advance(1, source.keyCount());
         });
-        long keys = loader.finish(source.revision() + 1);
+        // Revisions may have been issued since the snapshot, and must not be issued again.
+        long keys = loader.finish(InitialRevision.shortAbove(source.revision(), Instant.now()));
         MvccKeys copy = new MvccKeys(target, Budget.UNLIMITED);
         source.readKeys(pair -> {
             verify(pair, copy);

@@ -2,11 +2,13 @@ package kvstore.etcd.mvcc;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Map;
 import java.util.ServiceLoader;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
 import kvstore.cluster.state.Extension;
+import kvstore.cluster.state.InitialRevision;
 import kvstore.etcd.v1.KeyVersion;
 import kvstore.etcd.v1.LeaseRecord;
 
@@ -30,7 +32,7 @@ public final class EtcdExtension implements Extension {
      * caches such as Kubernetes' reload instead of keeping writes that the restore has undone.
      */
     @Override
-    public long restore(Reader source, KeyValueStore target, long revision) throws IOException {
+    public long restore(Reader source, KeyValueStore target, long revision, Instant now) throws IOException {
         MvccKeys keys = new MvccKeys(source, Budget.UNLIMITED);
         BulkLoader loader = new BulkLoader(target);
         keys.records().scan(StoredKeys.first(StoredKeys.LEASE), StoredKeys.end(StoredKeys.LEASE), (key, lease) -> {
@@ -42,6 +44,7 @@ public final class EtcdExtension implements Extension {
             loader.add(keys.keyValue(key, version, keys.value(version)));
             return true;
         });
-        return loader.finish(revision, keys.state().getShortRevisions());
+        boolean isShort = keys.state().getShortRevisions();
+        return loader.finish(isShort ? InitialRevision.shortAbove(keys.revision(), now) : revision, isShort);
     }
 }

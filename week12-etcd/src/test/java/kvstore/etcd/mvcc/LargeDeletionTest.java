@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.Message;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import kvstore.KeyValueStore;
@@ -161,7 +162,8 @@ class LargeDeletionTest {
         try (Snapshot backup = replica.store().everything();
                 KeyValueStore target = StorageEngine.named("leveled")
                         .open(Path.of("/target"), StoreOptions.defaults().withDisk(new SimulatedDisk()))) {
-            assertThat(new EtcdExtension().restore(backup, target, 1_000)).isEqualTo(KEYS);
+            assertThat(new EtcdExtension().restore(backup, target, 1_000, Instant.now()))
+                    .isEqualTo(KEYS);
         }
     }
 

@@ -91,7 +91,9 @@ class OperationsIT {
             RangeResponse after = client.range(all());
             assertThat(after.getKvsList()).isEqualTo(before.getKvsList());
             assertThat(after.getHeader().getRevision())
-                    .isGreaterThan(before.getHeader().getRevision() + RestoredData.DISTANCE);
+                    .isGreaterThan(before.getHeader().getRevision() + RestoredData.DISTANCE)
+                    .as("Lua's cjson prints 14 digits")
+                    .isLessThan(100_000_000_000_000L);
 
             long id = watches.create(
                             watch("a").setStartRevision(before.getHeader().getRevision() + 1))

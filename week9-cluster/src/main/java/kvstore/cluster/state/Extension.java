@@ -2,6 +2,7 @@ package kvstore.cluster.state;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.Map;
 import java.util.ServiceLoader;
 import kvstore.KeyValueStore;
@@ -41,9 +42,10 @@ public interface Extension {
      * Copies the live data of an earlier cluster into the store of a new one, whose clock starts at 0.
      *
      * @param revision the new cluster's first revision, above any that the earlier one can have issued
+     * @param now the time of the restore, for {@link InitialRevision#shortAbove}
      * @return the number of keys
      */
-    long restore(Reader source, KeyValueStore target, long revision) throws IOException;
+    long restore(Reader source, KeyValueStore target, long revision, Instant now) throws IOException;
 
     /**
      * Applies the commands of log entries. It must be deterministic: results and records may depend only on the log.

@@ -1,6 +1,7 @@
 package kvstore.cluster.state;
 
 import java.io.IOException;
+import java.time.Instant;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
@@ -114,8 +115,8 @@ public final class ExtensionState {
     }
 
     /** As {@link Extension#restore}. */
-    long restoreInto(KeyValueStore target, long revision) throws IOException {
+    long restoreInto(KeyValueStore target, long revision, Instant now) throws IOException {
         Active current = active;
-        return current == null ? 0 : current.extension.restore(store, target, revision);
+        return current == null ? 0 : current.extension.restore(store, target, revision, now);
     }
 }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>Not thread-safe.
  */
-final class InitialRevision {
+public final class InitialRevision {
     private static final Logger LOG = LoggerFactory.getLogger(InitialRevision.class);
 
     /** Leaves 2^40 revisions below 2^53, the limit of exact integers in JavaScript and many JSON parsers. */
@@ -29,19 +29,43 @@ final class InitialRevision {
     private static final Instant MIN_TIME = Instant.parse("2025-01-01T00:00:00Z");
     private static final Instant MAX_TIME = Instant.parse("2200-01-01T00:00:00Z");
 
+    private static final long SHORT_TICKS_PER_MILLI = 200;
+
     private final Instant now;
-    private final long nowMicros;
+    private final long ticks;
     private long revision;
 
     /** @throws IOException if the time is implausible, as on a machine whose clock was never set */
     InitialRevision(Instant now) throws IOException {
+        this(now, micros(now));
+    }
+
+    private InitialRevision(Instant now, long ticks) throws IOException {
         if (now.isBefore(MIN_TIME) || now.isAfter(MAX_TIME)) {
             throw new IOException("the clock of this machine shows " + now
                     + ", and the versions of the new cluster are derived from it; set the clock and try again");
         }
         this.now = now;
-        this.nowMicros = TimeUnit.MILLISECONDS.toMicros(now.toEpochMilli());
-        this.revision = nowMicros;
+        this.ticks = ticks;
+        this.revision = ticks;
+    }
+
+    private static long micros(Instant time) {
+        return TimeUnit.MILLISECONDS.toMicros(time.toEpochMilli());
+    }
+
+    /**
+     * Returns a first revision from a slower clock: 200,000 per second since 2025. Until 2040 it has at most 14 digits,
+     * which is all that Lua's JSON encoder prints. A source whose revisions are already microseconds keeps that clock.
+     *
+     * <p>Use it only for data of which no other copy can have been restored with the faster clock.
+     */
+    public static long shortAbove(long sourceRevision, Instant now) throws IOException {
+        InitialRevision first = sourceRevision >= micros(MIN_TIME)
+                ? new InitialRevision(now)
+                : new InitialRevision(now, (now.toEpochMilli() - MIN_TIME.toEpochMilli()) * SHORT_TICKS_PER_MILLI);
+        first.raiseAbove(sourceRevision);
+        return first.get();
     }
 
     /**
@@ -50,21 +74,25 @@ final class InitialRevision {
      * @throws IOException if the result would be too close to 2^53
      */
     void raiseAbove(long sourceRevision) throws IOException {
-        if (sourceRevision < nowMicros) {
+        if (sourceRevision < ticks) {
             return;
         }
-        long raised = sourceRevision + RestoredData.DISTANCE + nowMicros % RestoredData.DISTANCE;
+        long raised = sourceRevision + RestoredData.DISTANCE + ticks % RestoredData.DISTANCE;
         if (raised > MAX_REVISION) {
             throw new IOException("the versions of these data are too close to 2^53 for another restore;"
                     + " export the keys and import them into a new cluster: revision=" + sourceRevision);
         }
-        if (revision == nowMicros) {
+        if (revision == ticks) {
             LOG.warn(
                     "the versions of these data are ahead of this machine's clock ({}), so this clock or that of an earlier"
                             + " restore is wrong; another restore may issue lower lock tokens than this one",
                     now);
         }
         revision = Math.max(revision, raised);
+    }
+
+    Instant time() {
+        return now;
     }
 
     long get() {

@@ -65,7 +65,7 @@ public final class RestoredData implements Closeable {
     /** Adds the live data of the {@link Extension}, if the group has any. */
     public void addExtension(GroupStore group) throws IOException {
         revision.raiseAbove(group.extension().revision());
-        entries += group.extension().restoreInto(store, revision.get());
+        entries += group.extension().restoreInto(store, revision.get(), revision.time());
     }
 
     /** Enables the {@link Extension}, and returns the store so that the caller can write its initial records. */

@@ -94,6 +94,21 @@ class RestoredDataTest {
     }
 
     @Test
+    void shortRevisionsHaveFourteenDigitsAndIncreaseAcrossRestoresOfOneSource() throws IOException {
+        long first = InitialRevision.shortAbove(5, NOW);
+
+        assertThat(Long.toString(first)).hasSize(14);
+        assertThat(InitialRevision.shortAbove(5, NOW.plusSeconds(1))).isEqualTo(first + 200_000);
+    }
+
+    @Test
+    void sourceWithMicrosecondRevisionsDoesNotSwitchToShortOnes() throws IOException {
+        long source = new InitialRevision(NOW).get();
+
+        assertThat(InitialRevision.shortAbove(source, NOW.plusSeconds(1))).isEqualTo(source + 1_000_000);
+    }
+
+    @Test
     void implausibleClockIsRejected() {
         for (Instant time : List.of(Instant.EPOCH, Instant.parse("2300-01-01T00:00:00Z"))) {
             assertThatIOException().isThrownBy(() -> restore(time, original)).withMessageContaining("set the clock");
