@@ -1,8 +1,13 @@
 package kvstore.etcd.mvcc;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import kvstore.etcd.mvcc.Locations.Position;
+import kvstore.etcd.mvcc.Locations.Run;
 import kvstore.etcd.v1.KeyChange;
 import kvstore.etcd.v1.KeySpaceState;
 import kvstore.etcd.v1.KeyVersion;
@@ -16,21 +21,39 @@ public final class History {
     /** Ends a page of a watch that few changes match, so that one read does not occupy a thread for long. */
     private static final int MAX_SCANNED_BYTES = 8 << 20;
 
+    /** The heap size at which a page ends within a revision, if its reader allows that. */
+    private static final int SPLIT_BYTES = 2 << 20;
+
+    /** A key with more new versions than this is left to a scan, which watches can share. */
+    private static final int MAX_CHAIN_LENGTH = 8;
+
     private final MvccKeys keys;
     private final KeySpan span;
     private final boolean withPrevious;
+    private final boolean maySplit;
     private final List<Event> events = new ArrayList<>();
     private long eventBytes;
     private long scannedBytes;
     private long scanning;
     private long through;
+    private int resumeIndex;
+    private boolean isFull;
 
     /**
-     * The events of whole revisions, in order.
+     * Events in order.
      *
-     * @param through the last revision that was examined
+     * @param through the last revision that was examined completely
+     * @param resumeIndex 0, unless the page ends within the next revision: then the index of its first unread change
      */
-    public record Page(List<Event> events, long through) {
+    public record Page(List<Event> events, long through, int resumeIndex) {
+        public Page(List<Event> events, long through) {
+            this(events, through, 0);
+        }
+
+        public boolean isSplit() {
+            return resumeIndex > 0;
+        }
+
         /** Returns the serialized size of the events. */
         public long bytes() {
             long bytes = 0;
@@ -41,11 +64,12 @@ public final class History {
         }
     }
 
-    private History(MvccKeys keys, KeySpan span, boolean withPrevious) {
+    private History(MvccKeys keys, KeySpan span, boolean withPrevious, boolean maySplit, long through) {
         this.keys = keys;
         this.span = span;
         this.withPrevious = withPrevious;
-        this.through = keys.revision();
+        this.maySplit = maySplit;
+        this.through = through;
     }
 
     /** Returns whether all events from a revision on can still be read. True for a moment after a compaction. */
@@ -54,34 +78,107 @@ public final class History {
         return from > state.getGcRevision() || (from == state.getGcRevision() && state.getGcPosition() == 0);
     }
 
+    /** Throws {@link EtcdError#COMPACTED} unless the history is {@linkplain #isComplete complete} from a revision on. */
+    public static void requireComplete(MvccKeys keys, long from) {
+        if (!isComplete(keys, from)) {
+            throw EtcdError.COMPACTED.exception();
+        }
+    }
+
     /**
-     * Reads the next events of a span.
+     * Reads the next events of a span, in whole revisions.
      *
      * @param from the first revision; the history must be {@linkplain #isComplete complete} from there
      */
     public static Page read(MvccKeys keys, KeySpan span, long from, boolean withPrevious) throws IOException {
-        if (!isComplete(keys, from)) {
-            throw EtcdError.COMPACTED.exception();
-        }
-        History history = new History(keys, span, withPrevious);
-        keys.records()
-                .scan(
-                        StoredKeys.change(from, 0),
-                        StoredKeys.change(Math.max(from, keys.revision() + 1), 0),
-                        history::add);
-        return new Page(history.events, Math.max(history.through, from - 1));
+        Locations all = Locations.all(from, Math.max(keys.revision(), from - 1));
+        return read(keys, span, all, new Position(from, 0), withPrevious, false);
     }
 
-    private boolean add(byte[] key, byte[] stored) throws IOException {
+    /**
+     * Reads the next events of a span from known locations. A page that starts within a revision has no later one.
+     *
+     * @param maySplit whether the page may end within a large revision
+     * @throws EtcdException if one of the changes has been compacted
+     */
+    public static Page read(
+            MvccKeys keys, KeySpan span, Locations locations, Position from, boolean withPrevious, boolean maySplit)
+            throws IOException {
+        long through = from.index() > 0 ? from.revision() : locations.through();
+        History history = new History(keys, span, withPrevious, maySplit, through);
+        for (Run run : locations.runs()) {
+            Position start = run.start().isBefore(from) ? from : run.start();
+            if (!history.isFull && start.isBefore(run.end())) {
+                requireComplete(keys, start.revision());
+                keys.records().scan(storedKey(start), storedKey(run.end()), (key, stored) -> {
+                    history.isFull = !history.add(key, stored);
+                    return !history.isFull;
+                });
+            }
+        }
+        return new Page(history.events, history.through, history.resumeIndex);
+    }
+
+    private static byte[] storedKey(Position position) {
+        return StoredKeys.change(position.revision(), position.index());
+    }
+
+    /** Visits the changed keys of the next revisions in constant memory, and returns the last of those revisions. */
+    public static long scanKeys(MvccKeys keys, long from, BiConsumer<ByteString, Position> visitor) throws IOException {
+        requireComplete(keys, from);
+        History history = new History(keys, KeySpan.ALL, false, false, keys.revision());
+        keys.records().scan(StoredKeys.change(from, 0), StoredKeys.change(keys.revision() + 1, 0), (key, stored) -> {
+            if (!history.admit(key, stored)) {
+                return false;
+            }
+            KeyChange change = MvccKeys.parseChange(stored);
+            visitor.accept(change.getKey(), Position.of(change.getCurrent()));
+            return true;
+        });
+        return history.through;
+    }
+
+    /** Locates the changes from a revision on without a scan, if the span is one key that has few of them. */
+    public static Optional<Locations> locate(MvccKeys keys, KeySpan span, long from) throws IOException {
+        requireComplete(keys, from);
+        if (!span.isSingleKey()) {
+            return Optional.empty();
+        }
+        List<Run> runs = new ArrayList<>();
+        for (KeyVersion version = keys.head(span.key());
+                version.getModRevision() >= from;
+                version = keys.change(version).getPrevious()) {
+            if (runs.size() == MAX_CHAIN_LENGTH) {
+                return Optional.empty();
+            }
+            Position position = Position.of(version);
+            runs.add(0, Run.inclusive(position, position));
+        }
+        return Optional.of(new Locations(runs, keys.revision()));
+    }
+
+    /** Counts a change as scanned, or returns false if the page ends before its revision. */
+    private boolean admit(byte[] key, byte[] stored) {
         long revision = StoredKeys.number(key, 0);
         if (revision != scanning && (eventBytes >= PAGE_BYTES || scannedBytes >= MAX_SCANNED_BYTES)) {
-            through = revision - 1;
-            return false;
+            through = Math.min(through, revision - 1);
         }
         scanning = revision;
         scannedBytes += Budget.OBJECT_BYTES + stored.length;
+        return revision <= through;
+    }
+
+    private boolean add(byte[] key, byte[] stored) throws IOException {
+        if (!admit(key, stored)) {
+            return false;
+        }
         KeyChange change = MvccKeys.parseChange(stored);
         if (span.contains(change.getKey())) {
+            if (maySplit && eventBytes + (long) Budget.OBJECT_BYTES * events.size() >= SPLIT_BYTES) {
+                through = scanning - 1;
+                resumeIndex = change.getCurrent().getPosition();
+                return false;
+            }
             Event event = eventOf(change);
             events.add(event);
             eventBytes += event.getSerializedSize();

@@ -3,6 +3,7 @@ package kvstore.etcd.server;
 import kvstore.etcd.v3.WatchGrpc;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
+import kvstore.etcd.watch.SharedScan;
 import kvstore.etcd.watch.WatchHub;
 import kvstore.etcd.watch.WatchStream;
 import kvstore.net.link.Callbacks;
@@ -14,10 +15,12 @@ final class WatchService {
 
     private final Backend backend;
     private final WatchHub hub;
+    private final SharedScan scan;
 
     WatchService(Backend backend, WatchHub hub) {
         this.backend = backend;
         this.hub = hub;
+        this.scan = new SharedScan(backend, backend.scans());
     }
 
     void addTo(Dispatcher methods) {
@@ -25,7 +28,7 @@ final class WatchService {
     }
 
     private Call.Handler<WatchRequest> start(Call<WatchResponse> call) {
-        WatchStream stream = new WatchStream(hub, backend, backend.scans(), call);
+        WatchStream stream = new WatchStream(hub, scan, backend, backend.scans(), call);
         Callbacks.whenDone(call.ended(), (none, failure) -> stream.close());
         return new Call.Handler<>() {
             private int ticks;

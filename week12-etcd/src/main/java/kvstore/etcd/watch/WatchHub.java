@@ -3,17 +3,14 @@ package kvstore.etcd.watch;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kvstore.etcd.mvcc.Budget;
@@ -21,6 +18,7 @@ import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.History;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.v3.Event;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -46,9 +44,11 @@ public final class WatchHub {
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private volatile long subscribedBytes;
 
+    /** Held while new revisions are read. Acquired before the hub's own lock. */
+    private final Object dispatchLock = new Object();
+
     // Guarded by this.
-    private final Map<KeySpan, Set<Subscription>> singleKeys = new HashMap<>();
-    private final Map<KeySpan, Set<Subscription>> ranges = new HashMap<>();
+    private final SpanIndex<Group> spans = new SpanIndex<>();
     private final Set<Runnable> awaitingAdvance = new HashSet<>();
     private final NavigableMap<Long, List<Event>> cache = new TreeMap<>();
     private long cachedBytes;
@@ -56,13 +56,21 @@ public final class WatchHub {
     /** The cache has all events from this revision up to {@link #revision}, with their previous values. */
     private long cachedFrom = 1;
 
-    /** The last revision of which all subscriptions have been notified. */
-    private long revision;
+    /** The last revision of which all subscriptions have been notified. Also read without the lock. */
+    private volatile long revision;
 
     /** The latest result of {@link #cached}. Watches of one span are woken together, and need the same page. */
     private @Nullable Lookup lastLookup;
 
+    /** During a scan of revisions that are too large to cache, the groups to wake afterwards. */
+    private @Nullable Set<Group> matchedByScan;
+
     private record Lookup(KeySpan span, long from, History.Page page) {}
+
+    /** The subscriptions of one span. */
+    private static final class Group {
+        private final Set<Subscription> members = new LinkedHashSet<>();
+    }
 
     /** A position in the history of a span. Its fields are guarded by the hub. */
     public static final class Subscription {
@@ -112,9 +120,13 @@ public final class WatchHub {
         subscribedBytes = subscribedBytes + subscription.bytes(); // first, so that no later revision is missed
         long applied = replica.revision();
         if (wasIdle) {
-            skipTo(applied);
+            skipTo(applied, List.of());
         }
-        indexOf(span).computeIfAbsent(span, first -> new LinkedHashSet<>()).add(subscription);
+        Group sameSpan = spans.computeIfAbsent(span, Group::new);
+        sameSpan.members.add(subscription);
+        if (matchedByScan != null) {
+            matchedByScan.add(sameSpan); // the scan may have passed its keys
+        }
         if (from <= Math.max(applied, revision)) {
             subscription.isBehind = true;
             listener.run();
@@ -123,17 +135,13 @@ public final class WatchHub {
     }
 
     public synchronized void unsubscribe(Subscription subscription) {
-        Set<Subscription> sameSpan = indexOf(subscription.span).get(subscription.span);
-        if (sameSpan != null && sameSpan.remove(subscription)) {
+        Group sameSpan = spans.get(subscription.span);
+        if (sameSpan != null && sameSpan.members.remove(subscription)) {
             subscribedBytes = subscribedBytes - subscription.bytes();
-            if (sameSpan.isEmpty()) {
-                indexOf(subscription.span).remove(subscription.span);
+            if (sameSpan.members.isEmpty()) {
+                spans.remove(subscription.span);
             }
         }
-    }
-
-    private Map<KeySpan, Set<Subscription>> indexOf(KeySpan span) {
-        return span.isSingleKey() ? singleKeys : ranges;
     }
 
     /** Returns the first revision that a subscription may still need. */
@@ -179,6 +187,11 @@ public final class WatchHub {
         return subscription.isBehind;
     }
 
+    /** As {@link #delivered}, for a subscription that is known to have more events, and needs no notification. */
+    synchronized void deliveredPart(Subscription subscription, long through) {
+        subscription.next = through + 1;
+    }
+
     /**
      * Returns the revision up to which the subscriptions have delivered all events and beyond which they have delivered
      * none, if there is one and it is at least {@code minRevision}.
@@ -201,29 +214,79 @@ public final class WatchHub {
         awaitingAdvance.remove(retry);
     }
 
-    /** Call after the replica has applied a log entry or installed a snapshot. Does not block. */
+    /**
+     * Call on the apply thread after each log entry or installed snapshot. Blocks only if a compaction has overtaken the
+     * hub: its grace period is measured in log time, so on a follower with a backlog the next entry may delete events.
+     */
     public void advanced() {
-        if (subscribedBytes > 0 && !isScheduled.getAndSet(true)) {
-            dispatcher.execute(this::dispatch);
+        if (subscribedBytes == 0) {
+            return;
+        }
+        if (isOvertaken()) {
+            dispatch();
+        } else if (!isScheduled.getAndSet(true)) {
+            dispatcher.execute(() -> {
+                isScheduled.set(false);
+                dispatch();
+            });
+        }
+    }
+
+    private boolean isOvertaken() {
+        long next = revision + 1;
+        try {
+            return next < replica.revision() && next < replica.read(Budget.UNLIMITED, MvccKeys::compactRevision);
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("cannot read the compaction revision", e); // the watches report a failing store
+            return false;
         }
     }
 
     private void dispatch() {
-        isScheduled.set(false);
-        for (long applied = replica.revision(); dispatched() < applied; ) {
-            long from = dispatched() + 1;
-            try {
-                publish(from, replica.read(new CacheBudget(), keys -> History.read(keys, KeySpan.ALL, from, true)));
-            } catch (IOException | RuntimeException e) {
-                // A revision is compacted or too large to cache. Each watch reads it and reports its own error.
-                LOG.debug("revisions {} to {} are not cached", from, applied, e);
-                skipTo(applied);
+        synchronized (dispatchLock) {
+            for (long applied = replica.revision(); revision < applied; ) {
+                long from = revision + 1;
+                try {
+                    dispatchPage(from);
+                } catch (IOException | RuntimeException e) {
+                    // A revision is compacted or unreadable. Each watch reads it and reports its own error.
+                    LOG.debug("revisions {} to {} are not cached", from, applied, e);
+                    skipAllTo(applied);
+                }
             }
         }
     }
 
-    private synchronized long dispatched() {
-        return revision;
+    private void dispatchPage(long from) throws IOException {
+        try {
+            publish(from, replica.read(new CacheBudget(), keys -> History.read(keys, KeySpan.ALL, from, true)));
+        } catch (EtcdException e) {
+            if (!e.is(EtcdError.TOO_LARGE)) {
+                throw e;
+            }
+            dispatchUncached(from);
+        }
+    }
+
+    /** Scans only the keys of the next revisions, and wakes the subscriptions that they concern. */
+    private void dispatchUncached(long from) throws IOException {
+        Set<Group> matched = new LinkedHashSet<>();
+        setMatchedByScan(matched);
+        try {
+            long through = replica.read(
+                    Budget.UNLIMITED, keys -> History.scanKeys(keys, from, (key, position) -> match(key, matched)));
+            skipTo(through, matched);
+        } finally {
+            setMatchedByScan(null);
+        }
+    }
+
+    private synchronized void setMatchedByScan(@Nullable Set<Group> matched) {
+        matchedByScan = matched;
+    }
+
+    private synchronized void match(ByteString key, Set<Group> matched) {
+        spans.forEachContaining(key, matched::add);
     }
 
     private static final class CacheBudget implements Budget {
@@ -242,12 +305,12 @@ public final class WatchHub {
         if (from != revision + 1) {
             return; // the hub was idle, and a new subscription has made it skip ahead
         }
-        NavigableSet<ByteString> changed = new TreeSet<>(KeySpan.KEY_ORDER);
+        Set<Group> matched = new LinkedHashSet<>();
         for (Event event : page.events()) {
             cache.computeIfAbsent(event.getKv().getModRevision(), first -> new ArrayList<>(1))
                     .add(event);
             cachedBytes += bytesOf(event);
-            changed.add(event.getKv().getKey());
+            match(event.getKv().getKey(), matched);
         }
         while (cachedBytes > MAX_CACHED_BYTES) {
             Map.Entry<Long, List<Event>> oldest = cache.pollFirstEntry();
@@ -255,15 +318,7 @@ public final class WatchHub {
                     oldest.getValue().stream().mapToLong(WatchHub::bytesOf).sum();
             cachedFrom = oldest.getKey() + 1;
         }
-        for (ByteString key : changed) {
-            wake(singleKeys.getOrDefault(KeySpan.only(key), Set.of()), page.through());
-        }
-        ranges.forEach((span, subscriptions) -> {
-            ByteString first = changed.ceiling(span.key());
-            if (first != null && span.contains(first)) {
-                wake(subscriptions, page.through());
-            }
-        });
+        matched.forEach(group -> wake(group, page.through()));
         advanceTo(page.through());
     }
 
@@ -272,19 +327,23 @@ public final class WatchHub {
     }
 
     /** Advances without reading the events, so any subscription may have some. */
-    private synchronized void skipTo(long target) {
+    private synchronized void skipAllTo(long target) {
+        skipTo(target, spans.values());
+    }
+
+    /** Advances without caching the events, and wakes the subscriptions that may have some. */
+    private synchronized void skipTo(long target, Iterable<Group> matched) {
         if (target > revision) {
             cache.clear();
             cachedBytes = 0;
             cachedFrom = target + 1;
-            singleKeys.values().forEach(subscriptions -> wake(subscriptions, target));
-            ranges.values().forEach(subscriptions -> wake(subscriptions, target));
+            matched.forEach(group -> wake(group, target));
             advanceTo(target);
         }
     }
 
-    private void wake(Set<Subscription> subscriptions, long through) {
-        for (Subscription subscription : subscriptions) {
+    private void wake(Group group, long through) {
+        for (Subscription subscription : group.members) {
             if (!subscription.isBehind && subscription.next <= through) {
                 subscription.next = Math.max(subscription.next, revision + 1);
                 subscription.isBehind = true;

@@ -3,6 +3,7 @@ package kvstore.etcd.watch;
 import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,10 +14,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.History;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.Locations;
+import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.v3.WatchCreateRequest;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
@@ -37,6 +41,7 @@ public final class WatchStream {
     private static final int MAX_PAGES_PER_TURN = 256;
 
     private final WatchHub hub;
+    private final SharedScan scan;
     private final Replica replica;
     private final Executor readers;
     private final Responder<WatchResponse> client;
@@ -57,18 +62,27 @@ public final class WatchStream {
     /** The lowest revision that the response to a pending progress request may have; 0 if none is pending. */
     private long progressWanted;
 
-    /** The outcome of a read from the store: events, or the revision before which they were compacted. */
-    private record Fetched(History.@Nullable Page page, long compactRevision) {}
+    /** The watch that has sent part of a revision. Clients join fragments only if no other response is between them. */
+    private @Nullable Watcher unfinished;
+
+    /** The requests that wait for {@link #unfinished}. No further request is accepted meanwhile. */
+    private final Queue<WatchRequest> deferred = new ArrayDeque<>(1);
 
     /** @param readers threads that may block on the disk */
-    public WatchStream(WatchHub hub, Replica replica, Executor readers, Responder<WatchResponse> client) {
+    public WatchStream(
+            WatchHub hub, SharedScan scan, Replica replica, Executor readers, Responder<WatchResponse> client) {
         this.hub = hub;
+        this.scan = scan;
         this.replica = replica;
         this.readers = readers;
         this.client = client;
     }
 
     public void onRequest(WatchRequest request) {
+        if (unfinished != null) {
+            deferred.add(request);
+            return;
+        }
         switch (request.getRequestUnionCase()) {
             case CREATE_REQUEST -> create(request.getCreateRequest());
             case CANCEL_REQUEST -> {
@@ -91,7 +105,7 @@ public final class WatchStream {
         try {
             client.checkRead(span);
             check(span, request);
-            Watcher watcher = new Watcher(idFor(request), span, request);
+            Watcher watcher = new Watcher(idFor(request), span, request, current);
             long start = request.getStartRevision() == 0 ? current + 1 : request.getStartRevision();
             watcher.needsStartCheck = start <= current;
             subscriptions.put(watcher, hub.subscribe(span, start, () -> {
@@ -139,11 +153,28 @@ public final class WatchStream {
         watchers.remove(watcher.id);
         hub.unsubscribe(Objects.requireNonNull(subscriptions.remove(watcher)));
         due.remove(watcher);
+        cancelScan(watcher);
         client.send(watcher.response(client.header(replica.revision()))
                 .setCanceled(true)
                 .setCompactRevision(compactRevision)
                 .setCancelReason(reason)
                 .build());
+        if (watcher.equals(unfinished)) {
+            finishRevision();
+        }
+    }
+
+    private void cancelScan(Watcher watcher) {
+        if (watcher.scanRequest != null) {
+            scan.cancel(watcher.scanRequest);
+        }
+    }
+
+    private void finishRevision() {
+        unfinished = null;
+        while (!deferred.isEmpty()) {
+            onRequest(deferred.remove());
+        }
     }
 
     private void schedule() {
@@ -167,7 +198,7 @@ public final class WatchStream {
                 schedule();
                 return;
             }
-            Watcher watcher = due.poll();
+            Watcher watcher = unfinished == null ? due.poll() : unfinished;
             if (watcher == null) {
                 reportProgress();
                 return;
@@ -184,9 +215,15 @@ public final class WatchStream {
         if (subscription == null) {
             return true;
         }
-        History.Page page = watcher.needsStartCheck ? null : hub.cached(subscription);
+        // A resumed watch bypasses the cache, which each watch would have to filter by itself.
+        long from = hub.next(subscription);
+        History.Page page = from <= watcher.createdAt || watcher.locations != null ? null : hub.cached(subscription);
         if (page == null) {
-            fetch(watcher, hub.next(subscription));
+            if (watcher.needsStartCheck || watcher.locations != null || watcher.span.isSingleKey()) {
+                fetch(watcher, from);
+            } else {
+                joinScan(watcher, from);
+            }
             return true;
         }
         try {
@@ -200,22 +237,64 @@ public final class WatchStream {
 
     private void fetch(Watcher watcher, long from) {
         isReading = true;
-        boolean isFirst = watcher.needsStartCheck;
         readers.execute(() -> {
             try {
-                Fetched fetched = replica.read(client.budget(), keys -> {
-                    boolean isCompacted = isFirst ? from < keys.compactRevision() : !History.isComplete(keys, from);
-                    return new Fetched(
-                            isCompacted ? null : History.read(keys, watcher.span, from, watcher.withPrevious),
-                            keys.compactRevision());
+                Runnable step = replica.read(client.budget(), keys -> read(keys, watcher, from));
+                afterRead(watcher, () -> {
+                    watcher.needsStartCheck = false;
+                    step.run();
+                    return true;
                 });
-                afterRead(watcher, () -> fetched(watcher, fetched));
             } catch (EtcdException e) {
                 afterRead(watcher, () -> failed(watcher, e));
             } catch (IOException | RuntimeException e) {
                 client.execute(() -> client.fail(e));
             }
         });
+    }
+
+    /** Runs on a reader's thread, and returns the next step for the stream's thread. */
+    private Runnable read(MvccKeys keys, Watcher watcher, long from) throws IOException {
+        long compactRevision = keys.compactRevision();
+        Runnable cancel = () -> cancel(watcher, compactRevision, "");
+        if (watcher.needsStartCheck && from < compactRevision) {
+            return cancel;
+        }
+        try {
+            Supplier<Locations> known = watcher.locations;
+            Locations locations =
+                    known == null ? History.locate(keys, watcher.span, from).orElse(null) : known.get();
+            if (locations == null) {
+                return () -> joinScan(watcher, from);
+            }
+            Locations.Position start = new Locations.Position(from, watcher.resumeIndex);
+            History.Page page =
+                    History.read(keys, watcher.span, locations, start, watcher.withPrevious, watcher.allowsFragments);
+            Supplier<Locations> rest = known == null ? () -> locations : known;
+            return () -> {
+                watcher.locations = page.through() < locations.through() ? rest : null;
+                deliver(watcher, page);
+            };
+        } catch (EtcdException e) {
+            if (!e.is(EtcdError.COMPACTED)) {
+                throw e;
+            }
+            return cancel;
+        }
+    }
+
+    /** The stream serves its other watches until the result arrives. */
+    private void joinScan(Watcher watcher, long from) {
+        watcher.scanRequest = new SharedScan.Request(
+                watcher.span,
+                from,
+                found -> client.execute(() -> {
+                    watcher.scanRequest = null;
+                    watcher.locations = found;
+                    due.add(watcher);
+                    schedule();
+                }));
+        scan.submit(watcher.scanRequest);
     }
 
     /** @param step returns whether to continue with the next watch */
@@ -228,23 +307,17 @@ public final class WatchStream {
         });
     }
 
-    private boolean fetched(Watcher watcher, Fetched fetched) {
-        watcher.needsStartCheck = false;
-        if (fetched.page == null) {
-            cancel(watcher, fetched.compactRevision, "");
-        } else {
-            deliver(watcher, fetched.page);
-        }
-        return true;
-    }
-
     private boolean failed(Watcher watcher, EtcdException failure) {
         client.releaseMemory();
         if (failure.is(EtcdError.TOO_MANY_REQUESTS)) {
-            due.add(watcher);
+            if (unfinished == null) {
+                due.add(watcher);
+            }
             return false;
         }
-        cancel(watcher, 0, String.valueOf(failure.getMessage()));
+        // The events can never fit. A compaction revision makes the client list again, instead of retrying forever.
+        long next = hub.next(Objects.requireNonNull(subscriptions.get(watcher)));
+        cancel(watcher, Math.max(next + 1, replica.revision()), String.valueOf(failure.getMessage()));
         return true;
     }
 
@@ -252,13 +325,24 @@ public final class WatchStream {
         if (!isAuthorized(watcher)) {
             return;
         }
-        for (WatchResponse response : watcher.responses(page, client.header(page.through()))) {
+        long revision = page.isSplit() ? page.through() + 1 : page.through();
+        for (WatchResponse response : watcher.responses(page, client.header(revision))) {
             watcher.isIdle = false;
             client.send(response);
         }
-        if (hub.delivered(Objects.requireNonNull(subscriptions.get(watcher)), page.through())) {
-            due.add(watcher);
+        Subscription subscription = Objects.requireNonNull(subscriptions.get(watcher));
+        watcher.resumeIndex = page.resumeIndex();
+        if (page.isSplit()) {
+            hub.deliveredPart(subscription, page.through());
+            unfinished = watcher;
+            return;
         }
+        if (hub.delivered(subscription, page.through())) {
+            due.add(watcher);
+        } else {
+            watcher.locations = null; // the hub may move the subscription beyond them
+        }
+        finishRevision();
     }
 
     /** Cancels the watch if its caller's permission has been revoked. */
@@ -291,6 +375,9 @@ public final class WatchStream {
 
     /** Sends a progress notification to each idle watch that wants them. Call every few seconds. */
     public void notifyIdleWatches() {
+        if (unfinished != null) {
+            return;
+        }
         for (Watcher watcher : List.copyOf(watchers.values())) {
             if (client.isReady() && isAuthorized(watcher) && watcher.wantsProgress && watcher.isIdle) {
                 hub.progress(List.of(Objects.requireNonNull(subscriptions.get(watcher))), 0, wakeUp)
@@ -305,6 +392,7 @@ public final class WatchStream {
         isClosed = true;
         hub.forget(wakeUp);
         subscriptions.values().forEach(hub::unsubscribe);
+        watchers.values().forEach(this::cancelScan);
         subscriptions.clear();
         watchers.clear();
     }

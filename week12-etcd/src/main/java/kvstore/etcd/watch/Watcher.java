@@ -2,13 +2,16 @@ package kvstore.etcd.watch;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import kvstore.etcd.mvcc.EtcdLimits;
 import kvstore.etcd.mvcc.History;
 import kvstore.etcd.mvcc.KeySpan;
+import kvstore.etcd.mvcc.Locations;
 import kvstore.etcd.v3.Event;
 import kvstore.etcd.v3.ResponseHeader;
 import kvstore.etcd.v3.WatchCreateRequest;
 import kvstore.etcd.v3.WatchResponse;
+import org.jspecify.annotations.Nullable;
 
 /** One watch of a stream: its options, and how its events become responses. */
 final class Watcher {
@@ -16,10 +19,13 @@ final class Watcher {
     final KeySpan span;
     final boolean withPrevious;
     final boolean wantsProgress;
+    final boolean allowsFragments;
+
+    /** The replica's revision when the watch was created. */
+    final long createdAt;
 
     private final boolean withPuts;
     private final boolean withDeletions;
-    private final boolean allowsFragments;
 
     /** Whether the start revision has yet to be compared with the compaction revision. */
     boolean needsStartCheck;
@@ -27,7 +33,21 @@ final class Watcher {
     /** Whether no event was sent since the last periodic progress notification. */
     boolean isIdle = true;
 
-    Watcher(long id, KeySpan span, WatchCreateRequest request) {
+    /** The pending request for {@link #locations}. */
+    SharedScan.@Nullable Request scanRequest;
+
+    /** Where the next events are stored, if that is known. */
+    @Nullable
+    Supplier<Locations> locations;
+
+    /** As {@link History.Page#resumeIndex}, of the last page that was sent. */
+    int resumeIndex;
+
+    /** Whether the last response was a fragment. Another must follow, even if its events are all filtered out. */
+    private boolean isFragmentOpen;
+
+    Watcher(long id, KeySpan span, WatchCreateRequest request, long createdAt) {
+        this.createdAt = createdAt;
         this.id = id;
         this.span = span;
         this.withPrevious = request.getPrevKv();
@@ -61,8 +81,9 @@ final class Watcher {
                 bytes += sent.getSerializedSize();
             }
         }
-        if (response.getEventsCount() > 0) {
-            responses.add(response.build());
+        if (response.getEventsCount() > 0 || (isFragmentOpen && !page.isSplit())) {
+            isFragmentOpen = page.isSplit();
+            responses.add(response.setFragment(isFragmentOpen).build());
         }
         return responses;
     }

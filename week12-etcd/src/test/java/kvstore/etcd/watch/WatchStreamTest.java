@@ -2,125 +2,27 @@ package kvstore.etcd.watch;
 
 import static kvstore.etcd.testing.Requests.compact;
 import static kvstore.etcd.testing.Requests.delete;
-import static kvstore.etcd.testing.Requests.describe;
 import static kvstore.etcd.testing.Requests.put;
+import static kvstore.etcd.testing.Requests.txn;
 import static kvstore.etcd.testing.Requests.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Message;
 import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Queue;
+import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.KeySpan;
-import kvstore.etcd.mvcc.MvccKeys;
-import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.testing.Requests;
-import kvstore.etcd.v3.ResponseHeader;
+import kvstore.etcd.v3.WatchCreateRequest;
 import kvstore.etcd.v3.WatchProgressRequest;
-import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
-import org.junit.jupiter.api.AutoClose;
+import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 
-/** A watch stream, its hub and a replica, all on the test's thread. */
-class WatchStreamTest {
-    @AutoClose
-    private final LocalReplica replica = new LocalReplica();
-
-    private final Queue<Runnable> tasks = new ArrayDeque<>();
-    private final WatchHub hub = new WatchHub(replica, tasks::add, 100_000);
-    private final Client client = new Client();
-
-    /** A client that records the responses, and can stop reading. */
-    private final class Client implements Responder<WatchResponse> {
-        private final WatchStream stream = new WatchStream(hub, replica, tasks::add, this);
-        private final List<WatchResponse> responses = new ArrayList<>();
-        private boolean isReading = true;
-        private boolean isAllowed = true;
-        private Budget budget = Budget.UNLIMITED;
-
-        void request(Message.Builder request) {
-            stream.onRequest(
-                    Requests.wrap(WatchRequest.newBuilder(), request.build()).build());
-            runTasks();
-        }
-
-        void resume() {
-            isReading = true;
-            stream.pump();
-            runTasks();
-        }
-
-        List<String> events() {
-            return describe(responses.stream()
-                    .flatMap(response -> response.getEventsList().stream())
-                    .toList());
-        }
-
-        WatchResponse last() {
-            return responses.get(responses.size() - 1);
-        }
-
-        @Override
-        public boolean isReady() {
-            return isReading;
-        }
-
-        @Override
-        public ResponseHeader header(long revision) {
-            return MvccKeys.header(revision);
-        }
-
-        @Override
-        public void send(WatchResponse response) {
-            responses.add(response);
-        }
-
-        @Override
-        public void requestNext() {}
-
-        @Override
-        public void fail(Throwable failure) {
-            throw new AssertionError(failure);
-        }
-
-        @Override
-        public Budget budget() {
-            return budget;
-        }
-
-        @Override
-        public void releaseMemory() {}
-
-        @Override
-        public void checkRead(KeySpan span) {
-            if (!isAllowed) {
-                throw EtcdError.PERMISSION_DENIED.exception();
-            }
-        }
-
-        @Override
-        public void execute(Runnable task) {
-            tasks.add(task);
-        }
-    }
-
-    private void runTasks() {
-        while (!tasks.isEmpty()) {
-            tasks.remove().run();
-        }
-    }
-
-    private void write(Message.Builder... requests) throws IOException {
-        replica.apply(requests);
-        hub.advanced();
-        runTasks();
-    }
-
+/** What the client of a watch stream receives. */
+class WatchStreamTest extends WatchFixture {
     @Test
     void watchFromThePastContinuesIntoThePresentWithoutGapOrDuplicate() throws IOException {
         write(put("p/1", "x"), put("q", "x"));
@@ -130,6 +32,20 @@ class WatchStreamTest {
 
         assertThat(client.responses.get(0).getCreated()).isTrue();
         assertThat(client.events()).containsExactly("2: p/1=x", "4: p/2=x");
+    }
+
+    @Test
+    void scanOfSeveralSlicesSkipsNoRevision() throws IOException {
+        for (int i = 0; i < 10; i++) {
+            write(txn(put(i + "/k", ""), put("other", "x".repeat(1 << 20))));
+        }
+
+        for (int i = 0; i < 10; i++) {
+            client.submit(watch(i + "/").setStartRevision(2));
+        }
+        runTasks();
+
+        assertThat(client.events()).hasSize(10).doesNotHaveDuplicates();
     }
 
     @Test
@@ -239,6 +155,94 @@ class WatchStreamTest {
         assertThat(fragmented.responses)
                 .extracting(WatchResponse::getFragment)
                 .containsExactly(false, true, true, true, true, false);
+    }
+
+    @Test
+    void fragmentsOfARevisionNeedNotFitInMemoryTogether() throws IOException {
+        fill("p/", 100, 100_000);
+        client.memoryLimit = 3 << 20;
+        client.request(watch("p/").setPrevKv(true).setFragment(true));
+
+        write(delete("p/"));
+
+        assertThat(client.events().size()).isEqualTo(100);
+        assertThat(client.last().getFragment()).isFalse();
+    }
+
+    @Test
+    void unfragmentedRevisionBeyondTheMemoryLimitCancelsOnlyItsWatch() throws IOException {
+        fill("p/", 50, 100_000);
+        client.memoryLimit = 3 << 20;
+        client.request(watch("p/").setPrevKv(true));
+        client.request(watch("p/"));
+
+        write(delete("p/"));
+
+        assertThat(client.responses)
+                .filteredOn(response -> response.getCanceled() && response.getCompactRevision() > replica.revision())
+                .extracting(WatchResponse::getWatchId)
+                .containsExactly(0L);
+        assertThat(client.events()).hasSize(50);
+    }
+
+    @Test
+    @LongTest
+    void deletionOverSeveralLogEntriesIsDeliveredOnlyWhenComplete() throws IOException {
+        fill("p/", 15_000, 0);
+        write(put("other", ""));
+        long before = replica.revision();
+        write(delete("p/"));
+        client.request(watch("p/0").setStartRevision(before));
+        client.request(watch("p/").setStartRevision(before).setFragment(true));
+        assertThat(client.events().size()).isZero();
+
+        replica.settle();
+        write(put("other", ""));
+
+        assertThat(client.events().size()).isEqualTo(1 + 15_000);
+    }
+
+    @Test
+    void lastFragmentIsSentEvenIfItsEventsAreFilteredOut() throws IOException {
+        fill("p/", 50, 100_000);
+        client.request(
+                watch("p/").setPrevKv(true).setFragment(true).addFilters(WatchCreateRequest.FilterType.NODELETE));
+
+        write(txn(put("p/z", "1"), delete("p/").setRangeEnd(Requests.bytes("p/z"))));
+
+        assertThat(client.responses).extracting(WatchResponse::getFragment).containsExactly(false, true, false);
+    }
+
+    @Test
+    void subscriptionCreatedDuringTheScanOfALargeRevisionIsWoken() throws IOException {
+        fill("p/", 50, 100_000);
+        new Client().request(watch("other"));
+        AtomicInteger wakeUps = new AtomicInteger();
+        long deletion = replica.revision() + 1;
+        afterRead = () -> {
+            afterRead = () -> {};
+            WatchHub.Subscription late = hub.subscribe(KeySpan.ALL, deletion, wakeUps::incrementAndGet);
+            assertThat(hub.delivered(late, deletion - 1)).isFalse();
+            wakeUps.set(0);
+        };
+
+        write(delete("p/"));
+
+        assertThat(wakeUps).hasValue(1);
+    }
+
+    @Test
+    void watchThatIsUpToDateSurvivesABacklogWithACompaction() throws IOException {
+        client.request(watch("a"));
+
+        for (Message.Builder request : List.of(put("a", "1"), put("a", "2"), put("b", "1"), compact(4))) {
+            replica.apply(request);
+            hub.advanced();
+        }
+        replica.collectGarbage();
+        runTasks();
+
+        assertThat(client.events()).containsExactly("2: a=1", "3: a=2");
     }
 
     @Test
