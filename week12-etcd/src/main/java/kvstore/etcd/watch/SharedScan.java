@@ -9,8 +9,11 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.History;
@@ -41,13 +44,21 @@ public final class SharedScan {
     /** Reading this many unrelated changes costs about as much as a seek. */
     private static final int MAX_GAP = 8;
 
+    /** While requests keep arriving, as after a reconnect, a pause of this many slice times lets them accumulate. */
+    private static final int PAUSE_FACTOR = 10;
+
+    /** etcd's interval between scans. */
+    private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final Replica replica;
     private final Executor readers;
     private final int maxRuns;
+    private final LongConsumer pause;
 
     // Guarded by this.
     private final Set<Request> waiting = new LinkedHashSet<>();
     private boolean isRunning;
+    private boolean hasNewRequests;
 
     /** The results with several runs, oldest first. A stalled watch may keep its result indefinitely. */
     private final Queue<AtomicReference<Locations>> unmerged = new ArrayDeque<>();
@@ -75,17 +86,19 @@ public final class SharedScan {
 
     /** @param readers threads that may block on the disk; the scan occupies at most one */
     public SharedScan(Replica replica, Executor readers) {
-        this(replica, readers, MAX_RUNS);
+        this(replica, readers, MAX_RUNS, LockSupport::parkNanos);
     }
 
-    SharedScan(Replica replica, Executor readers, int maxRuns) {
+    SharedScan(Replica replica, Executor readers, int maxRuns, LongConsumer pause) {
         this.replica = replica;
         this.readers = readers;
         this.maxRuns = maxRuns;
+        this.pause = pause;
     }
 
     synchronized void submit(Request request) {
         waiting.add(request);
+        hasNewRequests = true;
         if (!isRunning) {
             isRunning = true;
             readers.execute(this::run);
@@ -102,12 +115,21 @@ public final class SharedScan {
             long from = isOldestFirst
                     ? batch.stream().mapToLong(request -> request.next).min().orElseThrow()
                     : batch.get(0).next;
+            long startNanos = System.nanoTime();
             scan(from, batch.stream().filter(request -> request.next >= from).toList());
             isOldestFirst = !isOldestFirst;
+            if (hasNewRequests()) {
+                pause.accept(Math.min(MAX_PAUSE_NANOS, PAUSE_FACTOR * (System.nanoTime() - startNanos)));
+            }
         }
     }
 
+    private synchronized boolean hasNewRequests() {
+        return hasNewRequests;
+    }
+
     private synchronized List<Request> nextBatch() {
+        hasNewRequests = false;
         isRunning = !waiting.isEmpty();
         return List.copyOf(waiting);
     }

@@ -9,7 +9,9 @@ import com.google.protobuf.Message;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
+import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.v3.WatchResponse;
 import org.junit.jupiter.api.Test;
 
@@ -75,6 +77,27 @@ class WatchCostTest extends WatchFixture {
 
         assertThat(clients).allMatch(each -> each.events().size() == CHANGES / WATCHES);
         assertThat(reads).isLessThanOrEqualTo(2 * CHANGES);
+    }
+
+    @Test
+    void watchesThatResumeOneAfterAnotherAccumulateBetweenScans() throws IOException {
+        fill("p/", CHANGES, 1);
+        AtomicInteger left = new AtomicInteger(WATCHES);
+        afterRead = () -> {
+            if (left.getAndDecrement() > 0) {
+                scan.submit(new SharedScan.Request(KeySpan.ALL, 2, found -> {}));
+            }
+        };
+        scan = new SharedScan(observed, scans::add, 1, nanos -> {
+            while (left.get() > 0) {
+                afterRead.run();
+            }
+        });
+
+        afterRead.run();
+        runTasks();
+
+        assertThat(reads).isEqualTo(2 * CHANGES);
     }
 
     @Test

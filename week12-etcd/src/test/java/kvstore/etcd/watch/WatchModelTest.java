@@ -129,7 +129,7 @@ class WatchModelTest extends WatchFixture {
     @Test
     @LongTest
     void everyEventArrivesOnceAndInOrder() throws IOException {
-        scan = new SharedScan(observed, scans::add, 1 + random.nextInt(40));
+        scan = new SharedScan(observed, scans::add, 1 + random.nextInt(40), nanos -> interleave());
         for (int round = 0; round < Sample.of(10, 60); round++) {
             sessions.addAll(List.of(new Session(), new Session(), new Session()));
             afterRead = this::interleave;
