@@ -36,8 +36,8 @@ final class EtcdNodes implements AutoCloseable {
     }
 
     /** Only reserves the ports. */
-    static EtcdNodes unstarted(Path directory) throws IOException {
-        return new EtcdNodes(new KvProcess(directory));
+    static EtcdNodes unstarted(KvProcess process) throws IOException {
+        return new EtcdNodes(process);
     }
 
     /** Starts the cluster in a directory, at the same ports as any earlier one. */

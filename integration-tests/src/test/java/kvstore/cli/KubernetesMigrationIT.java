@@ -28,7 +28,7 @@ class KubernetesMigrationIT {
     @Test
     void objectsAreIdenticalAfterMovingFromEtcdAndBack() throws Exception {
         Kubernetes.require();
-        try (EtcdNodes nodes = EtcdNodes.unstarted(directory);
+        try (EtcdNodes nodes = EtcdNodes.unstarted(new KvProcess(directory));
                 Daemons daemons = new Daemons(directory)) {
             nodes.kv("certs", "create", "127.0.0.1", "--dir", "certs");
             String url = nodes.endpoints("http://").get(0); // each store in turn listens here
