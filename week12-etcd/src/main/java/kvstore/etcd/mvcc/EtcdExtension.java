@@ -10,7 +10,6 @@ import kvstore.Reader;
 import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.InitialRevision;
 import kvstore.etcd.v1.KeyVersion;
-import kvstore.etcd.v1.LeaseRecord;
 
 /** Plugs the etcd key space into a cluster's first Raft group. */
 public final class EtcdExtension implements Extension {
@@ -35,11 +34,7 @@ public final class EtcdExtension implements Extension {
     public long restore(Reader source, KeyValueStore target, long revision, Instant now) throws IOException {
         MvccKeys keys = new MvccKeys(source, Budget.UNLIMITED);
         BulkLoader loader = new BulkLoader(target);
-        keys.records().scan(StoredKeys.first(StoredKeys.LEASE), StoredKeys.end(StoredKeys.LEASE), (key, lease) -> {
-            loader.addLease(
-                    StoredKeys.number(key, 0), LeaseRecord.parseFrom(lease).getTtlSeconds());
-            return true;
-        });
+        BulkReader.leases(keys, loader::addLease);
         keys.forEach(KeySpan.ALL, MvccKeys.LATEST, (key, version) -> {
             loader.add(keys.keyValue(key, version, keys.value(version)));
             return true;

@@ -4,6 +4,7 @@ import static kvstore.etcd.testing.Requests.all;
 import static kvstore.etcd.testing.Requests.bytes;
 import static kvstore.etcd.testing.Requests.compact;
 import static kvstore.etcd.testing.Requests.delete;
+import static kvstore.etcd.testing.Requests.get;
 import static kvstore.etcd.testing.Requests.put;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -59,6 +60,23 @@ class SnapshotIT {
             cluster.stop("n3");
 
             assertThat(keysOf(SnapshotFiles.start(survivor))).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void restartedNodeSendsNoSnapshotThatLacksAcknowledgedWrites() throws Exception {
+        try (EtcdCluster cluster = EtcdCluster.enabled(3, directory)) {
+            cluster.follower().client().call(put("flushed", "1"), get("flushed"));
+            cluster.flush(cluster.follower());
+            cluster.follower().client().call(put("logged", "1"), get("logged"));
+            EtcdCluster.Running restarted = cluster.crashAndRestart(cluster.follower());
+
+            Iterator<SnapshotResponse> chunks = SnapshotFiles.start(restarted.client());
+            assertThatThrownBy(() -> restarted.client().call(put("", ""))) // rejected after the first call has arrived
+                    .hasMessageContaining("key is not provided");
+            cluster.isolate(restarted, false);
+
+            assertThat(keysOf(chunks)).hasSize(2);
         }
     }
 

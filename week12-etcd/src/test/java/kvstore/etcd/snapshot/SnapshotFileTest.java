@@ -90,6 +90,22 @@ class SnapshotFileTest {
     }
 
     @Test
+    @LongTest
+    void largeDeletionInProgressIsNotInTheFile() throws IOException {
+        replica.entry(IntStream.range(0, 12_000)
+                .mapToObj(i -> LocalReplica.command(put("p/" + i, "")))
+                .toList());
+        long before = replica.revision();
+        replica.apply(delete("p/"));
+        replica.tick(1);
+
+        try (SnapshotReader file = open(snapshot())) {
+            assertThat(file.revision()).isEqualTo(before);
+            assertThat(file.keyCount()).isEqualTo(12_000);
+        }
+    }
+
+    @Test
     void everyBranchHasAtLeastTwoChildren() throws IOException {
         for (int count : IntStream.range(3, 30).toArray()) {
             BoltWriter.Bucket largeKeys = entries -> {
