@@ -31,8 +31,11 @@ public final class EtcdExtension implements Extension {
      * caches such as Kubernetes' reload instead of keeping writes that the restore has undone.
      */
     @Override
-    public long restore(Reader source, KeyValueStore target, long revision, Instant now) throws IOException {
+    public long restore(
+            Reader source, Map<String, ByteString> settings, KeyValueStore target, long revision, Instant now)
+            throws IOException {
         MvccKeys keys = new MvccKeys(source, Budget.UNLIMITED);
+        keys.adoptFormat(settings);
         BulkLoader loader = new BulkLoader(target);
         BulkReader.leases(keys, loader::addLease);
         keys.forEach(KeySpan.ALL, MvccKeys.LATEST, (key, version) -> {

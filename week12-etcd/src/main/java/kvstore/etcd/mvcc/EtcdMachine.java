@@ -45,13 +45,7 @@ final class EtcdMachine implements Extension.Machine {
         this.garbage = new GarbageCollector(keys);
         this.migration = new TombstoneMigration(keys);
         this.limits = RequestLimits.in(settings);
-        if (Settings.hasUpgradedExtension(settings) && !keys.isUpgraded()) {
-            // A new or bulk-loaded key space has nothing to migrate. This state is stored with its first change.
-            keys.setState(keys.state().toBuilder()
-                    .setUpgraded(true)
-                    .setShortRevisions(keys.state().getShortRevisions() || keys.revision() == 1)
-                    .build());
-        }
+        keys.adoptFormat(settings);
         this.written = keys.state();
         end();
     }

@@ -4,8 +4,10 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
+import java.util.Map;
 import java.util.Optional;
 import kvstore.Reader;
+import kvstore.cluster.state.Settings;
 import kvstore.etcd.v1.KeyChange;
 import kvstore.etcd.v1.KeySpaceState;
 import kvstore.etcd.v1.KeyVersion;
@@ -55,6 +57,16 @@ public final class MvccKeys {
 
     void setState(KeySpaceState next) {
         state = next;
+    }
+
+    /** Upgrades a new or bulk-loaded key space, which has nothing to migrate. Its first change stores that state. */
+    void adoptFormat(Map<String, ByteString> settings) {
+        if (Settings.hasUpgradedExtension(settings) && !isUpgraded()) {
+            state = state.toBuilder()
+                    .setUpgraded(true)
+                    .setShortRevisions(state.getShortRevisions() || revision() == 1)
+                    .build();
+        }
     }
 
     /**

@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import kvstore.KeyValueStore;
 import kvstore.Snapshot;
@@ -162,7 +163,7 @@ class LargeDeletionTest {
         try (Snapshot backup = replica.store().everything();
                 KeyValueStore target = StorageEngine.named("leveled")
                         .open(Path.of("/target"), StoreOptions.defaults().withDisk(new SimulatedDisk()))) {
-            assertThat(new EtcdExtension().restore(backup, target, 1_000, Instant.now()))
+            assertThat(new EtcdExtension().restore(backup, Map.of(), target, 1_000, Instant.now()))
                     .isEqualTo(KEYS);
         }
     }

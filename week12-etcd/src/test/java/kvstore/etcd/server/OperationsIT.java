@@ -33,6 +33,7 @@ import kvstore.cluster.state.RestoredData;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.JoinRequest;
 import kvstore.etcd.mvcc.Budget;
+import kvstore.etcd.mvcc.BulkLoader;
 import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
@@ -83,8 +84,13 @@ class OperationsIT {
         return ContinuedCluster.begin(directory.resolve("next/n1"), TestCluster.newMember("n1"), TestCluster.options());
     }
 
+    private void assertOlderReleasesRefuseNext() {
+        assertThat(directory.resolve("next/n1/NODE")).content().startsWith("kvstore node format 5");
+    }
+
     /** Checks the cluster that continues one that {@link #fill} has filled. */
     private void assertContinues(RangeResponse before) throws Exception {
+        assertOlderReleasesRefuseNext();
         try (EtcdCluster next = EtcdCluster.continued(directory.resolve("next"));
                 WatchClient watches = next.leader().client().watches()) {
             EtcdClient client = next.leader().client();
@@ -139,6 +145,39 @@ class OperationsIT {
         }
 
         assertContinues(before);
+    }
+
+    @Test
+    void olderReleasesRefuseAnImportBeforeItsFirstStart() throws Exception {
+        try (ContinuedCluster next = beginNext()) {
+            assertThat(new BulkLoader(next.enableExtension()).finish(2)).isZero();
+            assertThat(next.finish()).isZero();
+        }
+
+        assertOlderReleasesRefuseNext();
+    }
+
+    /** Otherwise the revisions would go back when a later backup is restored after this one. */
+    @Test
+    void backupFromBeforeTheFirstWriteIsAlsoRestoredWithShortRevisions() throws Exception {
+        Path backups = directory.resolve("backups");
+        try (EtcdCluster cluster = EtcdCluster.enabled(1, directory)) {
+            var unused = BackupRun.run(
+                    cluster.leader().node().address(),
+                    new BackupDirectory(backups, RealDisk.instance()),
+                    1,
+                    TestCluster.options());
+        }
+        try (ContinuedCluster next = beginNext()) {
+            StoredBackup.find(backups, RealDisk.instance())
+                    .restore(next, KeyRange.all(), directory, TestCluster.options());
+            assertThat(next.finish()).isZero();
+        }
+
+        try (EtcdCluster next = EtcdCluster.continued(directory.resolve("next"))) {
+            assertThat(next.leader().client().range(all()).getHeader().getRevision())
+                    .isBetween(RestoredData.DISTANCE, 100_000_000_000_000L);
+        }
     }
 
     @Test

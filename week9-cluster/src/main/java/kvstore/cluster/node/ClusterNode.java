@@ -173,12 +173,16 @@ public final class ClusterNode implements Closeable {
     /** Writes the identity file of one initial member of a new cluster. Start all members afterwards. */
     public static void create(Path directory, UUID cluster, UUID group, Member self, List<Member> all, Disk disk)
             throws IOException {
+        create(directory, new NodeIdentity(cluster, group, self, all), disk);
+    }
+
+    static void create(Path directory, NodeIdentity identity, Disk disk) throws IOException {
         disk.createDirectories(directory);
         if (isNode(directory, disk)) {
             throw new FileSystemException(
                     directory.toString(), null, "a node already exists here; start it, or choose another directory");
         }
-        new NodeIdentity(cluster, group, self, all).write(directory, disk);
+        identity.write(directory, disk);
     }
 
     /** Whether a directory belongs to a node. */

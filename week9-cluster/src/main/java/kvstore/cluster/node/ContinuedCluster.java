@@ -167,8 +167,9 @@ public final class ContinuedCluster implements Closeable {
     /** Turns the directory into that of a node, ready to start. Returns the number of keys. */
     public long finish() throws IOException {
         data.finish();
+        NodeIdentity identity = new NodeIdentity(UUID.randomUUID(), group, self, List.of(self), data.format());
         data.close();
-        ClusterNode.create(directory, UUID.randomUUID(), group, self, List.of(self), disk);
+        ClusterNode.create(directory, identity, disk);
         finished = true;
         lock.close();
         disk.delete(directory.resolve(MARKER_PREFIX + group));

@@ -41,11 +41,13 @@ public interface Extension {
     /**
      * Copies the live data of an earlier cluster into the store of a new one, whose clock starts at 0.
      *
+     * @param settings those of the earlier cluster
      * @param revision the new cluster's first revision, above any that the earlier one can have issued
      * @param now the time of the restore, for {@link InitialRevision#shortAbove}
      * @return the number of keys
      */
-    long restore(Reader source, KeyValueStore target, long revision, Instant now) throws IOException;
+    long restore(Reader source, Map<String, ByteString> settings, KeyValueStore target, long revision, Instant now)
+            throws IOException;
 
     /**
      * Applies the commands of log entries. It must be deterministic: results and records may depend only on the log.

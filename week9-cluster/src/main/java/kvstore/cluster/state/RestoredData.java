@@ -65,7 +65,7 @@ public final class RestoredData implements Closeable {
     /** Adds the live data of the {@link Extension}, if the group has any. */
     public void addExtension(GroupStore group) throws IOException {
         revision.raiseAbove(group.extension().revision());
-        entries += group.extension().restoreInto(store, revision.get(), revision.time());
+        entries += group.extension().restoreInto(store, group.settings(), revision.get(), revision.time());
     }
 
     /** Enables the {@link Extension}, and returns the store so that the caller can write its initial records. */
@@ -119,6 +119,11 @@ public final class RestoredData implements Closeable {
         store.write(batch);
         batch.clear();
         batchBytes = 0;
+    }
+
+    /** Returns the format that the data need. Call after {@link #finish}. */
+    public int format() throws IOException {
+        return Settings.load(store).format();
     }
 
     /** Flushes the store, as if the first entry of the new group's log had produced this state. */
