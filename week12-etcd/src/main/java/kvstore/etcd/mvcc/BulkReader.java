@@ -13,7 +13,7 @@ public final class BulkReader {
     /** Receives versions of keys. */
     @FunctionalInterface
     public interface VersionConsumer {
-        /** @param pair has version 0 if it is a tombstone */
+        /** Receives a version. A tombstone has the version number 0. */
         void accept(KeyValue pair) throws IOException;
     }
 

@@ -72,10 +72,12 @@ final class StoredKeys {
 
     /** The size keeps the entries of a key apart from those of the keys that start with it. */
     static byte[] index(ByteString key, long revision, int position) {
-        ByteBuffer stored =
-                start(INDEX, 2 * Integer.BYTES + key.size() + Long.BYTES).putInt(key.size());
-        key.copyTo(stored);
-        return stored.putLong(revision).putInt(position).array();
+        return start(INDEX, 2 * Integer.BYTES + key.size() + Long.BYTES)
+                .putInt(key.size())
+                .put(key.asReadOnlyByteBuffer())
+                .putLong(revision)
+                .putInt(position)
+                .array();
     }
 
     static byte[] change(long revision, int position) {

@@ -136,7 +136,7 @@ final class BoltReader {
 
     ByteBuffer read(long offset, int length) throws IOException {
         ByteBuffer bytes = BoltFormat.buffer(length);
-        file.read(offset, bytes.array(), 0, length);
+        file.read(offset, bytes.array(), bytes.arrayOffset(), length);
         return bytes;
     }
 

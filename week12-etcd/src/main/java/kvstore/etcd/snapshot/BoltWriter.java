@@ -62,7 +62,7 @@ final class BoltWriter {
         for (int page = 0; page < BoltFormat.META_PAGES; page++) {
             ByteBuffer meta = node(page, BoltFormat.META, 0, 0);
             new BoltFormat.Meta(PAGE_BYTES, rootPage, FREE_LIST_PAGE, pages, page).writeTo(meta);
-            out.write(meta.array());
+            out.write(meta.array(), meta.arrayOffset(), meta.capacity());
         }
         out.write(node(FREE_LIST_PAGE, BoltFormat.FREE_LIST, 0, 0).array());
         if (new Pass(out).write(buckets) != rootPage) {
@@ -172,7 +172,7 @@ final class BoltWriter {
                 elements.clear();
                 pendingBytes -= bytes;
                 nextPage += node.capacity() / PAGE_BYTES;
-                out.write(node.array());
+                out.write(node.array(), node.arrayOffset(), node.capacity());
                 return written;
             }
         }

@@ -16,6 +16,7 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.stub.StreamObserver;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +53,7 @@ class FrozenClientTest {
         EventLoopGroup serverLoop = NetworkThread.group(1, "server");
         EventLoopGroup clientLoop = NetworkThread.group(1, "client");
         NettyServerBuilder builder = (NettyServerBuilder) Listeners.forGrpc(
-                new InetSocketAddress("127.0.0.1", 0),
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                 serverLoop,
                 new ClientLimit(1, "gRPC"),
                 Authentication.ofSingleServer(Protection.NONE));
