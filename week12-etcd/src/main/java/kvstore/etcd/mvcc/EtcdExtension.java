@@ -2,7 +2,6 @@ package kvstore.etcd.mvcc;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Map;
 import java.util.ServiceLoader;
 import kvstore.KeyValueStore;
@@ -31,18 +30,19 @@ public final class EtcdExtension implements Extension {
      * caches such as Kubernetes' reload instead of keeping writes that the restore has undone.
      */
     @Override
-    public long restore(
-            Reader source, Map<String, ByteString> settings, KeyValueStore target, long revision, Instant now)
-            throws IOException {
+    public long restore(Reader source, KeyValueStore target, Restore restore) throws IOException {
         MvccKeys keys = new MvccKeys(source, Budget.UNLIMITED);
-        keys.adoptFormat(settings);
+        keys.adoptFormat(restore.settings());
         BulkLoader loader = new BulkLoader(target);
-        BulkReader.leases(keys, loader::addLease);
-        keys.forEach(KeySpan.ALL, MvccKeys.LATEST, (key, version) -> {
-            loader.add(keys.keyValue(key, version, keys.value(version)));
-            return true;
-        });
+        if (restore.withData()) {
+            BulkReader.leases(keys, loader::addLease);
+            keys.forEach(KeySpan.ALL, MvccKeys.LATEST, (key, version) -> {
+                loader.add(keys.keyValue(key, version, keys.value(version)));
+                return true;
+            });
+        }
         boolean isShort = keys.state().getShortRevisions();
-        return loader.finish(isShort ? InitialRevision.shortAbove(keys.revision(), now) : revision, isShort);
+        return loader.finish(
+                isShort ? InitialRevision.shortAbove(keys.revision(), restore.time()) : restore.revision(), isShort);
     }
 }

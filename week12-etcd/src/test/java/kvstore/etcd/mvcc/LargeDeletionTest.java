@@ -24,6 +24,7 @@ import kvstore.KeyValueStore;
 import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.cluster.state.Extension.Restore;
 import kvstore.cluster.state.Settings;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.v1.CommandResult;
@@ -163,7 +164,7 @@ class LargeDeletionTest {
         try (Snapshot backup = replica.store().everything();
                 KeyValueStore target = StorageEngine.named("leveled")
                         .open(Path.of("/target"), StoreOptions.defaults().withDisk(new SimulatedDisk()))) {
-            assertThat(new EtcdExtension().restore(backup, Map.of(), target, 1_000, Instant.now()))
+            assertThat(new EtcdExtension().restore(backup, target, new Restore(Map.of(), 1_000, Instant.now(), true)))
                     .isEqualTo(KEYS);
         }
     }

@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.KeyRange;
@@ -160,8 +161,18 @@ class OperationsIT {
     /** Otherwise the revisions would go back when a later backup is restored after this one. */
     @Test
     void backupFromBeforeTheFirstWriteIsAlsoRestoredWithShortRevisions() throws Exception {
+        assertRestoresNoKeysAndAShortRevision(client -> {}, KeyRange.all());
+    }
+
+    @Test
+    void restoreOfAPrefixOmitsTheKeysButDoesNotReissueRevisions() throws Exception {
+        assertRestoresNoKeysAndAShortRevision(OperationsIT::fill, KeyRange.prefix(new byte[] {'a'}));
+    }
+
+    private void assertRestoresNoKeysAndAShortRevision(Consumer<EtcdClient> writes, KeyRange range) throws Exception {
         Path backups = directory.resolve("backups");
         try (EtcdCluster cluster = EtcdCluster.enabled(1, directory)) {
+            writes.accept(cluster.leader().client());
             var unused = BackupRun.run(
                     cluster.leader().node().address(),
                     new BackupDirectory(backups, RealDisk.instance()),
@@ -169,8 +180,7 @@ class OperationsIT {
                     TestCluster.options());
         }
         try (ContinuedCluster next = beginNext()) {
-            StoredBackup.find(backups, RealDisk.instance())
-                    .restore(next, KeyRange.all(), directory, TestCluster.options());
+            StoredBackup.find(backups, RealDisk.instance()).restore(next, range, directory, TestCluster.options());
             assertThat(next.finish()).isZero();
         }
 

@@ -136,10 +136,9 @@ public final class ContinuedCluster implements Closeable {
     public void add(GroupStore earlier, KeyRange range) throws IOException {
         data.addSettings(earlier);
         data.add(earlier, range, earlier.slots());
-        if (range.equals(KeyRange.all())) {
-            data.addExtension(earlier);
-            hasExtension |= earlier.extension().isActive();
-        }
+        boolean isWhole = range.equals(KeyRange.all());
+        data.addExtension(earlier, isWhole);
+        hasExtension |= isWhole && earlier.extension().isActive();
     }
 
     /** Returns whether data of the etcd API have been added. */

@@ -41,13 +41,19 @@ public interface Extension {
     /**
      * Copies the live data of an earlier cluster into the store of a new one, whose clock starts at 0.
      *
-     * @param settings those of the earlier cluster
-     * @param revision the new cluster's first revision, above any that the earlier one can have issued
-     * @param now the time of the restore, for {@link InitialRevision#shortAbove}
      * @return the number of keys
      */
-    long restore(Reader source, Map<String, ByteString> settings, KeyValueStore target, long revision, Instant now)
-            throws IOException;
+    long restore(Reader source, KeyValueStore target, Restore restore) throws IOException;
+
+    /**
+     * The circumstances of a restore.
+     *
+     * @param settings those of the earlier cluster
+     * @param revision the new cluster's first revision, above any that the earlier one can have issued
+     * @param time for {@link InitialRevision#shortAbove}
+     * @param withData if false, only the revision is continued
+     */
+    record Restore(Map<String, ByteString> settings, long revision, Instant time, boolean withData) {}
 
     /**
      * Applies the commands of log entries. It must be deterministic: results and records may depend only on the log.

@@ -1,9 +1,6 @@
 package kvstore.cluster.state;
 
-import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.time.Instant;
-import java.util.Map;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
@@ -117,9 +114,8 @@ public final class ExtensionState {
     }
 
     /** As {@link Extension#restore}. */
-    long restoreInto(KeyValueStore target, Map<String, ByteString> settings, long revision, Instant now)
-            throws IOException {
+    long restoreInto(KeyValueStore target, Extension.Restore restore) throws IOException {
         Active current = active;
-        return current == null ? 0 : current.extension.restore(store, settings, target, revision, now);
+        return current == null ? 0 : current.extension.restore(store, target, restore);
     }
 }

@@ -62,10 +62,11 @@ public final class RestoredData implements Closeable {
         group.settings().forEach((name, value) -> batch.put(Settings.record(name), value.toByteArray()));
     }
 
-    /** Adds the live data of the {@link Extension}, if the group has any. */
-    public void addExtension(GroupStore group) throws IOException {
+    /** Continues the revisions of the group's {@link Extension}, if it has one, and optionally adds its live data. */
+    public void addExtension(GroupStore group, boolean withData) throws IOException {
         revision.raiseAbove(group.extension().revision());
-        entries += group.extension().restoreInto(store, group.settings(), revision.get(), revision.time());
+        Extension.Restore restore = new Extension.Restore(group.settings(), revision.get(), revision.time(), withData);
+        entries += group.extension().restoreInto(store, restore);
     }
 
     /** Enables the {@link Extension}, and returns the store so that the caller can write its initial records. */
