@@ -50,16 +50,29 @@ final class LsmCursor implements Cursor {
     public boolean next() throws IOException {
         onEntry = false;
         checkOpen();
-        while (!onEntry && nextLive()) {
-            headerBytes = time.headerBytes(entries.valueArray(), entries.valueOffset(), entries.valueLength());
-            onEntry = headerBytes != ReadTime.EXPIRED;
-            if (!onEntry && entries instanceof RunSkippingCursor start) {
-                start.passExpired();
+        if (entries instanceof RunSkippingCursor start) {
+            return first(start);
+        }
+        while (nextLive()) {
+            if (acceptUnlessExpired()) {
+                return true;
             }
         }
-        if (entries instanceof RunSkippingCursor start) {
-            entries = start.finish(onEntry);
+        return false;
+    }
+
+    /** Finds the first entry. A separate method keeps this work out of the hot loop of a long scan. */
+    private boolean first(RunSkippingCursor start) throws IOException {
+        while (nextLive() && !acceptUnlessExpired()) {
+            start.passExpired();
         }
+        entries = start.finish(onEntry);
+        return onEntry;
+    }
+
+    private boolean acceptUnlessExpired() {
+        headerBytes = time.headerBytes(entries.valueArray(), entries.valueOffset(), entries.valueLength());
+        onEntry = headerBytes != ReadTime.EXPIRED;
         return onEntry;
     }
 
