@@ -35,7 +35,7 @@ final class SnapshotService implements Closeable {
 
     private static final int CHUNK_BYTES = 64 << 10;
 
-    /** A transfer keeps the store from deleting obsolete data, so a client must not stall it for ever. */
+    /** A transfer keeps the store from deleting obsolete data, so a client must not stall it indefinitely. */
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
     private final Backend backend;
