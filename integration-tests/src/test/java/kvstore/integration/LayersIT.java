@@ -288,6 +288,7 @@ class LayersIT {
                 "group",
                 "ratis",
                 "scatter",
+                "crossshard",
                 "peers",
                 "requests",
                 "members",

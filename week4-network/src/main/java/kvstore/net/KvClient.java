@@ -38,7 +38,6 @@ import kvstore.net.link.Ranges;
 import kvstore.net.v1.Compact;
 import kvstore.net.v1.Flush;
 import kvstore.net.v1.Get;
-import kvstore.net.v1.OpenSnapshot;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.ScanRequest;
@@ -55,7 +54,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Asynchronous calls.</b> Methods such as {@link #putAsync} return immediately. Hundreds of concurrent requests
  * are much faster than sequential ones. Writes reach a server in call order. In a cluster they may be reordered while
- * the client discovers the leader, so if order matters, wait for the earlier write. Pending requests stay in memory, so
+ * the client discovers the leader or a key is locked, so if order matters, wait for the earlier write. Pending requests stay in memory, so
  * limit their number. A network thread completes the futures, so dependent actions must not block: use {@code
  * thenApplyAsync} for those that do. Of the methods that take a batch, only {@link #write} and {@link #writeIf(ReadSet,
  * WriteBatch)} accept range deletions.
@@ -315,12 +314,12 @@ public final class KvClient implements ClusterStore {
 
     private RemoteTransactions transactions() {
         checkOpen();
-        return new RemoteTransactions(this, () -> snapshot(true), greeting, writes, timeout);
+        return new RemoteTransactions(this, route, greeting, writes, timeout);
     }
 
     /**
-     * Writes a batch non-atomically, for example for a bulk import. A sharded cluster accepts any keys here, whereas
-     * {@link #write} requires keys of one shard. After a failure, the batch may be partly applied.
+     * Writes a batch non-atomically, for example for a bulk import. On a sharded cluster, this avoids the two-phase
+     * commit of {@link #write}. After a failure, the batch may be partly applied.
      */
     public void writeEach(WriteBatch batch) throws IOException {
         ReplyDecoder.await(writeEachAsync(batch));
@@ -375,15 +374,8 @@ public final class KvClient implements ClusterStore {
     /** Opens a snapshot, which becomes invalid if its connection is lost. */
     @Override
     public Snapshot snapshot() throws IOException {
-        return snapshot(false);
-    }
-
-    private Snapshot snapshot(boolean forTransaction) throws IOException {
         checkOpen();
-        Request request = Request.newBuilder()
-                .setOpenSnapshot(OpenSnapshot.newBuilder().setForTransaction(forTransaction))
-                .build();
-        return open(connection -> RemoteSnapshot.open(connection, request, timeout));
+        return open(connection -> RemoteSnapshot.open(connection, false, timeout));
     }
 
     @Override

@@ -19,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.net.client.WriteAttempts;
 import kvstore.net.client.WriteNumbers;
@@ -104,6 +105,11 @@ public final class PatientService implements StoreService, Closeable {
     @Override
     public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
         return service.snapshot(forwarded);
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> scanSnapshot(KeyRange range) {
+        return service.scanSnapshot(range);
     }
 
     @Override

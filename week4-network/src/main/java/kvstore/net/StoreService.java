@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.net.link.Failures;
 import kvstore.net.link.SnapshotGets;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *       computes the new value, and writes it with a compare-and-set on the version. A failed condition is reported in
  *       {@code Written}, and the command is retried.
  *   <li>{@link #getAtomically}, for {@code MGET} and other reads of several keys.
- *   <li>{@link #snapshot}, for {@code KEYS}, {@code SCAN} and {@code DBSIZE}.
+ *   <li>{@link #scanSnapshot}, for {@code KEYS}, {@code SCAN} and {@code DBSIZE}.
  * </ul>
  *
  * A service rejects features that it lacks, such as TTLs, as {@code UNSUPPORTED}, and the client sees the message.
@@ -59,9 +60,9 @@ public interface StoreService {
     void ask(List<Request> requests, Consumer<Reply> answer);
 
     /**
-     * Like {@link #ask} for gets, but reads all keys of a shard at one instant. The replies have no versions.
+     * Like {@link #ask} for gets, but reads all keys at one instant. The replies have no versions.
      *
-     * <p>If a shard is {@code UNAVAILABLE}, all of its gets fail, and may be retried together. After {@code
+     * <p>The gets that fail as {@code UNAVAILABLE} may be retried together. After {@code
      * SNAPSHOT_GONE}, the whole call must be repeated.
      *
      * @param workers threads that may block on disk I/O
@@ -94,13 +95,18 @@ public interface StoreService {
      */
     CompletableFuture<Snapshot> snapshot(boolean forwarded);
 
-    /** Like {@link #snapshot}, for a client's transaction. Reads of shards that are unavailable now may fail. */
+    /** Like {@link #snapshot}, for a client's transaction. Its reads may fail if a retry can succeed. */
     default CompletableFuture<Snapshot> transactionSnapshot() {
         return snapshot(false);
     }
 
+    /** Like {@link #snapshot}, for reading one range. It may show each shard at a different instant. */
+    default CompletableFuture<Snapshot> scanSnapshot(KeyRange range) {
+        return snapshot(false);
+    }
+
     /**
-     * Returns whether a scan may resume after its last key on another server, because {@link #snapshot} is not a
+     * Returns whether a scan may resume after its last key on another server, because {@link #scanSnapshot} is not a
      * point-in-time view anyway. Once true, it stays true.
      */
     default boolean scansMayGoOn() {

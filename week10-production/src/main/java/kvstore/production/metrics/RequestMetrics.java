@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.net.Caller;
 import kvstore.net.Durations;
@@ -143,6 +144,11 @@ public final class RequestMetrics {
         @Override
         public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
             return measure(() -> service.snapshot(forwarded), stats.scans);
+        }
+
+        @Override
+        public CompletableFuture<Snapshot> scanSnapshot(KeyRange range) {
+            return measure(() -> service.scanSnapshot(range), stats.scans);
         }
 
         @Override

@@ -107,6 +107,11 @@ final class AuthorizedService implements StoreService {
     }
 
     @Override
+    public CompletableFuture<Snapshot> scanSnapshot(KeyRange range) {
+        return openIfAllowed(() -> service.scanSnapshot(range));
+    }
+
+    @Override
     public CompletableFuture<Snapshot> transactionSnapshot() {
         return openIfAllowed(service::transactionSnapshot);
     }

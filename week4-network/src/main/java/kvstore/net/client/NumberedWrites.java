@@ -129,10 +129,10 @@ public final class NumberedWrites {
     }
 
     private static @Nullable ByteString firstKey(Write write) {
-        if (write.getChangesCount() > 0) {
-            return write.getChanges(0).getKey();
+        if (write.getConditionsCount() > 0) {
+            return write.getConditions(0).getKey();
         }
-        return write.getConditionsCount() > 0 ? write.getConditions(0).getKey() : null;
+        return write.getChangesCount() > 0 ? write.getChanges(0).getKey() : null;
     }
 
     private boolean wasNotDone(Throwable thrown, Moment first) {

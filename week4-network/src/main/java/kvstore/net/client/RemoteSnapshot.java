@@ -13,6 +13,7 @@ import kvstore.Snapshot;
 import kvstore.net.VersionedSnapshot;
 import kvstore.net.link.Ranges;
 import kvstore.net.v1.Get;
+import kvstore.net.v1.OpenSnapshot;
 import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
@@ -49,6 +50,15 @@ public final class RemoteSnapshot implements VersionedSnapshot {
     public static CompletableFuture<Snapshot> open(ReadConnection connection, Request request, CallTimeout timeout) {
         return ReplyDecoder.result(
                 connection.ask(request), reply -> new RemoteSnapshot(connection, reply.getSnapshot(), timeout));
+    }
+
+    /** Takes a snapshot of all shards on the server, as described by {@code OpenSnapshot.for_transaction}. */
+    public static CompletableFuture<Snapshot> open(
+            ReadConnection connection, boolean forTransaction, CallTimeout timeout) {
+        Request request = Request.newBuilder()
+                .setOpenSnapshot(OpenSnapshot.newBuilder().setForTransaction(forTransaction))
+                .build();
+        return open(connection, request, timeout);
     }
 
     @Override

@@ -2,16 +2,19 @@ package kvstore.net.client;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntUnaryOperator;
 import kvstore.ConflictException;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.RangeDeletes;
 import kvstore.ReadSet;
 import kvstore.Snapshot;
-import kvstore.Transactions.SnapshotSource;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.net.RefusedException;
+import kvstore.net.StoreConnection;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SingleShard;
 import kvstore.net.link.TtlChecksum;
@@ -30,20 +33,22 @@ import kvstore.net.v1.Write;
  * <p><b>Threads.</b> Any.
  */
 public final class RemoteTransactions {
+    /** The number of consecutive attempts with a failed read, after which a transaction pauses the writers. */
+    private static final int OPTIMISTIC_ATTEMPTS = 2;
+
+    /** Counts those attempts. A transaction is retried by the thread that began it. */
+    private static final ThreadLocal<AtomicInteger> FAILED_ATTEMPTS = ThreadLocal.withInitial(AtomicInteger::new);
+
     private final KeyValueStore client;
-    private final SnapshotSource snapshots;
+    private final Route route;
     private final HandshakeState greeting;
     private final NumberedWrites writes;
     private final CallTimeout timeout;
 
     public RemoteTransactions(
-            KeyValueStore client,
-            SnapshotSource snapshots,
-            HandshakeState greeting,
-            NumberedWrites writes,
-            CallTimeout timeout) {
+            KeyValueStore client, Route route, HandshakeState greeting, NumberedWrites writes, CallTimeout timeout) {
         this.client = client;
-        this.snapshots = snapshots;
+        this.route = route;
         this.greeting = greeting;
         this.writes = writes;
         this.timeout = timeout;
@@ -52,11 +57,20 @@ public final class RemoteTransactions {
     /** Opens the snapshot for a transaction. */
     public Snapshot snapshot() throws IOException {
         checkSupported();
-        Snapshot snapshot = snapshots.snapshot();
+        AtomicInteger failures = FAILED_ATTEMPTS.get();
+        int earlier = failures.getAndSet(0);
+        Snapshot snapshot = ReplyDecoder.await(timeout.limit(
+                RetryLoop.begin(route, null, true, connection -> open(connection, earlier >= OPTIMISTIC_ATTEMPTS))));
         if (snapshot instanceof RemoteSnapshot remote) {
             remote.markReplaceable();
         }
-        return new TransactionSnapshot(snapshot);
+        return new TransactionSnapshot(snapshot, () -> failures.set(earlier + 1));
+    }
+
+    /** @param complete whether to try a plain snapshot first, all of whose keys are readable but which needs all shards */
+    private CompletableFuture<Snapshot> open(StoreConnection connection, boolean complete) {
+        CompletableFuture<Snapshot> opened = RemoteSnapshot.open(connection, !complete, timeout);
+        return complete ? opened.exceptionallyCompose(failure -> open(connection, false)) : opened;
     }
 
     private void checkSupported() {
@@ -76,11 +90,11 @@ public final class RemoteTransactions {
         if (!(TransactionSnapshot.unwrap(reads.snapshot()) instanceof RemoteSnapshot snapshot)) {
             throw new IllegalArgumentException("the snapshot of a read set must be one that this client has opened");
         }
-        ReadPoint readPoint = readPoint(snapshot.readPoints(), reads, batch);
+        List<ReadPoint> readPoints = readPoints(snapshot.readPoints(), reads, batch);
         if (WriteBatchInternal.hasRanges(batch)) {
             RangeDeletes.writeIf(client, reads, batch);
         } else if (batch.size() > 0) {
-            Write.Builder commit = Writes.commit(reads, readPoint, batch, greeting);
+            Write.Builder commit = Writes.commit(reads, readPoints, batch, greeting);
             if (!snapshot.cluster().isEmpty() && TransactionSnapshot.mayHaveReadTtls(reads.snapshot())) {
                 TtlChecksum.addTo(commit, reads.snapshot());
             }
@@ -88,13 +102,20 @@ public final class RemoteTransactions {
         }
     }
 
-    /** Returns the read point of the transaction's shard, and rejects a transaction that spans shards. */
-    private ReadPoint readPoint(List<ReadPoint> shards, ReadSet reads, WriteBatch batch) {
+    /**
+     * Returns the read point of the transaction's shard, or all read points if it spans shards. Rejects the latter if
+     * an older node took part in the snapshot.
+     */
+    private List<ReadPoint> readPoints(List<ReadPoint> shards, ReadSet reads, WriteBatch batch) {
         if (shards.isEmpty()) {
             throw unsupported(); // an older server or node took the snapshot
         }
         List<KeyRange> ranges = shards.size() == 1 ? List.of() : SingleShard.ranges(reads, batch);
-        return shards.get(ranges.isEmpty() ? 0 : SingleShard.of(ranges, slot -> indexOfShard(shards, slot)));
+        IntUnaryOperator shardOfSlot = slot -> indexOfShard(shards, slot);
+        if (shards.stream().allMatch(ReadPoint::getValidated) && !SingleShard.hasAll(ranges, shardOfSlot)) {
+            return shards;
+        }
+        return List.of(shards.get(ranges.isEmpty() ? 0 : SingleShard.of(ranges, shardOfSlot)));
     }
 
     private static int indexOfShard(List<ReadPoint> shards, int slot) {

@@ -236,7 +236,7 @@ public final class RequestStream extends ClientCall.Listener<Replies> {
         return switch (request.getOperationCase()) {
             case GET -> request.getGet().getSnapshot() == 0;
             case WRITE -> request.getWrite().getClient() != 0;
-            case OPEN_SNAPSHOT -> true;
+            case OPEN_SNAPSHOT, SHARD_CALL -> true;
             default -> false;
         };
     }

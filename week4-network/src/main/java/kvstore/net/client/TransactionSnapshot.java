@@ -20,12 +20,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TransactionSnapshot implements Snapshot {
     private final Snapshot snapshot;
+    private final Runnable onGone;
 
     // Set once, by the first read of a TTL.
     private volatile boolean ttlsRead;
 
     public TransactionSnapshot(Snapshot snapshot) {
+        this(snapshot, () -> {});
+    }
+
+    /** @param onGone runs whenever a read fails with {@code SNAPSHOT_GONE} */
+    TransactionSnapshot(Snapshot snapshot, Runnable onGone) {
         this.snapshot = snapshot;
+        this.onGone = onGone;
     }
 
     /** Returns the snapshot that a transaction's snapshot reads from, or any other snapshot itself. */
@@ -38,7 +45,10 @@ public final class TransactionSnapshot implements Snapshot {
         return !(snapshot instanceof TransactionSnapshot wrapper) || wrapper.ttlsRead;
     }
 
-    private static IOException conflictIfLost(IOException failure) {
+    private IOException conflictIfLost(IOException failure) {
+        if (failure instanceof RefusedException refused && refused.reason() == Reason.SNAPSHOT_GONE) {
+            onGone.run();
+        }
         boolean lost = failure instanceof RefusedException refused
                 ? refused.reason() == Reason.SNAPSHOT_GONE || refused.reason() == Reason.UNAVAILABLE
                 : failure instanceof ConnectionLostException;

@@ -1,6 +1,7 @@
 package kvstore.net.client;
 
 import com.google.protobuf.ByteString;
+import java.util.List;
 import kvstore.ReadSet;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
@@ -44,8 +45,12 @@ public final class Writes {
                         value == null ? condition.setAbsent(true) : condition.setValue(ByteString.copyFrom(value)));
     }
 
-    /** Builds the commit of a transaction. Without reads, that is a plain batch. */
-    static Write.Builder commit(ReadSet reads, ReadPoint readPoint, WriteBatch batch, HandshakeState greeting) {
+    /**
+     * Builds the commit of a transaction. Without reads, that is a plain batch.
+     *
+     * @param readPoints that of the transaction's shard, or those of all shards if it spans several
+     */
+    static Write.Builder commit(ReadSet reads, List<ReadPoint> readPoints, WriteBatch batch, HandshakeState greeting) {
         Write.Builder write = batch(batch, greeting);
         for (ReadSet.Read read : reads.reads()) {
             if (!read.range().isEmpty()) {
@@ -53,7 +58,12 @@ public final class Writes {
             }
         }
         if (write.getConditionsCount() > 0) {
-            greeting.limits().checkCommit(write.setReadPoint(readPoint).build());
+            if (readPoints.size() == 1) {
+                write.setReadPoint(readPoints.get(0));
+            } else {
+                write.addAllReadPoints(readPoints);
+            }
+            greeting.limits().checkCommit(write.build());
         }
         return write;
     }

@@ -70,9 +70,9 @@ public final class ReadConditions {
      * @throws IllegalArgumentException if the commit is malformed or reads too many entries
      */
     public static List<Read> reads(Write commit) {
-        if (!commit.hasReadPoint() || commit.getApart()) {
+        if (commit.hasReadPoint() == (commit.getReadPointsCount() > 0) || commit.getApart()) {
             throw new IllegalArgumentException(
-                    "the commit of a transaction needs the read point of its snapshot, and cannot set 'apart'");
+                    "the commit of a transaction needs the read point of its snapshot, in one field, and cannot set 'apart'");
         }
         List<Read> reads = new ArrayList<>(commit.getConditionsCount());
         long cost = 0;

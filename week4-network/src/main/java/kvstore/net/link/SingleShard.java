@@ -50,6 +50,17 @@ public final class SingleShard {
         return shard;
     }
 
+    /** Returns whether {@link #of} would succeed. */
+    public static boolean hasAll(List<KeyRange> ranges, IntUnaryOperator shardOfSlot) {
+        List<OptionalInt> slots = ranges.stream().map(Slots::ofRange).toList();
+        return slots.stream().allMatch(OptionalInt::isPresent)
+                && slots.stream()
+                                .map(slot -> shardOfSlot.applyAsInt(slot.getAsInt()))
+                                .distinct()
+                                .count()
+                        <= 1;
+    }
+
     private static int slot(KeyRange range) {
         OptionalInt slot = Slots.ofRange(range);
         if (slot.isEmpty()) {

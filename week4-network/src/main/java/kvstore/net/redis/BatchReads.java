@@ -63,7 +63,7 @@ final class BatchReads {
         new BatchReads(null).fetch(service, actions, done);
     }
 
-    /** Like {@link #read}, but reads all keys of a shard at one instant. The versions are valid only for WATCH. */
+    /** Like {@link #read}, but reads all keys at one instant. The versions are valid only for WATCH. */
     static void readAtomically(RedisServer.Shared shared, List<OnEntries> actions, Consumer<BatchReads> done) {
         readSnapshot(shared, actions, SNAPSHOT_ATTEMPTS, snapshot -> {
             if (actions.stream().allMatch(OnEntries::readOnly)) {

@@ -11,7 +11,7 @@ import kvstore.net.v1.Found;
 
 /**
  * {@code RENAME}, {@code RENAMENX} and {@code COPY}, which store a value and its TTL under another key. Each is one
- * conditional write, so a cluster requires both keys to be in the same slot.
+ * write, conditional on the source's version and deadline.
  */
 final class CopyCommands {
     private CopyCommands() {}
@@ -46,8 +46,8 @@ final class CopyCommands {
                 return Answer.ZERO;
             }
             if (!source.equals(target)) {
+                draft.copy(source, target);
                 draft.delete(source);
-                draft.putCopy(target, entry);
             }
             return replace ? Answer.OK : Answer.ONE;
         });
@@ -65,7 +65,7 @@ final class CopyCommands {
             if (!entry.hasValue() || (!replace && draft.get(target).hasValue())) {
                 return Answer.ZERO;
             }
-            draft.putCopy(target, entry);
+            draft.copy(source, target);
             return Answer.ONE;
         });
     }

@@ -60,7 +60,7 @@ final class FlushCommands {
         }
         StoreService service = session.access().shared().service();
         Caller caller = session.access().caller();
-        return new Action.Slow(() -> service.snapshot(false)
+        return new Action.Slow(() -> service.scanSnapshot(KeyRange.all())
                 .thenApplyAsync(snapshot -> new Flush(service, caller, name).run(snapshot), workers));
     }
 

@@ -34,7 +34,8 @@ final class KeyCount {
         if (System.nanoTime() - nextNanos >= 0 && counting.compareAndSet(false, true)) {
             long began = System.nanoTime();
             Callbacks.whenDone(
-                    service.snapshot(false).thenApplyAsync(KeyCount::countAndClose, workers), (count, failure) -> {
+                    service.scanSnapshot(KeyRange.all()).thenApplyAsync(KeyCount::countAndClose, workers),
+                    (count, failure) -> {
                         latest = failure == null ? count : latest;
                         long now = System.nanoTime();
                         nextNanos = now + PAUSE_FACTOR * (now - began);

@@ -178,7 +178,7 @@ final class OptimisticBatch {
     private boolean isDivided(Write write, Failure failure, TentativeResults decisions, BatchReads entries) {
         List<OnEntries> together = decisions.actions();
         if (write.getChangesCount() == 0) {
-            // A cluster cannot check conditions across slots, but reads from a snapshot need no check.
+            // Conditions across shards would need two-phase commit, but reads from a snapshot need no check.
             readAtomically();
         } else if (together.size() > 1) {
             Collection<List<Integer>> groups = Failures.isCrossSlot(failure) ? decisions.bySlots() : List.of();

@@ -50,7 +50,8 @@ final class ScanCommands {
 
     private Action slow(Session session, Look look) {
         StoreService service = session.access().shared().service();
-        return new Action.Slow(() -> service.snapshot(false).thenApplyAsync(snapshot -> look(snapshot, look), workers));
+        return new Action.Slow(
+                () -> service.scanSnapshot(KeyRange.all()).thenApplyAsync(snapshot -> look(snapshot, look), workers));
     }
 
     private static Answer look(Snapshot snapshot, Look look) {

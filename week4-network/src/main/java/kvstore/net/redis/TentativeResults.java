@@ -83,7 +83,8 @@ final class TentativeResults {
         for (int i = 0; i < actions.size(); i++) {
             apart &= changeCounts[i + 1] <= changeCounts[i] + 1;
         }
-        return draft.write(apart);
+        // Only a single command that changes something is worth a two-phase commit. Any other batch can be split.
+        return draft.write(apart, actions.size() > 1 || !hasChanges());
     }
 
     /**

@@ -24,6 +24,8 @@ final class WriteBuffer {
     private final BatchReads read;
     private final Map<ByteString, Condition> conditions = new LinkedHashMap<>();
 
+    /** The conditions on the deadlines of copied keys, which a touch changes without changing the version. */
+    private final Map<ByteString, Condition> deadlines = new LinkedHashMap<>();
     /** Only the last change of each key, because the earlier ones are never visible. */
     private final Map<ByteString, Change> changes = new LinkedHashMap<>();
 
@@ -98,15 +100,31 @@ final class WriteBuffer {
     }
 
     /**
-     * Stores the value and the expiry of an entry under another key. A store that reports deadlines keeps the exact
-     * deadline.
+     * Stores the value and the expiry of an existing entry under another key. A store that reports deadlines keeps the
+     * exact deadline.
      */
-    void putCopy(ByteString key, Found entry) {
+    void copy(ByteString source, ByteString target) {
+        Found entry = get(source);
+        requireDeadline(source);
         add(Change.newBuilder()
-                .setKey(key)
+                .setKey(target)
                 .setValue(entry.getValue())
                 .setTtlMillis(entry.getTtlMillis())
                 .setDeadlineMillis(entry.getDeadlineMillis()));
+    }
+
+    private void requireDeadline(ByteString key) {
+        Found stored = read.get(key);
+        long deadline = Math.max(stored.getDeadlineMillis(), stored.getLogicalDeadlineMillis());
+        boolean isKnown = deadline != 0 || stored.getTtlMillis() == 0; // an older node does not report it
+        if (stored.hasValue() && isKnown) {
+            deadlines.put(
+                    key,
+                    Condition.newBuilder()
+                            .setKey(key)
+                            .setDeadlineMillis(deadline)
+                            .build());
+        }
     }
 
     private void add(Change.Builder change) {
@@ -165,11 +183,16 @@ final class WriteBuffer {
         return changes.isEmpty() && conditions.isEmpty();
     }
 
-    /** @param apart whether the changes need not be atomic, because they come from separate commands */
-    Write write(boolean apart) {
+    /**
+     * @param apart whether the changes need not be atomic, because they come from separate commands
+     * @param oneShard whether a cluster should reject an atomic write that spans shards
+     */
+    Write write(boolean apart, boolean oneShard) {
         return Write.newBuilder()
                 .addAllConditions(conditions.values())
+                .addAllConditions(deadlines.values())
                 .addAllChanges(changes.values())
+                .setOneShard(oneShard)
                 .setApart(apart && conditions.isEmpty() && changes.size() > 1)
                 .build();
     }

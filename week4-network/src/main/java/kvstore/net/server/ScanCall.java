@@ -92,8 +92,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         begun = true;
         mayGoOn = service.mayGoOn(request.getSnapshot()); // must be read before the snapshot is opened
         Callbacks.whenDone(
-                service.view(request.getSnapshot()),
-                (view, failure) -> workers.execute(() -> send(first(request, view, failure))));
+                service.view(request), (view, failure) -> workers.execute(() -> send(first(request, view, failure))));
     }
 
     @Override

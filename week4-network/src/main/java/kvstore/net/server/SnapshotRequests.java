@@ -14,11 +14,13 @@ import kvstore.net.StoreService;
 import kvstore.net.VersionedSnapshot;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Ranges;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Get;
 import kvstore.net.v1.OpenSnapshot;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.net.v1.ScanRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Handles snapshot requests in the server, and delegates all other requests to the service. */
@@ -46,14 +48,13 @@ final class SnapshotRequests {
         }
     }
 
-    /** Returns the snapshot for a scan: the client's snapshot with this ID, or a new one for ID 0. */
-    CompletableFuture<Snapshot> view(long id) {
-        if (id == 0) {
-            return service.snapshot(false);
-        }
+    /** Returns the snapshot for a scan: the client's snapshot that the request names, or else a new one. */
+    CompletableFuture<Snapshot> view(ScanRequest scan) {
         try {
-            return CompletableFuture.completedFuture(snapshots.use(id));
-        } catch (RefusedException e) {
+            return scan.getSnapshot() == 0
+                    ? service.scanSnapshot(Ranges.of(scan.getRange()))
+                    : CompletableFuture.completedFuture(snapshots.use(scan.getSnapshot()));
+        } catch (RefusedException | IllegalArgumentException e) {
             return CompletableFuture.failedFuture(e);
         }
     }

@@ -19,6 +19,8 @@ import kvstore.cluster.contacts.VotingRight;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.state.ExtensionState;
 import kvstore.cluster.state.GroupStore;
+import kvstore.cluster.state.KeyHistory;
+import kvstore.cluster.state.LockTable;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.v1.Checksum;
 import kvstore.cluster.v1.LogEntry;
@@ -85,6 +87,30 @@ public final class GroupMember implements Closeable {
                 : writes.stream()
                         .map(write -> CompletableFuture.<Outcome>failedFuture(notLeading()))
                         .toList();
+    }
+
+    /** Defers new writes, except for steps of two-phase commits, and the expiry of keys until {@link #resumeWrites}. */
+    public void pauseWrites() {
+        proposals.pause();
+    }
+
+    public void resumeWrites() {
+        proposals.resume();
+    }
+
+    /** Returns whether every write that is not deferred has been applied or has failed. */
+    public boolean isIdle() {
+        return proposals.isIdle();
+    }
+
+    /** Returns the unresolved transactions of the locally applied state. */
+    public LockTable locks() {
+        return machine.store().locks();
+    }
+
+    /** Returns the keys that the locally applied log has changed recently. */
+    public KeyHistory history() {
+        return machine.store().history();
     }
 
     /** Allocates a client ID through the log. */
@@ -367,6 +393,7 @@ public final class GroupMember implements Closeable {
     @Override
     public void close() throws IOException {
         timer.close();
+        proposals.resume();
         proposals.waitNoLonger();
         log.close();
     }

@@ -11,12 +11,14 @@ import java.util.function.LongSupplier;
 import kvstore.cluster.group.WaitingWrites.Waiting;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
+import kvstore.cluster.state.Steps;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.NotProposedException;
 import kvstore.net.Durations;
 import kvstore.net.link.Callbacks;
 import kvstore.net.v1.Write;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -65,6 +67,9 @@ final class Proposals {
     /** Whether a thread is proposing, or an entry is lingering. One proposer at a time keeps the writes in order. */
     private boolean turnTaken;
 
+    /** The writes that have arrived during a {@linkplain #pause pause}; {@code null} if there is none. */
+    private @Nullable WaitingWrites paused;
+
     private int entriesInFlight;
     private long bytesInFlight;
 
@@ -95,17 +100,53 @@ final class Proposals {
         List<Waiting> refused = new ArrayList<>();
         boolean send;
         synchronized (monitor) {
-            added.forEach(write -> waiting.add(write, refused));
+            added.forEach(write -> queueOf(write.write()).add(write, refused));
             send = hasEnough() || takeTurn();
         }
-        if (send) {
+        proposeAndReject(send, refused);
+        return added.stream().map(Waiting::outcome).toList();
+    }
+
+    private WaitingWrites queueOf(Write write) {
+        return paused == null || Steps.isStep(write) ? waiting : paused;
+    }
+
+    private void proposeAndReject(boolean hasTurn, List<Waiting> refused) {
+        if (hasTurn) {
             sendNext(false);
         }
         refused.forEach(write -> write.outcome()
                 .completeExceptionally(
                         new NotProposedException("writes arrive faster than the Raft group can commit them: "
                                 + MAX_WAITING_BYTES + " bytes are waiting")));
-        return added.stream().map(Waiting::outcome).toList();
+    }
+
+    /** Defers new writes and clock entries until {@link #resume}. The steps of two-phase commits still pass. */
+    void pause() {
+        synchronized (monitor) {
+            paused = paused == null ? new WaitingWrites(MAX_WAITING_BYTES) : paused;
+        }
+    }
+
+    /** Proposes the deferred writes, before any later ones. */
+    void resume() {
+        List<Waiting> refused = new ArrayList<>();
+        boolean send;
+        synchronized (monitor) {
+            while (paused != null && paused.count() > 0) {
+                paused.takeEntry().forEach(write -> waiting.add(write, refused));
+            }
+            paused = null;
+            send = hasEnough() || takeTurn();
+        }
+        proposeAndReject(send, refused);
+    }
+
+    /** Returns whether no entry is in flight or about to be proposed. */
+    boolean isIdle() {
+        synchronized (monitor) {
+            return entriesInFlight == 0 && waiting.count() == 0;
+        }
     }
 
     long waitingBytes() {
@@ -142,7 +183,7 @@ final class Proposals {
             synchronized (monitor) {
                 long before = waiting.bytes();
                 taken = waiting.takeEntry();
-                if (taken.isEmpty() && !evenNothing) {
+                if (taken.isEmpty() && (!evenNothing || paused != null)) {
                     turnTaken = false;
                     return;
                 }

@@ -38,7 +38,7 @@ public final class JoiningNode {
      */
     public void join(PeerClient cluster, String replaces) throws IOException {
         JoinRequest request = JoinRequest.newBuilder()
-                .setLogVersion(Settings.UPGRADED_EXTENSION_LOG_VERSION)
+                .setLogVersion(Settings.TWO_PHASE_COMMIT_LOG_VERSION)
                 .setMember(self)
                 .setReplaces(replaces.isEmpty() ? "" : idOf(replaces, cluster.members()))
                 .build();

@@ -114,6 +114,11 @@ public final class Membership {
             throw new IllegalArgumentException(
                     "this cluster uses transactions, which the release of the new node does not support; upgrade it first");
         }
+        if (Settings.hasTwoPhaseCommit(member.settings(), member.group())
+                && request.getLogVersion() < Settings.TWO_PHASE_COMMIT_LOG_VERSION) {
+            throw new IllegalArgumentException(
+                    "this cluster uses a newer log format than the release of the new node; upgrade it first");
+        }
         if (format >= Settings.WITH_SETTINGS && request.getLogVersion() < Settings.LOG_VERSION) {
             throw new IllegalArgumentException(
                     "this cluster has users or limits, which the release of the new node does not know; upgrade it first");

@@ -30,7 +30,7 @@ import kvstore.io.ReadFile;
  * </pre>
  *
  * @param firstMembers the initial members; the current ones are in the log
- * @param format 1; 2 if the log has settings; 3 if it may also have transactions; 4 with the etcd API. The lines are
+ * @param format 1; 2 if the log has settings; 3 if it may also have transactions; 4 and 5 with the etcd API; 6 with two-phase commit. The lines are
  *     the same, but a release without those features refuses to start
  */
 public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> firstMembers, int format) {
@@ -39,7 +39,7 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
     /** The file that an interrupted {@link #write} may leave behind. */
     public static final String TEMPORARY_FILE = FileNames.temporary(FILE);
 
-    private static final int FORMAT_VERSION = Settings.WITH_UPGRADED_EXTENSION;
+    private static final int FORMAT_VERSION = Settings.WITH_TWO_PHASE_COMMIT;
     private static final String FIRST_LINE = "kvstore node format ";
     private static final int MAX_BYTES = 64 << 10;
 

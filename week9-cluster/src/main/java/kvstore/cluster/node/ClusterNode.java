@@ -110,7 +110,7 @@ public final class ClusterNode implements Closeable {
         ClusterSettings settings = new ClusterSettings(first, identity, directory, disk);
         status.setJoining(joining);
         NodeRights rights = new NodeRights(first.neighbours()::mayHaveOlderNode);
-        this.service = new ClusterService(groups, shared.forwarder(), rights, settings);
+        this.service = new ClusterService(groups, shared, rights, settings);
         Balancer balancer = new Balancer(groups, shared.forwarder());
         this.endpoint = new NodeEndpoint(groups, balancer, leadership, status, disk, experiments, rights, settings);
         this.server = KvServer.start(

@@ -1,34 +1,42 @@
 package kvstore.cluster.node;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.Closeable;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
+import kvstore.KeyRange;
 import kvstore.Snapshot;
+import kvstore.cluster.crossshard.ConsistentSnapshots;
+import kvstore.cluster.crossshard.ShardReplica;
+import kvstore.cluster.crossshard.Shards;
+import kvstore.cluster.group.Timer;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
-import kvstore.cluster.peers.Forwarder;
+import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.peers.NodeRights;
 import kvstore.cluster.requests.CallerIdentityService;
+import kvstore.cluster.requests.DeadlineConditions;
 import kvstore.cluster.requests.ForwardedGroupName;
 import kvstore.cluster.requests.Maintenance;
 import kvstore.cluster.requests.RemoteShards;
 import kvstore.cluster.requests.TransactionGate;
-import kvstore.cluster.scatter.CompositeSnapshot;
 import kvstore.cluster.scatter.MergedWatch;
 import kvstore.cluster.scatter.ScatterGather;
 import kvstore.cluster.scatter.SlotMap;
 import kvstore.cluster.scatter.WriteSplitter;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
+import kvstore.cluster.v1.ShardCall;
+import kvstore.cluster.v1.ShardResult;
 import kvstore.net.Caller;
+import kvstore.net.CrossSlotException;
 import kvstore.net.Slots;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
@@ -40,6 +48,7 @@ import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.WatchRequest;
+import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,19 +67,33 @@ final class ClusterService implements StoreService, Closeable {
     private final RemoteShards others;
     private final NodeRights rights;
     private final TransactionGate transactions;
+    private final TransactionGate twoPhaseCommits;
+    private final Shards shards = new RoutedShards();
+    private final ConsistentSnapshots snapshots;
+    private final Timer timer;
 
     /** The cached slot map, rebuilt for each placement. */
     private volatile @Nullable Known known;
 
     private record Known(Placement placement, SlotMap slots) {}
 
-    ClusterService(HostedGroups groups, Forwarder forwarder, NodeRights rights, ClusterSettings settings) {
+    ClusterService(HostedGroups groups, NodeResources shared, NodeRights rights, ClusterSettings settings) {
         this.groups = groups;
         this.rights = rights;
         this.transactions = new TransactionGate(settings::allowTransactions, settings::enableTransactions);
+        this.twoPhaseCommits = new TransactionGate(settings::allowTwoPhaseCommit, settings::enableTwoPhaseCommit);
+        this.timer = shared.timer();
+        this.snapshots = new ConsistentSnapshots(shards, timer);
         this.maintenance = new Maintenance(
                 () -> groups.all().stream().map(HostedGroup::member).toList());
-        this.others = new RemoteShards(groups.first().member(), forwarder);
+        this.others = new RemoteShards(groups.first().member(), shared.forwarder());
+        resolveTransactions();
+    }
+
+    /** Runs periodically, until the node's timer is closed. */
+    private void resolveTransactions() {
+        var unused = timer.after(ShardReplica.RESOLVE_INTERVAL_MILLIS, this::resolveTransactions);
+        groups.all().forEach(group -> group.service().replica().resolve(shards));
     }
 
     /** Returns the slot map, or {@code null} if the data is not sharded. */
@@ -109,8 +132,17 @@ final class ClusterService implements StoreService, Closeable {
         Map<String, List<Request>> byGroup = new LinkedHashMap<>();
         for (Request request : requests) {
             switch (request.getOperationCase()) {
+                case SHARD_CALL -> add(request, request.getGroup(), byGroup);
                 case GET, WRITE, SYNC -> {
-                    if (ReadConditions.isCommit(request.getWrite()) && !transactions.isOpen()) {
+                    Write write = request.getWrite();
+                    if (DeadlineConditions.areIn(write) && !twoPhaseCommits.isOpen()) {
+                        twoPhaseCommits.open(
+                                request,
+                                rejection -> ask(List.of(DeadlineConditions.weakened(request)), answer),
+                                () -> ask(List.of(request), answer));
+                    } else if (slots != null && WriteSplitter.needsTwoPhases(write, slots)) {
+                        commitAcrossShards(request, slots, answer);
+                    } else if (ReadConditions.isCommit(write) && !transactions.isOpen()) {
                         transactions.open(request, answer, () -> ask(List.of(request), answer));
                     } else if (slots == null || !request.getGroup().isEmpty()) {
                         add(request, request.getGroup(), byGroup);
@@ -122,6 +154,23 @@ final class ClusterService implements StoreService, Closeable {
             }
         }
         byGroup.forEach((group, some) -> ask(group, some, slots, answer));
+    }
+
+    /** Routes a write to the leader of its home shard, which coordinates the commit. */
+    private void commitAcrossShards(Request request, SlotMap slots, Consumer<Reply> answer) {
+        if (request.getWrite().getOneShard()) {
+            Exception spans = new CrossSlotException("the keys are in different shards; write them separately");
+            answer.accept(Failures.reply(request.getId(), Failures.of(spans)));
+        } else if (!twoPhaseCommits.isOpen()) {
+            twoPhaseCommits.open(request, answer, () -> ask(List.of(request), answer));
+        } else {
+            PlacedGroup home = WriteSplitter.home(request.getWrite(), slots);
+            Consumer<Reply> receiver = reply -> answer.accept(RemoteShards.withSlots(reply, home));
+            groups.find(home.getGroup())
+                    .ifPresentOrElse(
+                            here -> here.service().coordinate(request, shards, receiver),
+                            () -> others.ask(request, home.getGroup(), Optional.of(home), receiver));
+        }
     }
 
     private static void add(Request request, String group, Map<String, List<Request>> byGroup) {
@@ -139,16 +188,12 @@ final class ClusterService implements StoreService, Closeable {
                 all.forEach(group -> ask(group, List.of(request), slots, replies.of(request)));
             }
             default -> {
-                try {
-                    Map<String, Request> parts = WriteSplitter.parts(request, slots);
-                    if (parts.size() == 1) {
-                        parts.forEach((group, part) -> add(part, group, byGroup));
-                    } else {
-                        ScatterGather replies = new ScatterGather(request.getId(), parts.size(), answer);
-                        parts.forEach((group, part) -> ask(group, List.of(part), slots, replies.of(part)));
-                    }
-                } catch (IllegalArgumentException e) {
-                    answer.accept(Failures.reply(request.getId(), Failures.of(e)));
+                Map<String, Request> parts = WriteSplitter.parts(request, slots);
+                if (parts.size() == 1) {
+                    parts.forEach((group, part) -> add(part, group, byGroup));
+                } else {
+                    ScatterGather replies = new ScatterGather(request.getId(), parts.size(), answer);
+                    parts.forEach((group, part) -> ask(group, List.of(part), slots, replies.of(part)));
                 }
             }
         }
@@ -172,27 +217,24 @@ final class ClusterService implements StoreService, Closeable {
         SlotMap slots = slots();
         return slots == null
                 ? groups.first().service().snapshot(Slots.COUNT, forwarded)
-                : CompositeSnapshot.of(slots, shardSnapshots(slots));
+                : snapshots.open(slots, List.of(KeyRange.all()));
     }
 
     @Override
     public CompletableFuture<Snapshot> transactionSnapshot() {
         SlotMap slots = slots();
-        return slots == null ? snapshot(false) : CompositeSnapshot.ofAvailable(slots, shardSnapshots(slots));
+        return slots == null ? snapshot(false) : snapshots.openForTransaction();
     }
 
-    private Map<String, CompletableFuture<Snapshot>> shardSnapshots(SlotMap slots) {
-        Map<String, CompletableFuture<Snapshot>> parts = new HashMap<>();
-        for (PlacedGroup group : slots.groups()) {
-            parts.put(group.getGroup(), shardSnapshot(group));
-        }
-        return parts;
+    @Override
+    public CompletableFuture<Snapshot> scanSnapshot(KeyRange range) {
+        SlotMap slots = slots();
+        return slots == null ? snapshot(false) : snapshots.openForScan(slots, range);
     }
 
-    private CompletableFuture<Snapshot> shardSnapshot(PlacedGroup group) {
-        return groups.find(group.getGroup())
-                .map(here -> here.service().snapshot(group.getSlots(), false))
-                .orElseGet(() -> others.snapshot(group));
+    /** Returns the snapshots of this node, which a backup also uses. */
+    ConsistentSnapshots snapshots() {
+        return snapshots;
     }
 
     /** Contacts only the shards that own the keys, so that the failure of another shard causes no delay. */
@@ -203,9 +245,10 @@ final class ClusterService implements StoreService, Closeable {
             SnapshotGets.serve(groups.first().service().snapshot(Slots.COUNT, false), gets, workers, answer);
             return;
         }
-        gets.stream()
-                .collect(Collectors.groupingBy(get -> slots.groupOf(get.getGet().getKey())))
-                .forEach((shard, some) -> SnapshotGets.serve(shardSnapshot(shard), some, workers, answer));
+        List<KeyRange> keys = gets.stream()
+                .map(get -> KeyRange.only(get.getGet().getKey().toByteArray()))
+                .toList();
+        SnapshotGets.serve(snapshots.open(slots, keys), gets, workers, answer);
     }
 
     @Override
@@ -265,5 +308,45 @@ final class ClusterService implements StoreService, Closeable {
     @Override
     public void close() {
         maintenance.close();
+    }
+
+    /** Reaches the shards' leaders by the same routes as the requests of clients. */
+    private final class RoutedShards implements Shards {
+
+        @Override
+        public SlotMap slots() {
+            return Objects.requireNonNull(ClusterService.this.slots(), "the data is not sharded");
+        }
+
+        @Override
+        public String firstGroup() {
+            return groups.first().id();
+        }
+
+        @Override
+        public CompletableFuture<ShardResult> call(String group, ShardCall call) {
+            CompletableFuture<ShardResult> result = new CompletableFuture<>();
+            Request request =
+                    Request.newBuilder().setShardCall(call.toByteString()).build();
+            ask(group, List.of(request), ClusterService.this.slots(), reply -> {
+                try {
+                    if (reply.hasFailure()) {
+                        result.completeExceptionally(Failures.exception(reply.getFailure()));
+                    } else {
+                        result.complete(ShardResult.parseFrom(reply.getShardResult()));
+                    }
+                } catch (InvalidProtocolBufferException e) {
+                    result.completeExceptionally(e);
+                }
+            });
+            return result;
+        }
+
+        @Override
+        public CompletableFuture<Snapshot> open(PlacedGroup shard) {
+            return groups.find(shard.getGroup())
+                    .map(here -> here.service().snapshot(shard.getSlots(), false))
+                    .orElseGet(() -> others.snapshot(shard));
+        }
     }
 }

@@ -20,6 +20,7 @@ import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.SettingsReply;
 import kvstore.io.Disk;
+import kvstore.net.CrossSlotException;
 import kvstore.net.v1.Write;
 
 /**
@@ -41,6 +42,9 @@ final class ClusterSettings {
 
     static final ChangeSettingRequest ENABLE_EXTENSION = raising(Settings.WITH_EXTENSION);
     static final ChangeSettingRequest UPGRADE_EXTENSION = raising(Settings.WITH_UPGRADED_EXTENSION);
+
+    private static final ChangeSettingRequest ENABLE_TWO_PHASE_COMMIT =
+            ChangeSettingRequest.newBuilder().setName(Settings.TWO_PHASE_COMMIT).build();
 
     private final HostedGroup first;
     private final GroupMember member;
@@ -134,6 +138,34 @@ final class ClusterSettings {
         }
     }
 
+    /** Returns whether the locally applied settings allow two-phase commit. */
+    boolean allowTwoPhaseCommit() {
+        return Settings.hasTwoPhaseCommit(member.settings(), member.group());
+    }
+
+    /**
+     * Raises the format for two-phase commit, unless that has been done.
+     *
+     * @throws CrossSlotException if a member runs an older release or is down. Callers that split a write after this
+     *     error, as they must for older releases, keep working
+     * @throws IOException if the quorum is unreachable
+     */
+    void enableTwoPhaseCommit() throws IOException {
+        if (!Settings.hasTwoPhaseCommit(
+                get(GetSettingsRequest.getDefaultInstance()).getSettingsMap(), member.group())) {
+            requireTwoPhaseCommitSupport(); // the leader checks too, but only if it is not an older node itself
+            var unused = change(ENABLE_TWO_PHASE_COMMIT);
+        }
+    }
+
+    private void requireTwoPhaseCommitSupport() throws IOException {
+        Optional<Unsupported> node = findMemberBelow(Settings.TWO_PHASE_COMMIT_LOG_VERSION);
+        if (node.isPresent()) {
+            throw new CrossSlotException("nothing was written: the first write across shards needs all nodes to"
+                    + " support two-phase commit, and " + node.get().describe() + ", or give the keys the same {tag}");
+        }
+    }
+
     /** Validates a request on the leader, and returns its write. */
     private Write writeFor(ChangeSettingRequest request) throws IOException {
         ChangeSettingRequest original = request.toBuilder().clearForwarded().build();
@@ -150,6 +182,12 @@ final class ClusterSettings {
                 requireTransactionSupport();
             }
             return Settings.raiseFormat(Settings.WITH_TRANSACTIONS);
+        }
+        if (original.equals(ENABLE_TWO_PHASE_COMMIT)) {
+            if (!allowTwoPhaseCommit()) {
+                requireTwoPhaseCommitSupport();
+            }
+            return Settings.enableTwoPhaseCommit(member.group());
         }
         check(request);
         return Settings.change(request.getName(), request.getExpected(), request.getValue());
@@ -218,7 +256,9 @@ final class ClusterSettings {
 
     /** Raises the directory's format to that of the log. Call periodically. */
     synchronized void markDirectory() throws IOException {
-        int format = Math.min(Settings.formatOf(member.settings()), Settings.WITH_UPGRADED_EXTENSION);
+        int format = allowTwoPhaseCommit()
+                ? Settings.WITH_TWO_PHASE_COMMIT
+                : Math.min(Settings.formatOf(member.settings()), Settings.WITH_UPGRADED_EXTENSION);
         if (identity.format() < format) {
             identity.withFormat(format).write(directory, disk);
             identity = identity.withFormat(format);

@@ -110,7 +110,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setSoftware(SoftwareVersion.VERSION)
                 .setRedisAddress(redisAddress)
                 .setEtcdUrl(etcdUrl)
-                .setLogVersion(Settings.UPGRADED_EXTENSION_LOG_VERSION)
+                .setLogVersion(Settings.TWO_PHASE_COMMIT_LOG_VERSION)
                 .setZone(zone)
                 .setRests(joining || leadership.rests() || room.isFull())
                 .setLastBackupSeconds(lastBackup.seconds())

@@ -6,6 +6,8 @@ import java.util.UUID;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import kvstore.cluster.contacts.ClusterTiming;
+import kvstore.cluster.group.ThreadTimer;
+import kvstore.cluster.group.Timer;
 import kvstore.cluster.ratis.Receiver;
 import kvstore.net.Address;
 import kvstore.net.link.Encryption;
@@ -17,8 +19,10 @@ import kvstore.net.link.Encryption;
  * @param forwarder forwards requests to other nodes
  * @param readers threads that may block on disk I/O
  * @param room whether the disk is full
+ * @param timer outlives the replicas, so that a request that waits on it is answered even if its replica is removed
  */
-public record NodeResources(Receiver receiver, Forwarder forwarder, ExecutorService readers, DiskFullState room)
+public record NodeResources(
+        Receiver receiver, Forwarder forwarder, ExecutorService readers, DiskFullState room, Timer timer)
         implements Closeable {
     /**
      * Creates the resources and starts listening for Raft traffic.
@@ -41,12 +45,14 @@ public record NodeResources(Receiver receiver, Forwarder forwarder, ExecutorServ
                     thread.setDaemon(true);
                     return thread;
                 }),
-                new DiskFullState());
+                new DiskFullState(),
+                new ThreadTimer());
     }
 
     @Override
     public void close() throws IOException {
         forwarder.close();
+        timer.close();
         readers.shutdown();
         receiver.close();
     }

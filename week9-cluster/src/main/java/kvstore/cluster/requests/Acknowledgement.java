@@ -1,5 +1,6 @@
 package kvstore.cluster.requests;
 
+import kvstore.cluster.crossshard.ShardReplica;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
 import kvstore.net.link.Failures;
@@ -33,6 +34,7 @@ final class Acknowledgement {
                                 "the client was idle for more than ten minutes, so the cluster does not"
                                         + " know whether this write was already applied; read the key to find out"))
                         .build();
+            case LOCKED -> reply.setFailure(Failures.of(ShardReplica.locked())).build();
             case MOVED -> reply.setFailure(Failures.of(GroupStore.moved())).build();
         };
     }

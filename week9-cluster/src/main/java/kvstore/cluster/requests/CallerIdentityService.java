@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.cluster.peers.NodeRights;
 import kvstore.cluster.state.ExtensionState;
@@ -66,6 +67,8 @@ public final class CallerIdentityService implements StoreService {
                         request.getId(), Failures.of(Reason.UNAVAILABLE, "this node does not know the client's ID")));
             } else if (ExtensionState.isCommand(request.getWrite()) && !caller.isNode()) {
                 answer.accept(Failures.reply(request.getId(), Failures.of(ClusterLimits.notAKey())));
+            } else if (request.hasShardCall() && !caller.isNode()) {
+                answer.accept(Failures.reply(request.getId(), Failures.of(Reason.DENIED, NodeRights.REFUSAL)));
             } else {
                 checked.add(signed(withinRights(request)));
             }
@@ -99,6 +102,11 @@ public final class CallerIdentityService implements StoreService {
     @Override
     public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
         return node.snapshot(forwarded && isNode());
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> scanSnapshot(KeyRange range) {
+        return node.scanSnapshot(range);
     }
 
     @Override

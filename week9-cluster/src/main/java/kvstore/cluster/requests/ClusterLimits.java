@@ -8,7 +8,6 @@ import kvstore.KeyRange;
 import kvstore.ReadSet.Read;
 import kvstore.cluster.group.TouchCounter;
 import kvstore.cluster.state.ExtensionState;
-import kvstore.net.CrossSlotException;
 import kvstore.net.Slots;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SingleShard;
@@ -53,8 +52,6 @@ public final class ClusterLimits {
         }
         if (ReadConditions.isCommit(write)) {
             checkCommit(write);
-        } else if (write.getConditionsCount() > 0 || touches > 0) {
-            checkSlots(write);
         }
     }
 
@@ -92,6 +89,10 @@ public final class ClusterLimits {
         if (change.getKind() == Change.Kind.EXTENSION) {
             throw notAKey();
         }
+        if (change.getKind() == Change.Kind.STEP) {
+            throw new IllegalArgumentException(
+                    "only nodes write the steps of a two-phase commit; send a batch instead");
+        }
         if (change.getKind() == Change.Kind.UNRECOGNIZED) {
             throw new UnsupportedOperationException(
                     "this node is older than the client and does not know such a change");
@@ -120,14 +121,14 @@ public final class ClusterLimits {
     }
 
     /**
-     * Requires all keys and ranges of a transaction to be in the shard of its read point. That shard applies the commit
+     * Requires all keys and ranges of a transaction with one read point to be in its shard. That shard applies the commit
      * only if it still has the same slots.
      */
     private static void checkCommit(Write commit) {
         List<Read> reads = ReadConditions.reads(commit);
         int first = commit.getReadPoint().getFirstSlot();
         int count = commit.getReadPoint().getSlots();
-        if (first == 0 && count == Slots.COUNT) {
+        if (commit.getReadPointsCount() > 0 || (first == 0 && count == Slots.COUNT)) {
             return;
         }
         List<KeyRange> ranges = Stream.concat(
@@ -140,26 +141,6 @@ public final class ClusterLimits {
             throw new IllegalArgumentException("the read point is not that of the transaction's shard; send the one"
                     + " from the snapshot's lease that has the slot of its keys: firstSlot="
                     + Integer.toUnsignedString(first) + ", slots=" + Integer.toUnsignedString(count));
-        }
-    }
-
-    /**
-     * Requires one slot, whose keys are always in one shard, so that conditions and changes are evaluated atomically.
-     */
-    private static void checkSlots(Write write) {
-        List<ByteString> keys = Stream.concat(
-                        write.getConditionsList().stream().map(Condition::getKey),
-                        write.getChangesList().stream().map(Change::getKey))
-                .distinct()
-                .toList();
-        int slot = Slots.of(keys.get(0));
-        for (ByteString key : keys) {
-            if (Slots.of(key) != slot) {
-                throw new CrossSlotException("the keys of a batch with conditions must be in one slot, and "
-                        + Slots.text(keys.get(0)) + " is in " + slot + ", " + Slots.text(key) + " in "
-                        + Slots.of(key) + "; give them the same {tag}, such as "
-                        + Slots.suggestion(keys.get(0), key));
-            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package kvstore.cluster.requests;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
@@ -12,6 +13,8 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import kvstore.Snapshot;
+import kvstore.cluster.crossshard.ShardReplica;
+import kvstore.cluster.crossshard.Shards;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.peers.Forwarder;
 import kvstore.cluster.peers.Neighbours;
@@ -21,7 +24,9 @@ import kvstore.cluster.state.GroupSnapshot;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.v1.Member;
+import kvstore.cluster.v1.ShardCall;
 import kvstore.consensus.NotProposedException;
+import kvstore.net.CrossSlotException;
 import kvstore.net.RefusedException;
 import kvstore.net.Slots;
 import kvstore.net.StoreService;
@@ -54,6 +59,7 @@ public final class GroupService implements Closeable {
     private final Neighbours neighbours;
     private final QuorumDiagnosis quorum;
     private final DiskSpaceGuard disks;
+    private final ShardReplica replica;
     private final Watches watches;
     private final Forwarder forwarder;
     private final Executor readers;
@@ -74,6 +80,7 @@ public final class GroupService implements Closeable {
         this.group = group;
         this.neighbours = neighbours;
         this.quorum = quorum;
+        this.replica = new ShardReplica(member, shared.timer(), disks::refusalOf);
         this.forwarder = shared.forwarder();
         this.readers = shared.readers();
         this.watches =
@@ -140,6 +147,7 @@ public final class GroupService implements Closeable {
                     }
                 }
                 case SYNC -> sync(request, answer);
+                case SHARD_CALL -> serve(request, answer);
                 default ->
                     throw new IllegalArgumentException("not about the data of a group: " + request.getOperationCase());
             }
@@ -162,7 +170,8 @@ public final class GroupService implements Closeable {
         }
         long staleness =
                 neighbours.freshness().staleness().map(Duration::toMillis).orElse(Long.MAX_VALUE);
-        boolean fresh = staleness < allowed;
+        boolean fresh =
+                staleness < allowed && !replica.isLocked(request.getGet().getKey());
         if (fresh) {
             readers.execute(() -> answer.accept(found(request, staleness + 1)));
         }
@@ -171,8 +180,48 @@ public final class GroupService implements Closeable {
 
     private void get(List<Request> gets, @Nullable Throwable stale, Consumer<Reply> answer) {
         for (Request request : gets) {
-            answer.accept(stale == null ? found(request, 0) : failed(request, stale));
+            if (stale == null && replica.isLocked(request.getGet().getKey())) {
+                CompletableFuture<Void> unlocked =
+                        replica.awaitUnlocked(request.getGet().getKey());
+                answer(request, unlocked.thenApplyAsync(done -> found(request, 0), readers), reply -> reply, answer);
+            } else {
+                answer.accept(stale == null ? found(request, 0) : failed(request, stale));
+            }
         }
+    }
+
+    private void serve(Request request, Consumer<Reply> answer) {
+        if (!member.leads()) {
+            passOn(request, answer);
+            return;
+        }
+        try {
+            answer(
+                    request,
+                    replica.serve(ShardCall.parseFrom(request.getShardCall())),
+                    result -> Reply.newBuilder()
+                            .setId(request.getId())
+                            .setShardResult(result.toByteString())
+                            .build(),
+                    answer);
+        } catch (InvalidProtocolBufferException e) {
+            answer.accept(Failures.reply(request.getId(), Failures.of(e)));
+        }
+    }
+
+    /** Commits a write that spans shards, and whose first key belongs to this one. */
+    public void coordinate(Request request, Shards shards, Consumer<Reply> answer) {
+        if (!member.leads()) {
+            passOn(request, answer);
+        } else if (isPossible(request, answer)) {
+            CompletableFuture<Outcome> committed = replica.commit(request.getWrite(), shards);
+            answer(request, committed, outcome -> Acknowledgement.of(request, outcome), answer);
+        }
+    }
+
+    /** Returns this replica's part in the transactions and snapshots that span shards. */
+    public ShardReplica replica() {
+        return replica;
     }
 
     private Reply found(Request request, long stalenessMillis) {
@@ -261,7 +310,7 @@ public final class GroupService implements Closeable {
             return;
         }
         List<CompletableFuture<Outcome>> outcomes =
-                member.write(requests.stream().map(Request::getWrite).toList());
+                replica.write(requests.stream().map(Request::getWrite).toList());
         for (int i = 0; i < requests.size(); i++) {
             Request request = requests.get(i);
             answer(request, outcomes.get(i), outcome -> Acknowledgement.of(request, outcome), answer);
@@ -269,7 +318,10 @@ public final class GroupService implements Closeable {
     }
 
     private Reply failed(Request request, Throwable failure) {
-        return Forwarder.unanswered(request, failure, why());
+        Throwable cause = Failures.unwrap(failure);
+        return cause instanceof RefusedException || cause instanceof CrossSlotException
+                ? Failures.reply(request.getId(), Failures.of(cause))
+                : Forwarder.unanswered(request, failure, why());
     }
 
     private String why() {

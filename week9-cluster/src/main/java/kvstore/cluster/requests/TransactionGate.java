@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kvstore.cluster.peers.Housekeeping;
 import kvstore.io.BackgroundThreads;
+import kvstore.net.CrossSlotException;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
@@ -16,13 +17,16 @@ import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 
 /**
- * Keeps transactions out of the Raft logs until the cluster's format allows them, and raises the format for the first
- * one. Concurrent commits share one attempt to raise it.
+ * Keeps one kind of transaction out of the Raft logs until the cluster's format allows it, and raises the format for
+ * the first one. Concurrent commits share one attempt to raise it.
  *
  * <p>Thread-safe; the methods do not block.
  */
 public final class TransactionGate {
     private static final Executor ENABLING = BackgroundThreads.named("kvstore-format");
+
+    /** How many times its duration an attempt's {@link CrossSlotException} is reused. */
+    private static final int REUSE_FACTOR = 10;
 
     private final BooleanSupplier enabledLocally;
     private final Housekeeping.Work enable;
@@ -32,6 +36,9 @@ public final class TransactionGate {
 
     /** The latest attempt to raise the format. Guarded by this. */
     private CompletableFuture<Void> attempt = CompletableFuture.completedFuture(null);
+
+    /** Callers can work around such a rejection, and must not wait for a hanging node again and again. */
+    private volatile long nextAttemptNanos = System.nanoTime();
 
     /**
      * @param enabledLocally tests whether this node has applied the raised format
@@ -68,16 +75,20 @@ public final class TransactionGate {
     }
 
     private synchronized CompletableFuture<Void> currentAttempt() {
-        if (attempt.isDone()) {
+        if (attempt.isDone() && System.nanoTime() - nextAttemptNanos >= 0) {
             attempt = CompletableFuture.runAsync(this::enable, ENABLING);
         }
         return attempt;
     }
 
     private void enable() {
+        long started = System.nanoTime();
         try {
             enable.run();
             open = true;
+        } catch (CrossSlotException e) {
+            nextAttemptNanos = System.nanoTime() + REUSE_FACTOR * (System.nanoTime() - started);
+            throw e;
         } catch (IOException e) {
             RefusedException unavailable = new RefusedException(Reason.UNAVAILABLE, String.valueOf(e.getMessage()));
             unavailable.initCause(e);

@@ -15,13 +15,12 @@ import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.cluster.v1.PlacedGroup;
-import kvstore.net.Slots;
 import kvstore.net.VersionedSnapshot;
 import kvstore.net.v1.ReadPoint;
 import kvstore.sharded.MergedCursor;
 import org.jspecify.annotations.Nullable;
 
-/** A snapshot composed of one snapshot per shard. Each shows a single point in time, but not all the same one. */
+/** A snapshot composed of one snapshot per shard. Each shows a single point in time, but not necessarily the same one. */
 public final class CompositeSnapshot implements VersionedSnapshot {
     private final SlotMap slots;
     private final Map<String, Snapshot> parts;
@@ -52,7 +51,7 @@ public final class CompositeSnapshot implements VersionedSnapshot {
 
     /**
      * Like {@link #of}, but fails only if no shard's snapshot can be opened. Reads of the other shards fail instead. For
-     * a transaction, which uses only one shard.
+     * a transaction, which may not need all shards.
      */
     public static CompletableFuture<Snapshot> ofAvailable(
             SlotMap slots, Map<String, CompletableFuture<Snapshot>> parts) {
@@ -108,8 +107,9 @@ public final class CompositeSnapshot implements VersionedSnapshot {
 
     /** Returns only one part for a range within a hash tag. */
     private Collection<Snapshot> partsOf(KeyRange range) {
-        byte[] from = range.from();
-        return from != null && Slots.ofRange(range).isPresent() ? List.of(partOf(from)) : parts.values();
+        return slots.groupsOf(range).stream()
+                .map(shard -> Objects.requireNonNull(parts.get(shard.getGroup())))
+                .toList();
     }
 
     @Override

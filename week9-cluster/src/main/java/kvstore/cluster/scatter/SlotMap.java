@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kvstore.KeyRange;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
@@ -47,6 +48,12 @@ public record SlotMap(List<PlacedGroup> groups) {
         }
         throw new IllegalStateException("a placement has all slots, but not this one: slot=" + slot);
         // exercise ends
+    }
+
+    /** Returns the shards that may own keys of a range: one for a single key or a hash tag, and otherwise all. */
+    public List<PlacedGroup> groupsOf(KeyRange range) {
+        byte[] from = range.from();
+        return from != null && Slots.ofRange(range).isPresent() ? List.of(groupOf(ByteString.copyFrom(from))) : groups;
     }
 
     public Optional<PlacedGroup> find(String group) {

@@ -1,55 +1,64 @@
 package kvstore.cluster.scatter;
 
-import com.google.protobuf.ByteString;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import kvstore.net.CrossSlotException;
-import kvstore.net.Slots;
+import kvstore.cluster.v1.PlacedGroup;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
 
-/** Splits a write by shard. Each shard applies its own part; there are no cross-shard transactions. */
+/** Routes a write to its shard, or splits it if its changes need not be atomic. */
 public final class WriteSplitter {
+
     private WriteSplitter() {}
 
-    /**
-     * Returns the request for each shard; a single part if all keys are in one shard.
-     *
-     * @throws IllegalArgumentException if the write must be atomic but spans several shards
-     */
+    /** Returns whether a write must be atomic although it spans shards. */
+    public static boolean needsTwoPhases(Write write, SlotMap slots) {
+        if (ReadConditions.isCommit(write)) {
+            // With one read point, the first key decides even if the keys have been split up since: this may be the
+            // retry of a commit that was applied before.
+            return write.getReadPointsCount() > 0;
+        }
+        return !isApart(write) && spansShards(write, slots);
+    }
+
+    /** Returns the request for each shard, for a write that does not {@linkplain #needsTwoPhases need two phases}. */
     public static Map<String, Request> parts(Request request, SlotMap slots) {
         Write write = request.getWrite();
-        if (ReadConditions.isCommit(write)) {
-            // Even if its keys have been split up since: this may be the retry of a commit that was applied before.
-            return Map.of(slots.groupOf(write.getConditions(0).getKey()).getGroup(), request);
+        return isApart(write) && spansShards(write, slots)
+                ? apart(request, slots)
+                : Map.of(home(write, slots).getGroup(), request);
+    }
+
+    /**
+     * Returns the shard of a write's first key. That shard has the outcome of any earlier attempt in its client
+     * sessions, even of one that was applied before the data was sharded.
+     */
+    public static PlacedGroup home(Write write, SlotMap slots) {
+        if (write.getConditionsCount() > 0) {
+            return slots.groupOf(write.getConditions(0).getKey());
         }
-        List<ByteString> keys = Stream.concat(
+        return write.getChangesCount() > 0
+                ? slots.groupOf(write.getChanges(0).getKey())
+                : slots.groups().get(0);
+    }
+
+    private static boolean isApart(Write write) {
+        return write.getApart() && write.getConditionsCount() == 0;
+    }
+
+    private static boolean spansShards(Write write, SlotMap slots) {
+        if (write.getConditionsCount() + write.getChangesCount() < 2) {
+            return false;
+        }
+        String home = home(write, slots).getGroup();
+        return Stream.concat(
                         write.getConditionsList().stream().map(Condition::getKey),
                         write.getChangesList().stream().map(Change::getKey))
-                .toList();
-        if (keys.isEmpty()) {
-            return Map.of(slots.groups().get(0).getGroup(), request);
-        }
-        String first = slots.groupOf(keys.get(0)).getGroup();
-        ByteString other = keys.stream()
-                .filter(key -> !slots.groupOf(key).getGroup().equals(first))
-                .findFirst()
-                .orElse(ByteString.EMPTY);
-        if (other.isEmpty()) {
-            return Map.of(first, request);
-        }
-        if (!write.getApart() || write.getConditionsCount() > 0) {
-            throw new CrossSlotException("this cluster is sharded, and a batch must stay within one shard, but "
-                    + Slots.text(keys.get(0)) + " and " + Slots.text(other)
-                    + " are in different shards; keys with the same {tag} are always in one shard, such as "
-                    + Slots.suggestion(keys.get(0), other));
-        }
-        return apart(request, slots);
+                .anyMatch(key -> !slots.groupOf(key).getGroup().equals(home));
     }
 
     /** Every part keeps the write's request number, so each shard deduplicates its own part of a retry. */

@@ -7,6 +7,7 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.LocalStore;
 import kvstore.WriteBatch;
+import kvstore.cluster.v1.Progress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,6 +77,18 @@ final class ExpiryIndex {
         return ByteString.copyFrom(record, HEADER_BYTES, record.length - HEADER_BYTES);
     }
 
+    /** Returns the earlier of a deadline, which may be {@link #NONE}, and that of an entry. */
+    static long earlier(long deadlineMillis, @Nullable StoredEntry entry) {
+        return entry == null || entry.deadlineMillis() == StoredEntry.NEVER
+                ? deadlineMillis
+                : Math.min(deadlineMillis, entry.deadlineMillis());
+    }
+
+    /** Returns the time by which the keys of a store have expired. */
+    static long expiryMillis(Progress progress) {
+        return progress.getClockMillis() - progress.getExpiryLagMillis();
+    }
+
     /** Replaces a key's deadline; {@link StoredEntry#NEVER} means none. */
     void change(ByteString key, long beforeMillis, long deadlineMillis, WriteBatch batch) {
         if (beforeMillis == deadlineMillis) {
@@ -92,7 +105,7 @@ final class ExpiryIndex {
 
     /** Adds the deletion of expired keys to the batch, at most one {@link Step}. The caller writes the batch. */
     void expire(PendingEntries entries, WriteBatch batch) throws IOException {
-        if (!isDue(entries.clockMillis())) {
+        if (!isDue(entries.expiryMillis())) {
             return;
         }
         long next = NONE;
@@ -103,7 +116,7 @@ final class ExpiryIndex {
             while (next == NONE && cursor.next()) {
                 byte[] record = cursor.key();
                 long deadline = deadline(record);
-                if (deadline >= entries.clockMillis() || records == step.records || bytes >= step.bytes) {
+                if (deadline >= entries.expiryMillis() || records == step.records || bytes >= step.bytes) {
                     next = deadline;
                 } else {
                     records++;

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class GroupSnapshot implements VersionedSnapshot {
     private final Snapshot stored;
     private final SlotRange slots;
-    private final long revision;
+    private final Progress progress;
 
     /** The snapshot's logical time. Keys expired by then are hidden, even if they are still stored. */
     private final long clockMillis;
@@ -28,14 +28,14 @@ public final class GroupSnapshot implements VersionedSnapshot {
 
     /** @param progress the group's progress at the time of the snapshot */
     GroupSnapshot(Snapshot stored, SlotRange slots, Progress progress) {
-        this(stored, slots, progress.getRevision(), progress.getClockMillis(), progress.getClockMillis());
+        this(stored, slots, progress, progress.getClockMillis());
     }
 
-    private GroupSnapshot(Snapshot stored, SlotRange slots, long revision, long clockMillis, long ttlClockMillis) {
+    private GroupSnapshot(Snapshot stored, SlotRange slots, Progress progress, long ttlClockMillis) {
         this.stored = stored;
         this.slots = slots;
-        this.revision = revision;
-        this.clockMillis = clockMillis;
+        this.progress = progress;
+        this.clockMillis = ExpiryIndex.expiryMillis(progress);
         this.ttlClockMillis = ttlClockMillis;
     }
 
@@ -44,7 +44,7 @@ public final class GroupSnapshot implements VersionedSnapshot {
      * of the last log entry can be a second behind. It still decides which keys have expired.
      */
     public GroupSnapshot withTtlsFrom(long nowMillis) {
-        return new GroupSnapshot(stored, slots, revision, clockMillis, Math.max(clockMillis, nowMillis));
+        return new GroupSnapshot(stored, slots, progress, Math.max(ttlClockMillis, nowMillis));
     }
 
     /** Returns the number of slots that the group owned at the time of the snapshot. */
@@ -54,7 +54,7 @@ public final class GroupSnapshot implements VersionedSnapshot {
 
     /** Returns the last revision included in the snapshot. */
     public long revision() {
-        return revision;
+        return progress.getRevision();
     }
 
     @Override
@@ -62,7 +62,9 @@ public final class GroupSnapshot implements VersionedSnapshot {
         return List.of(ReadPoint.newBuilder()
                 .setFirstSlot(slots.first())
                 .setSlots(slots.count())
-                .setRevision(revision)
+                .setRevision(revision())
+                .setLogIndex(slots.isAll() ? 0 : progress.getIndex())
+                .setPrepared(progress.getPrepared() > 0)
                 .setClockMillis(ttlClockMillis)
                 .build());
     }

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Format.</b> A store of the {@code leveled} engine. Keys with prefix 1 are user data ({@link StoredEntry}). Keys
  * with prefix 0 are metadata: {@code p}, the {@link Progress}; {@code c} with an eight-byte ID, a {@link Client};
  * {@code t}, the {@link ExpiryIndex}; {@code s} and {@code g}, the {@link SlotOwnership}; {@code o}, the
- * {@link Settings}. Keys with prefix 2 belong to the {@link Extension}.
+ * {@link Settings}; {@code x} and {@code d}, the {@link LockTable}. Keys with prefix 2 belong to the {@link Extension}.
  *
  * <p><b>Durability.</b> The store has no WAL, because the Raft log serves as one. After a restart, unflushed entries
  * are replayed from {@link #progress}.
@@ -75,11 +75,14 @@ public final class GroupStore implements Closeable {
     private final ExpiryIndex deadlines;
     private final PendingEntries entries;
     private final WriteApplier writes;
+    private final LockTable locks;
+    private final StepApplier steps;
+    private final KeyHistory history;
     private final RecentChanges changes;
     private final ExtensionState extension;
     private volatile Position position;
 
-    /** The time of the newest log entry, set before its batch is written. */
+    /** The expiry time of the newest log entry, set before its batch is written. */
     private volatile long applyingMillis;
 
     private GroupStore(
@@ -91,7 +94,10 @@ public final class GroupStore implements Closeable {
         this.clients = clients;
         this.deadlines = deadlines;
         this.entries = new PendingEntries(store, division, deadlines, batch);
-        this.writes = new WriteApplier(division, clients, entries);
+        this.locks = LockTable.load(store, batch);
+        this.writes = new WriteApplier(division, clients, entries, locks);
+        this.steps = new StepApplier(writes, clients, entries, locks);
+        this.history = new KeyHistory(progress.getIndex(), locks);
         this.changes = RecentChanges.sharingMemory(progress.getRevision());
         this.position = new Position(progress, store.lastOperation());
         this.extension = new ExtensionState(store);
@@ -190,9 +196,10 @@ public final class GroupStore implements Closeable {
     public Applied apply(long term, long index, LogEntry entry) throws IOException {
         Progress before = position.progress;
         long clock = clockAt(before, entry);
-        applyingMillis = clock;
         batch.clear();
-        entries.begin(clock, before.getRevision(), WriteApplier.needEntries(entry), !isDividedBy(entry));
+        entries.begin(
+                clock, locks.expiryLimit(), before.getRevision(), WriteApplier.needEntries(entry), !isDividedBy(entry));
+        applyingMillis = entries.expiryMillis();
         extension.begin(clock);
         List<Outcome> outcomes = new ArrayList<>(entry.getWritesCount());
         for (Write write : entry.getWritesList()) {
@@ -202,6 +209,8 @@ public final class GroupStore implements Closeable {
                 outcomes.add(Outcome.done(0));
             } else if (ExtensionState.isCommand(write)) {
                 outcomes.add(extension.apply(write, index));
+            } else if (Steps.isStep(write)) {
+                outcomes.add(steps.apply(write, term, index));
             } else {
                 outcomes.add(writes.apply(write));
             }
@@ -216,6 +225,9 @@ public final class GroupStore implements Closeable {
             division.save(entry.getPlacement(), batch);
         }
         Progress after = writeBatch(term, index, before.getClients() + entry.getNewClients());
+        // Keys that are due but not yet removed disappear without a change, as do those of a new shard.
+        history.add(index, batch, division.slots().isAll() || isDividedBy(entry) || entries.hasExpired());
+        locks.end();
         entries.end();
         extension.end();
         settings.use();
@@ -243,6 +255,8 @@ public final class GroupStore implements Closeable {
     private Progress writeBatch(long term, long index, long allocatedClients) throws IOException {
         Progress.Builder progress = Progress.newBuilder()
                 .setClients(allocatedClients)
+                .setPrepared(locks.pendingCount())
+                .setExpiryLagMillis(entries.clockMillis() - entries.expiryMillis())
                 .setForgottenClients(clients.isFirst() ? 0 : clients.forgotten());
         // exercise week9/apply
         Progress after = progress.setTerm(term)
@@ -342,16 +356,16 @@ public final class GroupStore implements Closeable {
      */
     public Found get(ByteString key, long clockMillis) throws IOException {
         // Read the clock first: a later log entry cannot extend a deadline that has passed by this time.
-        long appliedMillis = position.progress.getClockMillis();
+        long appliedMillis = ExpiryIndex.expiryMillis(position.progress);
         StoredEntry entry = stored(key);
         if (entry != null && entry.isExpired(applyingMillis)) {
             // Other readers see a log entry before its position is published, so only the stored clock is exact.
-            appliedMillis = progress(store.get(PROGRESS)).getClockMillis();
+            appliedMillis = ExpiryIndex.expiryMillis(progress(store.get(PROGRESS)));
             entry = stored(key);
         }
         return entry == null || entry.isExpired(appliedMillis)
                 ? Found.getDefaultInstance()
-                : entry.found(Math.max(clockMillis, appliedMillis));
+                : entry.foundWithDeadline(Math.max(clockMillis, appliedMillis));
     }
 
     /** Reads a key from the locally applied state. */
@@ -371,6 +385,14 @@ public final class GroupStore implements Closeable {
     public static RefusedException moved() {
         return new RefusedException(
                 Reason.UNAVAILABLE, "the keys are being sharded across the nodes; try again in a moment");
+    }
+
+    public LockTable locks() {
+        return locks;
+    }
+
+    public KeyHistory history() {
+        return history;
     }
 
     /** Returns the changes since the store was opened that are still retained in memory. */
@@ -422,7 +444,7 @@ public final class GroupStore implements Closeable {
     public boolean needsTime(long clockMillis) {
         boolean wouldBeLate = clockMillis - position.progress.getClockMillis() >= MAX_LATE_MILLIS;
         long dueMillis = Math.min(deadlines.nextMillis(), extension.dueMillis());
-        return dueMillis < clockMillis || (wouldBeLate && dueMillis != ExpiryIndex.NONE);
+        return dueMillis < Math.min(clockMillis, locks.expiryLimit()) || (wouldBeLate && dueMillis != ExpiryIndex.NONE);
     }
 
     /** Returns a snapshot of the whole store, including metadata records. */

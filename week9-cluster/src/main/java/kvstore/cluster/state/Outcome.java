@@ -18,6 +18,8 @@ public record Outcome(
         long version,
         int refusedCondition,
         @Nullable Found current) {
+    public static final Outcome LOCKED = new Outcome(Kind.LOCKED, 0);
+
     static final Outcome FORGOTTEN = new Outcome(Kind.CLIENT_FORGOTTEN, 0);
     static final Outcome MOVED = new Outcome(Kind.MOVED, 0);
 
@@ -35,7 +37,9 @@ public record Outcome(
         /** Not applied now, because the client's session has expired. An earlier attempt may have been applied. */
         CLIENT_FORGOTTEN,
         /** Not applied, because another shard owns one of the keys. */
-        MOVED
+        MOVED,
+        /** Not applied, because a prepared transaction has locked one of the keys. A retry is evaluated again. */
+        LOCKED
     }
 
     static Outcome done(long version) {

@@ -48,6 +48,9 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
 
     private boolean readable;
     private long clockMillis;
+    /** The time by which keys have expired. See {@link LockTable#expiryLimit} for when it lags behind the clock. */
+    private long expiryMillis;
+
     private long revision;
 
     /** @param batch receives the changes; the caller writes and clears it */
@@ -62,15 +65,18 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
     /**
      * Starts the next log entry, and removes a bounded number of expired keys.
      *
+     * @param expiryLimit the latest time by which keys may expire
      * @param willRead whether {@link #find} will be called
      * @param mayExpire whether this group still owns the keys; otherwise they expire in their new shard, so that no
      *     expiry is reported twice
      */
-    void begin(long nowMillis, long lastRevision, boolean willRead, boolean mayExpire) throws IOException {
+    void begin(long nowMillis, long expiryLimit, long lastRevision, boolean willRead, boolean mayExpire)
+            throws IOException {
         changed.clear();
         putKeys = null;
         revisions.clear();
         clockMillis = nowMillis;
+        expiryMillis = Math.min(nowMillis, expiryLimit);
         revision = lastRevision;
         readable = true;
         if (mayExpire) {
@@ -87,6 +93,10 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
     @Override
     public long clockMillis() {
         return clockMillis;
+    }
+
+    long expiryMillis() {
+        return expiryMillis;
     }
 
     /** Returns the current revision. */
@@ -107,14 +117,14 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
 
     /** Returns whether expired keys are still stored. Such a key must be removed before any other change to it. */
     boolean hasExpired() {
-        return deadlines.isDue(clockMillis);
+        return deadlines.isDue(expiryMillis);
     }
 
     @Override
     public @Nullable StoredEntry find(ByteString key) throws IOException {
         // exercise week9/conditions
         StoredEntry entry = stored(key);
-        return entry == null || entry.isExpired(clockMillis) ? null : entry;
+        return entry == null || entry.isExpired(expiryMillis) ? null : entry;
         // exercise ends
     }
 
@@ -131,7 +141,11 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
 
     @Override
     public boolean isUnchanged(ReadPoint since, Condition condition) throws IOException {
-        return validator.isUnchanged(since, condition, this);
+        return compare(since, condition).matches();
+    }
+
+    ReadValidator.Comparison compare(ReadPoint since, Condition condition) throws IOException {
+        return validator.compare(since, condition, this);
     }
 
     /** Returns whether the current log entry has put or removed a key. */
@@ -152,7 +166,7 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
     /** Removes a key if it has expired. */
     void expire(ByteString key) throws IOException {
         StoredEntry entry = stored(key);
-        if (entry != null && entry.isExpired(clockMillis)) {
+        if (entry != null && entry.isExpired(expiryMillis)) {
             expire(key, entry);
         }
     }
@@ -170,7 +184,7 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
     }
 
     private void expire(ByteString key, StoredEntry entry) {
-        assert entry.isExpired(clockMillis);
+        assert entry.isExpired(expiryMillis);
         revisions.add(RecentChanges.Made.byExpiry(++revision, key));
         remove(key);
     }

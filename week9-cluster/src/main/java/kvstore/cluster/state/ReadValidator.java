@@ -38,11 +38,13 @@ final class ReadValidator {
     }
 
     /** Compares the live entries of one range with what the transaction has read. */
-    private static final class Comparison {
+    static final class Comparison {
         private final ReadPoint since;
         private final Unchanged expected;
         private int count;
         private long ttlChecksum;
+        private long earliestDeadline = ExpiryIndex.NONE;
+        private boolean changed;
 
         Comparison(ReadPoint since, Unchanged expected) {
             this.since = since;
@@ -54,30 +56,41 @@ final class ReadValidator {
             if (expected.hasTtlChecksum()) {
                 ttlChecksum += TtlChecksum.of(key.toByteArray(), entry.ttlMillis(since.getClockMillis()));
             }
-            return ++count <= expected.getEntries() && entry.version() <= since.getRevision();
+            earliestDeadline = ExpiryIndex.earlier(earliestDeadline, entry);
+            changed |= ++count > expected.getEntries() || entry.version() > since.getRevision();
+            return !changed;
+        }
+
+        /** Returns the expectation that the entries meet, unless one of them is too new. */
+        Unchanged found() {
+            Unchanged.Builder found = expected.toBuilder().setEntries(Math.min(count, expected.getEntries()));
+            return (expected.hasTtlChecksum() ? found.setTtlChecksum(ttlChecksum) : found).build();
+        }
+
+        long earliestDeadline() {
+            return earliestDeadline;
         }
 
         boolean matches() {
-            return count == expected.getEntries() && ttlChecksum == expected.getTtlChecksum();
+            return !changed && count == expected.getEntries() && ttlChecksum == expected.getTtlChecksum();
         }
     }
 
     /** Evaluates an {@link Unchanged} condition against the store and the earlier writes of the same log entry. */
-    boolean isUnchanged(ReadPoint since, Condition condition, PendingEntries entries) throws IOException {
-        // With other slots, the data has been sharded since the snapshot. A future revision is from another history.
-        if (!SlotRange.of(since).equals(ownership.slots()) || since.getRevision() > entries.revision()) {
-            return false;
-        }
+    Comparison compare(ReadPoint since, Condition condition, PendingEntries entries) throws IOException {
         Comparison comparison = new Comparison(since, condition.getUnchanged());
         ByteString from = condition.getKey();
-        if (!condition.getUnchanged().hasTo()) {
-            StoredEntry entry = entries.find(from);
-            return (entry == null || comparison.add(from, entry)) && comparison.matches();
-        }
         ByteString to = condition.getUnchanged().getTo();
-        return addPending(from, to, entries, comparison)
-                && addStored(from, to, entries, comparison)
-                && comparison.matches();
+        // With other slots, the data has been sharded since the snapshot. A future revision is from another history.
+        if (!SlotRange.of(since).equals(ownership.slots()) || since.getRevision() > entries.revision()) {
+            comparison.changed = true;
+        } else if (!condition.getUnchanged().hasTo()) {
+            StoredEntry entry = entries.find(from);
+            var unused = entry == null || comparison.add(from, entry);
+        } else {
+            var unused = addPending(from, to, entries, comparison) && addStored(from, to, entries, comparison);
+        }
+        return comparison;
     }
 
     /** @param to empty if the range has no upper bound */
@@ -121,7 +134,7 @@ final class ReadValidator {
                     continue;
                 }
                 StoredEntry entry = StoredEntry.of(cursor.value());
-                if (entry.isExpired(entries.clockMillis())) {
+                if (entry.isExpired(entries.expiryMillis())) {
                     continue;
                 }
                 emptyRanges.add(emptyFrom, stored, isSlowSince(skipStart));

@@ -48,6 +48,17 @@ public final class Settings {
     /** The log version that a node reports in its status if it also supports that layout. */
     public static final int UPGRADED_EXTENSION_LOG_VERSION = 6;
 
+    /**
+     * The setting that allows two-phase commit and conditions on deadlines. It is not a value of {@link #FORMAT},
+     * because a higher one would enable the extension. Its value is the first group's ID, so that it has no effect in a
+     * restored cluster, whose nodes may be older.
+     */
+    public static final String TWO_PHASE_COMMIT = "two-phase-commit";
+    /** The format of a node's directory once the cluster has that setting. */
+    public static final int WITH_TWO_PHASE_COMMIT = 6;
+    /** The log version that a node reports in its status if it also supports two-phase commit. */
+    public static final int TWO_PHASE_COMMIT_LOG_VERSION = 7;
+
     private static final ByteString RECORD = ByteString.copyFrom(new byte[] {0, 'o'});
 
     private volatile Map<String, ByteString> all;
@@ -99,6 +110,17 @@ public final class Settings {
         return Write.newBuilder()
                 .addChanges(change(FORMAT, formatValue(format)))
                 .build();
+    }
+
+    /** Returns a write that sets {@link #TWO_PHASE_COMMIT}, and raises the format for transactions. */
+    public static Write enableTwoPhaseCommit(String firstGroup) {
+        return raiseFormat(WITH_TRANSACTIONS).toBuilder()
+                .addChanges(change(TWO_PHASE_COMMIT, ByteString.copyFromUtf8(firstGroup)))
+                .build();
+    }
+
+    public static boolean hasTwoPhaseCommit(Map<String, ByteString> settings, String firstGroup) {
+        return ByteString.copyFromUtf8(firstGroup).equals(settings.get(TWO_PHASE_COMMIT));
     }
 
     /** Encodes a value of {@link #FORMAT}. */

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import kvstore.net.store.VersionedValue;
+import kvstore.net.v1.Found;
 
 /**
  * The storage encoding of a user key and its value.
@@ -99,6 +100,14 @@ final class StoredEntry implements VersionedValue {
     @Override
     public long deadlineMillis() {
         return deadlineMillis;
+    }
+
+    /** Like {@link #found}, for a get, whose caller may make a write conditional on the deadline. */
+    Found foundWithDeadline(long clockMillis) {
+        Found found = found(clockMillis);
+        return deadlineMillis == NEVER
+                ? found
+                : found.toBuilder().setLogicalDeadlineMillis(deadlineMillis).build();
     }
 
     /** Returns the TTL that remains at a time, which is at least 1; or 0 if the entry does not expire. */

@@ -19,9 +19,11 @@ final class WriteApplier {
     private final SlotOwnership division;
     private final ClientSessions clients;
     private final PendingEntries entries;
+    private final LockTable locks;
     private final WriteEvaluator<StoredEntry> evaluator;
 
-    WriteApplier(SlotOwnership division, ClientSessions clients, PendingEntries entries) {
+    WriteApplier(SlotOwnership division, ClientSessions clients, PendingEntries entries, LockTable locks) {
+        this.locks = locks;
         this.division = division;
         this.clients = clients;
         this.entries = entries;
@@ -31,7 +33,7 @@ final class WriteApplier {
     /** Returns whether any write of a log entry has to read the current state. */
     static boolean needEntries(LogEntry entry) {
         for (Write write : entry.getWritesList()) {
-            if (!WriteEvaluator.isBlind(write)) {
+            if (!WriteEvaluator.isBlind(write) || Steps.isStep(write)) {
                 return true;
             }
         }
@@ -41,6 +43,9 @@ final class WriteApplier {
     Outcome apply(Write write) throws IOException {
         if (!division.slots().has(write)) {
             return Outcome.MOVED;
+        }
+        if (locks.blocksApply(write)) {
+            return Outcome.LOCKED;
         }
         if (write.getClient() == 0) {
             return judge(write);
@@ -60,12 +65,29 @@ final class WriteApplier {
         // exercise ends
     }
 
-    private Outcome judge(Write write) throws IOException {
+    /** Returns why a write must not be applied, or {@code null} if its conditions hold. Changes nothing. */
+    @Nullable
+    Outcome check(Write write) throws IOException {
+        Refusal<StoredEntry> refusal = evaluator.check(write);
+        return refusal == null ? null : refused(refusal.position(), refusal.current());
+    }
+
+    /** Applies the changes of a write that has passed {@link #check}. */
+    void commit(Write write) throws IOException {
+        removeExpired(write);
+        var unused = evaluator.apply(write);
+    }
+
+    private void removeExpired(Write write) throws IOException {
         if (entries.hasExpired()) {
             for (Change change : write.getChangesList()) {
                 entries.expire(change.getKey());
             }
         }
+    }
+
+    private Outcome judge(Write write) throws IOException {
+        removeExpired(write);
         if (WriteEvaluator.isBlind(write)) {
             return Outcome.done(evaluator.apply(write));
         }

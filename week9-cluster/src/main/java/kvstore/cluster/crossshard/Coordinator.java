@@ -1,0 +1,176 @@
+package kvstore.cluster.crossshard;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import kvstore.cluster.crossshard.Parts.Part;
+import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.state.GroupStore;
+import kvstore.cluster.state.Outcome;
+import kvstore.cluster.state.Steps;
+import kvstore.cluster.v1.Attempt;
+import kvstore.cluster.v1.Decide;
+import kvstore.cluster.v1.Decision;
+import kvstore.cluster.v1.ShardCall;
+import kvstore.cluster.v1.ShardResult;
+import kvstore.cluster.v1.Step;
+import kvstore.cluster.v1.Vote;
+import kvstore.net.CrossSlotException;
+import kvstore.net.RefusedException;
+import kvstore.net.link.Failures;
+import kvstore.net.v1.Failure;
+import kvstore.net.v1.Failure.Reason;
+import kvstore.net.v1.Write;
+import kvstore.net.v1.Written;
+
+/**
+ * The coordinator of two-phase commit, on the leader of a write's home shard.
+ *
+ * <ol>
+ *   <li><b>Prepare.</b> Each other shard validates its part, stores it, locks its keys, and votes.
+ *   <li><b>Decide.</b> One entry in the home's log applies the home's part and records the decision. That entry is the
+ *       commit point.
+ *   <li><b>Resolve.</b> The participants apply or discard their parts, and unlock.
+ * </ol>
+ *
+ * <p>All state that matters is in the Raft logs, so the {@link Resolver} of any later leader finishes the work. The
+ * client is answered after one try to resolve, so that its next transaction does not meet the locks of this one.
+ */
+final class Coordinator {
+
+    private static final int MAX_BACKOFF_MILLIS = 64;
+
+    private final GroupMember member;
+    private final Waits waits;
+    private final WriteHolds holds;
+    private final Resolver resolver;
+
+    Coordinator(GroupMember member, Waits waits, WriteHolds holds, Resolver resolver) {
+        this.member = member;
+        this.waits = waits;
+        this.holds = holds;
+        this.resolver = resolver;
+    }
+
+    /** As {@link ShardReplica#commit}. */
+    CompletableFuture<Outcome> commit(Write write, Shards shards) {
+        Parts parts;
+        try {
+            parts = Parts.of(write, shards.slots());
+        } catch (CrossSlotException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        // The first group would copy its locks to each shard that it splits off.
+        if (!parts.home().group().equals(member.group())
+                || member.group().equals(shards.firstGroup())
+                || parts.participants().stream().anyMatch(part -> part.group().equals(shards.firstGroup()))) {
+            return CompletableFuture.failedFuture(GroupStore.moved());
+        }
+        return attemptUntil(waits.nowMillis() + ShardReplica.LOCK_WAIT_MILLIS, 2, parts, shards);
+    }
+
+    /** Backs off randomly after a lock conflict, because two attempts can abort each other. */
+    private CompletableFuture<Outcome> attemptUntil(long deadline, int backoffMillis, Parts parts, Shards shards) {
+        CompletableFuture<Outcome> attempt = waits.until(() -> !holds.isHeld(), deadline)
+                .thenCompose(free -> free ? attempt(parts, shards) : CompletableFuture.completedFuture(Outcome.LOCKED));
+        return attempt.thenCompose(outcome -> outcome.kind() != Outcome.Kind.LOCKED || waits.nowMillis() >= deadline
+                ? attempt
+                : waits.pause(1 + waits.random() % backoffMillis)
+                        .thenCompose(over -> attemptUntil(
+                                deadline, Math.min(MAX_BACKOFF_MILLIS, 2 * backoffMillis), parts, shards)));
+    }
+
+    private CompletableFuture<Outcome> attempt(Parts parts, Shards shards) {
+        Attempt attempt = resolver.begin();
+        List<CompletableFuture<ShardResult>> results = parts.participants().stream()
+                .map(part -> shards.call(
+                        part.group(),
+                        ShardCall.newBuilder()
+                                .setStep(Steps.of(Step.newBuilder().setPrepare(attempt), part.write()))
+                                .build()))
+                .toList();
+        return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
+                .handle((all, failure) -> {
+                    if (failure != null) {
+                        return abort(attempt, parts, shards)
+                                .thenCompose(aborted -> CompletableFuture.<Outcome>failedFuture(notPrepared(failure)));
+                    }
+                    if (results.stream().anyMatch(result -> result.join().getBusy())) {
+                        return abort(attempt, parts, shards).thenApply(aborted -> Outcome.LOCKED);
+                    }
+                    List<Vote> votes = results.stream()
+                            .map(result -> result.join().getVote())
+                            .toList();
+                    return decide(attempt, parts, votes, shards);
+                })
+                .thenCompose(Function.identity());
+    }
+
+    private static RefusedException notPrepared(Throwable cause) {
+        Failure failure = Failures.of(cause);
+        return new RefusedException(
+                failure.getReason() == Reason.DISK_FULL ? Reason.DISK_FULL : Reason.UNAVAILABLE, failure.getMessage());
+    }
+
+    private CompletableFuture<Outcome> decide(Attempt attempt, Parts parts, List<Vote> votes, Shards shards) {
+        Decision.Builder decision = Decision.newBuilder().setAttempt(attempt);
+        for (int i = 0; i < votes.size(); i++) {
+            decision.addParticipantsBuilder()
+                    .setGroup(parts.participants().get(i).group())
+                    .setIndex(votes.get(i).getIndex());
+        }
+        Written refusal = firstRefusal(parts.participants(), votes);
+        Decide.Builder decide = Decide.newBuilder()
+                .setDecision(decision)
+                .setRefusedCondition(refusal.getRefusedCondition())
+                .addAllPositions(parts.home().positions());
+        Write own = refusal.getRefusedCondition() == 0
+                ? parts.remainder(votes)
+                : parts.home().write();
+        return member.write(Steps.of(Step.newBuilder().setDecide(decide), own))
+                .whenComplete((outcome, failure) -> {
+                    if (failure != null) {
+                        resolver.endInDoubt(attempt);
+                    }
+                })
+                .thenCompose(outcome -> {
+                    Decision committed = member.locks().decision(attempt);
+                    return (committed == null ? abort(attempt, parts, shards) : resolver.commit(committed, shards))
+                            .thenApply(resolved -> withCurrent(outcome, refusal));
+                });
+    }
+
+    /** Returns the participants' first failed condition, numbered within the whole write; 0 if all have prepared. */
+    private static Written firstRefusal(List<Part> participants, List<Vote> votes) {
+        return IntStream.range(0, votes.size())
+                .filter(i -> votes.get(i).hasRefusal())
+                .mapToObj(i -> {
+                    Written refusal = votes.get(i).getRefusal();
+                    Part part = participants.get(i);
+                    return refusal.toBuilder()
+                            .setRefusedCondition(Steps.positionInWhole(
+                                    refusal.getRefusedCondition(), part.write(), part.positions()))
+                            .build();
+                })
+                .min(Comparator.comparingInt(Written::getRefusedCondition))
+                .orElse(Written.getDefaultInstance());
+    }
+
+    /** Adds the state of a participant's key, which the home's log does not have. */
+    private static Outcome withCurrent(Outcome outcome, Written refusal) {
+        return outcome.kind() == Outcome.Kind.REFUSED && outcome.refusedCondition() == refusal.getRefusedCondition()
+                ? new Outcome(
+                        outcome.kind(),
+                        refusal.getCurrent().getVersion(),
+                        outcome.refusedCondition(),
+                        refusal.getCurrent())
+                : outcome;
+    }
+
+    private CompletableFuture<Void> abort(Attempt attempt, Parts parts, Shards shards) {
+        return resolver.abort(
+                attempt, parts.participants().stream().map(Part::group).toList(), shards);
+    }
+}

@@ -1,0 +1,210 @@
+package kvstore.cluster.crossshard;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.group.Timer;
+import kvstore.cluster.state.Outcome;
+import kvstore.cluster.state.Steps;
+import kvstore.cluster.v1.Attempt;
+import kvstore.cluster.v1.Hold;
+import kvstore.cluster.v1.Prepared;
+import kvstore.cluster.v1.ShardCall;
+import kvstore.cluster.v1.ShardResult;
+import kvstore.cluster.v1.Step;
+import kvstore.cluster.v1.Validate;
+import kvstore.cluster.v1.Vote;
+import kvstore.net.RefusedException;
+import kvstore.net.link.Failures;
+import kvstore.net.v1.Failure;
+import kvstore.net.v1.Failure.Reason;
+import kvstore.net.v1.ReadPoint;
+import kvstore.net.v1.Write;
+import kvstore.net.v1.Written;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One replica's part in the transactions and snapshots that span shards. While the replica leads, it serves the calls
+ * of other shards, coordinates commits, and parks the requests that find a key locked.
+ */
+public final class ShardReplica {
+
+    /** How often {@link #resolve} should run. */
+    public static final long RESOLVE_INTERVAL_MILLIS = 250;
+
+    /** How long a request waits for locks before its client has to retry. */
+    static final long LOCK_WAIT_MILLIS = 1_000;
+
+    static final ShardResult BUSY = ShardResult.newBuilder().setBusy(true).build();
+
+    private final GroupMember member;
+    private final Waits waits;
+    private final Function<Write, @Nullable Failure> admission;
+    private final WriteHolds holds;
+    private final Resolver resolver;
+    private final Coordinator coordinator;
+
+    /** @param admission returns why a part must not be prepared now, such as a full disk, or {@code null} */
+    public ShardReplica(GroupMember member, Timer timer, Function<Write, @Nullable Failure> admission) {
+        this.member = member;
+        this.waits = new Waits(timer);
+        this.admission = admission;
+        this.holds = new WriteHolds(member, waits);
+        this.resolver = new Resolver(member, waits);
+        this.coordinator = new Coordinator(member, waits, holds, resolver);
+    }
+
+    /** Returns the error for a request that has waited too long for a lock. */
+    public static RefusedException locked() {
+        return new RefusedException(
+                Reason.UNAVAILABLE,
+                "the keys are locked by a transaction across shards; try again, and if this lasts, check"
+                        + " 'kv cluster status' for a shard without a leader");
+    }
+
+    /** Returns whether a prepared transaction may write a key. A get must test this before it reads the key. */
+    public boolean isLocked(ByteString key) {
+        return !member.locks().writersOf(key).isEmpty();
+    }
+
+    /** Completes when a get may read a key that is {@linkplain #isLocked locked} now. Later locks do not matter. */
+    public CompletableFuture<Void> awaitUnlocked(ByteString key) {
+        return awaitResolved(member.locks().writersOf(key), waits.nowMillis() + LOCK_WAIT_MILLIS)
+                .thenCompose(resolved ->
+                        resolved ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(locked()));
+    }
+
+    private CompletableFuture<Boolean> awaitResolved(List<Attempt> attempts, long deadlineMillis) {
+        return waits.until(
+                () -> attempts.stream().allMatch(attempt -> member.locks().prepared(attempt) == null), deadlineMillis);
+    }
+
+    /** As {@link GroupMember#write(List)}, but proposes a write again when the lock that stopped it is released. */
+    public List<CompletableFuture<Outcome>> write(List<Write> writes) {
+        long deadline = waits.nowMillis() + LOCK_WAIT_MILLIS;
+        List<CompletableFuture<Outcome>> outcomes = new ArrayList<>(member.write(writes));
+        for (int i = 0; i < writes.size(); i++) {
+            outcomes.set(i, retryIfLocked(writes.get(i), outcomes.get(i), deadline));
+        }
+        return outcomes;
+    }
+
+    private CompletableFuture<Outcome> retryIfLocked(Write write, CompletableFuture<Outcome> proposed, long deadline) {
+        return proposed.thenCompose(outcome -> outcome.kind() != Outcome.Kind.LOCKED || waits.nowMillis() >= deadline
+                ? proposed
+                : awaitResolved(member.locks().blockersOf(write), deadline)
+                        .thenCompose(
+                                resolved -> resolved ? retryIfLocked(write, member.write(write), deadline) : proposed));
+    }
+
+    /**
+     * Commits a write that spans shards, and whose {@linkplain WriteSplitter#home home} is this shard.
+     *
+     * @return fails with a {@link RefusedException} or a {@link CrossSlotException} if this call certainly changed
+     *     nothing, and otherwise as {@link GroupMember#write(Write)}
+     */
+    public CompletableFuture<Outcome> commit(Write write, Shards shards) {
+        return coordinator.commit(write, shards);
+    }
+
+    /** Finishes the transactions that a failure has interrupted. Call periodically, from one thread. */
+    public void resolve(Shards shards) {
+        resolver.run(shards);
+    }
+
+    /** Returns for how long the oldest transaction has held its locks under this leader; 0 if there is none. */
+    public long oldestLockMillis() {
+        return resolver.oldestLockMillis();
+    }
+
+    /** Serves a call from any node. Fails unless this replica leads. */
+    public CompletableFuture<ShardResult> serve(ShardCall call) {
+        return switch (call.getKindCase()) {
+            case STEP -> propose(call.getStep());
+            case INQUIRE -> resolver.decisionOf(call.getInquire());
+            case HOLD -> hold(call.getHold());
+            case VALIDATE -> validate(call.getValidate());
+            case RELEASE -> {
+                holds.release(call.getRelease());
+                yield CompletableFuture.completedFuture(ShardResult.getDefaultInstance());
+            }
+            case KIND_NOT_SET -> refuse(Failures.of(Reason.UNSUPPORTED, "this node is older than the caller"));
+        };
+    }
+
+    private static CompletableFuture<ShardResult> refuse(Failure failure) {
+        return CompletableFuture.failedFuture(new RefusedException(failure.getReason(), failure.getMessage()));
+    }
+
+    private CompletableFuture<ShardResult> propose(Write write) {
+        Step step;
+        try {
+            step = Steps.step(write);
+        } catch (InvalidProtocolBufferException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        if (!step.hasPrepare()) {
+            return member.write(write).thenApply(resolved -> ShardResult.getDefaultInstance());
+        }
+        Failure refusal = admission.apply(write);
+        if (refusal != null) {
+            return refuse(refusal);
+        }
+        // A prepare that waited for the hold would keep the locks in other held shards from draining.
+        return holds.isHeld()
+                ? CompletableFuture.completedFuture(BUSY)
+                : member.write(write).thenApply(outcome -> vote(step.getPrepare(), outcome));
+    }
+
+    private ShardResult vote(Attempt attempt, Outcome outcome) {
+        Vote.Builder vote = Vote.newBuilder();
+        Prepared prepared = member.locks().prepared(attempt);
+        if (outcome.kind() == Outcome.Kind.REFUSED) {
+            vote.setRefusal(Written.newBuilder()
+                    .setRefusedCondition(outcome.refusedCondition())
+                    .setCurrent(Objects.requireNonNull(outcome.current())));
+        } else if (prepared == null) {
+            return BUSY;
+        } else {
+            vote.setIndex(prepared.getIndex());
+            prepared.getPart().getConditionsList().stream()
+                    .filter(Steps::spansShards)
+                    .forEach(range ->
+                            vote.addShares(range.getUnchanged().toBuilder().clearTo()));
+        }
+        return ShardResult.newBuilder().setVote(vote).build();
+    }
+
+    private CompletableFuture<ShardResult> hold(Hold hold) {
+        if (hold.getMillis() == 0) {
+            return CompletableFuture.completedFuture(readPoint());
+        }
+        if (resolver.oldestLockMillis() > LOCK_WAIT_MILLIS) {
+            return CompletableFuture.completedFuture(BUSY); // the hold would pause the writers in vain
+        }
+        return holds.acquire(hold, () -> member.isIdle() && member.locks().isEmpty() && !resolver.hasRunning())
+                .thenApply(drained -> drained ? readPoint() : BUSY);
+    }
+
+    private ShardResult readPoint() {
+        member.announceCommits(); // a follower may take a checkpoint at this index
+        return ShardResult.newBuilder()
+                .setReadPoint(
+                        ReadPoint.newBuilder().setLogIndex(member.history().lastIndex()))
+                .build();
+    }
+
+    /** Needs the ReadIndex barrier, because a deposed leader would miss the changes of its successor. */
+    private CompletableFuture<ShardResult> validate(Validate validate) {
+        return member.fresh()
+                .thenApply(fresh -> ShardResult.newBuilder()
+                        .setChanged(member.history().since(validate.getSince().getLogIndex()))
+                        .build())
+                .whenComplete((changed, failure) -> holds.release(validate.getHold()));
+    }
+}
