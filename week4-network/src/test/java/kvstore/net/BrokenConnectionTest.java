@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -16,6 +18,10 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
+import kvstore.net.v1.Get;
+import kvstore.net.v1.Reply;
+import kvstore.net.v1.Request;
+import kvstore.net.v1.Write;
 import kvstore.ports.TcpProxy;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -161,11 +167,11 @@ class BrokenConnectionTest {
                     written.incrementAndGet();
                 }
             });
-            awaitMore(written);
+            awaitMore(written, writer);
 
             served.server.close();
             try (KvServer again = KvServer.start(served.service, "127.0.0.1", port)) {
-                awaitMore(written);
+                awaitMore(written, writer);
                 enough.set(true);
                 writer.join();
                 assertThat(again.port()).isEqualTo(port);
@@ -173,9 +179,41 @@ class BrokenConnectionTest {
         }
     }
 
-    private static void awaitMore(AtomicInteger count) {
+    @Test
+    void writeThatCrossesTheShutdownOfTheServerIsKnownNotToBeApplied() throws Exception {
+        try (StoreConnection connection = StoreConnection.open(proxy.address())) {
+            Request get = Request.newBuilder()
+                    .setGet(Get.newBuilder().setKey(ByteString.copyFromUtf8("k")))
+                    .build();
+            assertThat(connection.ask(get).get().hasFound()).isTrue();
+            proxy.holdRequests();
+            CompletableFuture<Reply> write = connection.ask(
+                    Request.newBuilder().setWrite(Write.getDefaultInstance()).build());
+
+            CompletableFuture<Void> closing = CompletableFuture.runAsync(this::closeServer);
+
+            assertThatThrownBy(write::join)
+                    .cause()
+                    .isInstanceOfSatisfying(
+                            ConnectionLostException.class,
+                            lost -> assertThat(lost.sent()).isFalse());
+            proxy.close();
+            closing.join();
+        }
+    }
+
+    private void closeServer() {
+        try {
+            served.server.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Also returns if the writer has failed, which joining it then reports. */
+    private static void awaitMore(AtomicInteger count, CompletableFuture<Void> writer) {
         int before = count.get();
-        while (count.get() < before + 100) {
+        while (count.get() < before + 100 && !writer.isDone()) {
             LockSupport.parkNanos(100_000);
         }
     }

@@ -19,6 +19,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import kvstore.net.ConnectionLostException;
+import kvstore.net.link.Failures;
 import kvstore.net.link.MessageSizes;
 import kvstore.net.v1.Replies;
 import kvstore.net.v1.Reply;
@@ -96,7 +97,7 @@ public final class RequestStream extends ClientCall.Listener<Replies> {
     public void end(Status reason) {
         loop.execute(() -> {
             call.cancel(reason.getDescription(), null);
-            lose(reason);
+            lose(reason, true);
         });
     }
 
@@ -174,7 +175,7 @@ public final class RequestStream extends ClientCall.Listener<Replies> {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-        lose(status);
+        lose(status, !trailers.containsKey(Failures.DRAINED));
     }
 
     private void send() {
@@ -212,7 +213,8 @@ public final class RequestStream extends ClientCall.Listener<Replies> {
         // exercise ends
     }
 
-    private void lose(Status status) {
+    /** @param inDoubt whether the server may have executed the unanswered requests */
+    private void lose(Status status, boolean inDoubt) {
         if (lostBecause != null) {
             return;
         }
@@ -220,8 +222,8 @@ public final class RequestStream extends ClientCall.Listener<Replies> {
         lostBecause = reason;
         List<Question> sent = new ArrayList<>(unanswered.values());
         unanswered.clear();
-        sent.forEach(question ->
-                question.reply().completeExceptionally(new ConnectionLostException(reason, true, status.getCause())));
+        sent.forEach(question -> question.reply()
+                .completeExceptionally(new ConnectionLostException(reason, inDoubt, status.getCause())));
         refuseWaiting(reason);
     }
 

@@ -1,5 +1,6 @@
 package kvstore.net.link;
 
+import io.grpc.Metadata;
 import java.util.concurrent.CompletionException;
 import kvstore.CorruptionException;
 import kvstore.WritesStoppedException;
@@ -17,6 +18,12 @@ import kvstore.net.v1.Reply;
  * a local store would have thrown.
  */
 public class Failures {
+    /**
+     * The trailer of a request stream whose server has answered every request that it has executed. A request that
+     * crossed the end of the stream was therefore not executed.
+     */
+    public static final Metadata.Key<String> DRAINED = Metadata.Key.of("kv-drained", Metadata.ASCII_STRING_MARSHALLER);
+
     /** Only for the deprecated alias in {@code kvstore.net}. */
     protected Failures() {}
 

@@ -1,5 +1,6 @@
 package kvstore.net.server;
 
+import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.grpc.stub.ServerCallStreamObserver;
@@ -120,7 +121,9 @@ final class ExchangeCall implements StreamObserver<Requests> {
             Callbacks.later(loop, TimeUnit.MILLISECONDS.toNanos(QUIET_MILLIS), this::endWhenQuiet);
             return;
         }
-        client.onError(STOPPED.asRuntimeException());
+        Metadata trailers = new Metadata();
+        trailers.put(Failures.DRAINED, "true");
+        client.onError(STOPPED.asRuntimeException(trailers));
         end();
     }
 
