@@ -3,6 +3,7 @@ package kvstore.bench.workload;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.function.BiPredicate;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -69,21 +70,29 @@ public final class Transfers {
 
     /** Runs transfers in a closed loop in each thread, and returns the commits per second. */
     public double perSecond(int threads, double seconds) throws IOException {
+        return perSecond(threads, seconds, (from, to) -> true);
+    }
+
+    /** Like {@link #perSecond(int, double)}, but only between the accounts whose keys the predicate accepts. */
+    public double perSecond(int threads, double seconds, BiPredicate<byte[], byte[]> pairs) throws IOException {
         long start = System.nanoTime();
-        Callable<Long> loop = () -> transferUntil(start + (long) (seconds * 1e9));
+        Callable<Long> loop = () -> transferUntil(start + (long) (seconds * 1e9), pairs);
         long commits = Threads.together(Collections.nCopies(threads, loop)).stream()
                 .mapToLong(Long::longValue)
                 .sum();
         return commits / ((System.nanoTime() - start) / 1e9);
     }
 
-    private long transferUntil(long deadlineNanos) throws IOException {
+    private long transferUntil(long deadlineNanos, BiPredicate<byte[], byte[]> pairs) throws IOException {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         int accounts = expected.length();
         long commits = 0;
         do {
             int from = random.nextInt(accounts);
             int to = (from + random.nextInt(1, accounts)) % accounts;
+            while (!pairs.test(Keys.inOrder(from), Keys.inOrder(to))) {
+                to = (from + random.nextInt(1, accounts)) % accounts;
+            }
             bank.transfer(Keys.inOrder(from), Keys.inOrder(to));
             expected.decrementAndGet(from);
             expected.incrementAndGet(to);

@@ -51,6 +51,12 @@ final class Measurement {
         return measurement.metrics;
     }
 
+    /** Measures only the rate of puts, on a cluster that is running. */
+    static double putsPerSecond(Cluster cluster, int inFlight, long seconds) throws InterruptedException {
+        Measurement measurement = new Measurement(cluster, seconds);
+        return measurement.perSecond(inFlight, key -> cluster.put(key, measurement.value));
+    }
+
     private void run() throws IOException, InterruptedException {
         long started = System.nanoTime();
         cluster.start();

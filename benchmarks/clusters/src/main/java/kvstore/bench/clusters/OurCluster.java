@@ -1,5 +1,7 @@
 package kvstore.bench.clusters;
 
+import kvstore.cli.cluster.RebalanceDriver;
+import kvstore.cluster.scatter.SlotMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -106,6 +108,20 @@ final class OurCluster implements Cluster {
         }
         cluster.start(cluster.nodes());
         connect();
+    }
+
+    /** Starts the nodes and shards the data. Returns the shards once all replicas are in place. */
+    SlotMap startSharded(int nodes) throws IOException, InterruptedException {
+        cluster.create(nodes, FIRST_PORT);
+        cluster.start(cluster.nodes());
+        var unused = RebalanceDriver.of(cluster).finish(progress -> {});
+        connect();
+        return new SlotMap(cluster.node("leader").status().orElseThrow().getPlacement().getGroupsList());
+    }
+
+    /** Opens and closes a snapshot of all shards. */
+    void snapshot() throws IOException {
+        client().snapshot().close();
     }
 
     /** Starts nodes that serve the etcd API, and returns their addresses for it, starting with the leader's. */
