@@ -107,9 +107,10 @@ public final class CompositeSnapshot implements VersionedSnapshot {
 
     /** Returns only one part for a range within a hash tag. */
     private Collection<Snapshot> partsOf(KeyRange range) {
-        return slots.groupsOf(range).stream()
-                .map(shard -> Objects.requireNonNull(parts.get(shard.getGroup())))
-                .toList();
+        List<PlacedGroup> owners = slots.groupsOf(range);
+        return owners.size() == 1
+                ? List.of(Objects.requireNonNull(parts.get(owners.get(0).getGroup())))
+                : parts.values();
     }
 
     @Override

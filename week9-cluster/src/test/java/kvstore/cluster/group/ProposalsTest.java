@@ -13,7 +13,9 @@ import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
+import kvstore.cluster.state.Steps;
 import kvstore.cluster.v1.LogEntry;
+import kvstore.cluster.v1.Step;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,27 @@ class ProposalsTest {
         apply();
 
         assertThat(entries).containsExactly(1, 69);
+    }
+
+    @Test
+    void pauseDefersWritesUntilItEnds() {
+        proposals.pause();
+        write(3);
+        assertThat(entries).isEmpty();
+
+        proposals.resume();
+
+        assertThat(entries).containsExactly(3);
+    }
+
+    @Test
+    void stepsOfTwoPhaseCommitPassAPause() {
+        proposals.pause();
+        write(3);
+
+        var unused = proposals.write(List.of(Steps.of(Step.newBuilder())));
+
+        assertThat(entries).containsExactly(1);
     }
 
     @Test

@@ -22,7 +22,6 @@ import kvstore.cluster.node.NumberedKeys;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.state.LiveDirectory;
 import kvstore.cluster.v1.GroupStatus;
-import kvstore.net.CrossSlotException;
 import kvstore.net.KvClient;
 import kvstore.net.RefusedException;
 import kvstore.net.Watch;
@@ -211,13 +210,16 @@ class ShardedClusterIT {
     }
 
     @Test
-    void readOnlyTransactionThatSpansShardsIsRejected() {
-        assertThatThrownBy(() -> client.transact(Duration.ofMinutes(5), transaction -> {
-                    boolean firstExists = transaction.get(bytes("{a}")) != null;
-                    return transaction.get(bytes("{b}")) != null && firstExists;
-                }))
-                .isInstanceOf(CrossSlotException.class)
-                .hasMessageContaining("hash tag");
+    void readOnlyTransactionMaySpanShards() throws IOException {
+        int found = client.transact(Duration.ofMinutes(5), transaction -> {
+            int present = 0;
+            for (int i = 0; i < KEYS; i++) {
+                present += transaction.get(bytes("k" + i)) == null ? 0 : 1;
+            }
+            return present;
+        });
+
+        assertThat(found).isEqualTo(KEYS);
     }
 
     @Test

@@ -54,10 +54,6 @@ enum StoreKind {
         return keep(store, opened);
     }
 
-    boolean isSharded() {
-        return this == SHARDED_SERVERS || this == SHARDED_CLUSTER;
-    }
-
     private static StoreOptions options() {
         return TestCluster.options().withDisk(new SimulatedDisk());
     }

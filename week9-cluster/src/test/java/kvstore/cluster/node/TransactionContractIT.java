@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * P23 on every kind of store: each standard anomaly is attempted by interleaving two transactions. Every test begins
- * with x=10 and y=20, under a hash tag of its own.
+ * with x=10 and y=20, under a prefix of its own. Only sharded servers need a hash tag in it.
  */
 @Timeout(600)
 @ExtendWith(SharedCluster.class)
@@ -56,8 +56,8 @@ class TransactionContractIT {
     private static KeyValueStore store;
 
     private final StoreKind kind;
-    private final String prefix = "{transaction" + ++tests + "}";
-    private final KeyRange range = KeyRange.prefix(prefix.getBytes(UTF_8));
+    private final String prefix;
+    private final KeyRange range;
 
     @SuppressWarnings("NullAway.Init")
     private StoreTransaction first;
@@ -67,6 +67,8 @@ class TransactionContractIT {
 
     TransactionContractIT(StoreKind kind) {
         this.kind = kind;
+        this.prefix = (kind == StoreKind.SHARDED_SERVERS ? "{transaction%d}" : "transaction%d:").formatted(++tests);
+        this.range = KeyRange.prefix(prefix.getBytes(UTF_8));
     }
 
     /** Sharding a cluster takes too long for the quick tier. */
@@ -287,7 +289,7 @@ class TransactionContractIT {
 
     @Test
     void aTransactionAcrossShardsIsRejectedWithAdviceAndWritesNothing() throws IOException {
-        assumeTrue(kind.isSharded());
+        assumeTrue(kind == StoreKind.SHARDED_SERVERS);
 
         assertThatThrownBy(() -> store.transact(transaction -> {
                     for (int i = 0; i < 64; i++) {

@@ -20,27 +20,23 @@ import org.junit.jupiter.api.Test;
 
 class ClusterLimitsTest {
     @Test
-    @DisplayName("Rule 7: a batch with conditions over several slots is refused, with the tag that would help")
-    void conditionsNeedOneSlot() {
+    @DisplayName("Rule 7: a batch with conditions may have any keys")
+    void conditionsMaySpanSlots() {
         Write write = Write.newBuilder()
                 .addConditions(Condition.newBuilder().setKey(bytes("user:1")).setAbsent(true))
                 .addChanges(Change.newBuilder().setKey(bytes("user:1:name")))
                 .build();
 
-        assertThatThrownBy(() -> ClusterLimits.check(write))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("in one slot")
-                .hasMessageEndingWith("such as {user:1} and {user:1}:name");
+        assertThatCode(() -> ClusterLimits.check(write)).doesNotThrowAnyException();
     }
 
     @Test
-    void keysWithTheSameTagAreInOneSlot() {
+    void clientCannotSendAStepOfTwoPhaseCommit() {
         Write write = Write.newBuilder()
-                .addConditions(Condition.newBuilder().setKey(bytes("{user:1}")).setAbsent(true))
-                .addChanges(Change.newBuilder().setKey(bytes("{user:1}:name")))
+                .addChanges(Change.newBuilder().setKind(Change.Kind.STEP).setKey(bytes("a")))
                 .build();
 
-        assertThatCode(() -> ClusterLimits.check(write)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> ClusterLimits.check(write)).hasMessageContaining("only nodes");
     }
 
     @Test

@@ -3,18 +3,13 @@ package kvstore.cluster.requests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.BufferedReader;
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.net.Socket;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.RedisConnection;
 import kvstore.cluster.node.SharedCluster;
 import kvstore.cluster.node.TestCluster;
-import kvstore.net.Address;
 import kvstore.net.KvClient;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
@@ -31,40 +26,10 @@ class RedisFrontIT {
     @TempDir
     private Path directory;
 
-    /** Sends inline commands and returns the first line of each reply. */
-    private static final class Redis implements Closeable {
-        private final Socket socket;
-        private final BufferedReader answers;
-
-        Redis(ClusterNode node) throws IOException {
-            Address address = Address.parse(node.serveRedis(0));
-            this.socket = new Socket(address.host(), address.port());
-            this.answers = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
-        }
-
-        String ask(String command) throws IOException {
-            send(command);
-            return answers.readLine();
-        }
-
-        void send(String command) throws IOException {
-            socket.getOutputStream().write((command + "\r\n").getBytes(UTF_8));
-        }
-
-        String line() throws IOException {
-            return answers.readLine();
-        }
-
-        @Override
-        public void close() throws IOException {
-            socket.close();
-        }
-    }
-
     @Test
     void anyNodeAnswersRedisCommands(TestCluster cluster) throws Exception {
         try (KvClient client = cluster.client();
-                Redis redis = new Redis(cluster.node(cluster.follower()))) {
+                RedisConnection redis = new RedisConnection(cluster.node(cluster.follower()))) {
             assertThat(redis.ask("SET redis/lock me NX EX 100")).isEqualTo("+OK");
             assertThat(redis.ask("SET redis/lock you NX EX 100")).startsWith("$-1");
             assertThat(redis.ask("INCR redis/counter")).isEqualTo(":1");
@@ -76,7 +41,7 @@ class RedisFrontIT {
             assertThat(redis.ask("COPY redis/lock {redis/lock}copy")).isEqualTo(":1");
             assertThat(redis.ask("RENAME {redis/lock}copy {redis/lock}renamed")).isEqualTo("+OK");
             assertThat(redis.ask("EXPIRETIME {redis/lock}renamed")).matches(":\\d{10}");
-            assertThat(redis.ask("RENAME {redis/lock}renamed elsewhere")).startsWith("-CROSSSLOT");
+            assertThat(redis.ask("RENAME {redis/lock}renamed redis/elsewhere")).isEqualTo("+OK");
         }
     }
 
@@ -84,7 +49,7 @@ class RedisFrontIT {
     @LongTest
     void commandsThatArriveTogetherMayUseAnyKeys() throws Exception {
         try (TestCluster cluster = TestCluster.started(1, directory);
-                Redis redis = new Redis(cluster.node("n1"))) {
+                RedisConnection redis = new RedisConnection(cluster.node("n1"))) {
             redis.send("INCR redis/a\r\nINCR redis/b\r\nINCR redis/a");
 
             assertThat(redis.line()).isEqualTo(":1");
@@ -97,7 +62,7 @@ class RedisFrontIT {
     @LongTest
     void commandsWaitForTheNextLeaderAndAreDoneOnce() throws Exception {
         try (TestCluster cluster = TestCluster.started(3, directory, TestCluster.STABLE);
-                Redis redis = new Redis(cluster.node(cluster.follower()))) {
+                RedisConnection redis = new RedisConnection(cluster.node(cluster.follower()))) {
             assertThat(redis.ask("INCR counter")).isEqualTo(":1");
 
             sendIncrements(redis);
@@ -114,7 +79,7 @@ class RedisFrontIT {
         }
     }
 
-    private static void sendIncrements(Redis redis) throws IOException {
+    private static void sendIncrements(RedisConnection redis) throws IOException {
         redis.send(IntStream.range(0, COUNTERS)
                 .mapToObj(counter -> "INCR counter" + counter)
                 .collect(Collectors.joining("\r\n")));
