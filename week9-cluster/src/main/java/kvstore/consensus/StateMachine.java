@@ -42,6 +42,9 @@ public interface StateMachine<E, R> extends Closeable {
     /** Makes the whole state durable. Called when the log has grown too long. */
     void flush() throws IOException;
 
+    /** Returns the approximate size of a snapshot, which bounds the log that is retained for a lagging member. */
+    long snapshotBytes();
+
     /**
      * Fetches a snapshot from another member and returns its position. This may be slow; the current state stays in
      * use.

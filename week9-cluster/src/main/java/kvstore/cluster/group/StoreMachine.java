@@ -183,6 +183,11 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     }
 
     @Override
+    public synchronized long snapshotBytes() {
+        return store().stats().value("table_size").orElseThrow();
+    }
+
+    @Override
     public LogPosition fetch(Peer from) throws IOException {
         try {
             return position(copy.fetch(Peers.node(from)).progress());

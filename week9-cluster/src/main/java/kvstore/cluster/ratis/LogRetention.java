@@ -1,109 +1,167 @@
 package kvstore.cluster.ratis;
 
-import static kvstore.cluster.contacts.TimingOption.MAINTENANCE_TIMEOUT;
 import static kvstore.cluster.contacts.TimingOption.MAX_LOG_AGE;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import kvstore.StoreOptions;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.io.Disk;
+import kvstore.io.DiskSpace;
 import kvstore.io.RealDisk;
-import org.apache.ratis.protocol.exceptions.TimeoutIOException;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import org.apache.ratis.server.raftlog.RaftLog;
 
 /**
- * Log compaction: purges entries that the store has flushed to SSTables, except in the open segment. Usually a full
- * memtable triggers the flush. But some entries, such as rejected writes, take far more space in the log than in the
- * memtable, so a flush is also triggered when the log is too large, or both large and old.
+ * Log compaction: purges the segments whose entries the store has flushed to SSTables, except the newest. Usually a
+ * full memtable triggers the flush. But some entries, such as rejected writes, take far more space in the log than in
+ * the memtable, so a flush is also triggered when the unflushed log is too large, or both large and old.
+ *
+ * <p>Segments that an absent or slow member needs are retained up to a {@link RetentionLimit}, so that the member can
+ * catch up without a snapshot transfer. Followers retain them too, because any of them may become the leader. They
+ * learn every member's commit index from the leader's requests.
  *
  * <p>Not thread-safe.
  */
 final class LogRetention {
-    private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
-
-    /** Maximum log size as a multiple of the memtable size: 128 MB with a node's 16 MB memtable. */
+    /** Maximum size of the unflushed log as a multiple of the memtable size: 128 MB with a node's 16 MB memtable. */
     private static final int MAX_MEMTABLES = 8;
 
     /** Spans several segments, so that at least one can be purged. */
     private static final long LONG_BYTES = 8 * RatisSettings.SEGMENT_BYTES;
 
-    private static final long MAX_BYTES_FOR_COPY = 1L << 30;
-
-    /** Limited because Ratis keeps an in-memory record per entry. */
-    private static final long MAX_ENTRIES_FOR_COPY = 200_000;
-
+    private static final long UNKNOWN = RaftLog.INVALID_LOG_INDEX;
     private static final Disk DISK = RealDisk.instance(); // Ratis always uses the real file system
 
     private final Path directory;
-    private final Requests requests;
-    private final RaftServer server;
+    private final RaftServer.Division member;
     private final RatisMachine<?, ?> machine;
-    private final long maxBytes;
-    private final ClusterTiming timing;
+    private final StoreOptions options;
+    private final Receiver receiver;
 
-    private boolean hasMoreInTables;
-    private long lastShortenedNanos = System.nanoTime();
+    /** Set by the thread that starts the member. */
+    private volatile BooleanSupplier isDiskFull = () -> false;
+
+    private long lastFlushedNanos = System.nanoTime();
 
     /** @param directory the directory of the Ratis log */
     LogRetention(
             Path directory,
-            Requests requests,
-            RaftServer server,
+            RaftServer.Division member,
             RatisMachine<?, ?> machine,
-            long memtableBytes,
-            ClusterTiming timing) {
-        this.timing = timing;
-        this.maxBytes = MAX_MEMTABLES * memtableBytes;
+            StoreOptions options,
+            Receiver receiver) {
         this.directory = directory;
-        this.requests = requests;
-        this.server = server;
+        this.member = member;
         this.machine = machine;
+        this.options = options;
+        this.receiver = receiver;
     }
 
-    /** Purges the log if possible, or flushes the store if necessary. Call periodically. */
+    void releaseWhen(BooleanSupplier isDiskFull) {
+        this.isDiskFull = isDiskFull;
+    }
+
+    /** Purges the log if possible, and flushes the store if necessary. Call periodically. */
     void look() throws IOException {
-        if (machine.isFetching() || isNeededAfterCopy()) {
-            return;
-        }
-        hasMoreInTables |= machine.hasMoreOnDisk();
-        if (hasMoreInTables) {
-            shorten();
-        } else if (machine.needsLog() && isTooLong(bytes(), maxBytes, System.nanoTime() - lastShortenedNanos, timing)) {
+        List<LogSegment> segments = LogSegment.in(directory, DISK);
+        if (machine.hasMoreOnDisk()) {
+            lastFlushedNanos = System.nanoTime();
+        } else if (machine.needsLog()
+                && isTooLong(
+                        bytes(from(machine.durableIndex() + 1, segments)),
+                        MAX_MEMTABLES * options.memtableBytes(),
+                        System.nanoTime() - lastFlushedNanos,
+                        receiver.contacts().timing())) {
             machine.flush(); // the next call purges the log
         }
+        if (segments.size() > 1 && segments.get(0).last() <= machine.durableIndex()) {
+            purge(segments);
+        }
     }
 
-    /**
-     * Returns whether a follower needs the entries after its snapshot. Purging them would force another snapshot
-     * transfer, and so on.
-     */
-    private boolean isNeededAfterCopy() throws IOException {
-        return ((Transport) server.getServerRpc())
-                        .catchingUp().stream().anyMatch(sender -> sender.entriesInLog() < MAX_ENTRIES_FOR_COPY)
-                && bytes() < MAX_BYTES_FOR_COPY;
-    }
-
-    /** @param ageNanos the time since the last purge */
+    /** @param ageNanos the time since the last flush */
     static boolean isTooLong(long bytes, long maxBytes, long ageNanos, ClusterTiming timing) {
         return bytes > LONG_BYTES
                 && (bytes > maxBytes || ageNanos > timing.get(MAX_LOG_AGE).toNanos());
     }
 
-    private long bytes() throws IOException {
-        return LogSegment.bytesIn(directory, DISK);
+    /** Purges the log directly, because a snapshot request would make Ratis purge everything that has been flushed. */
+    private void purge(List<LogSegment> segments) throws IOException {
+        long durable = machine.takeSnapshot();
+        long firstKept = Math.min(durable + 1, segments.get(segments.size() - 1).first());
+        if (!isDiskFull.getAsBoolean()) {
+            firstKept = Math.min(firstKept, firstRetained(segments, durable));
+        }
+        if (firstKept > segments.get(0).last()) {
+            var unused = member.getRaftLog().purge(firstKept - 1); // Ratis reports a failure to the state machine
+        }
     }
 
-    private void shorten() throws IOException {
-        try {
-            Requests.check(server.snapshotManagement(
-                    requests.snapshot(timing.get(MAINTENANCE_TIMEOUT).toMillis())));
-            hasMoreInTables = false;
-            lastShortenedNanos = System.nanoTime();
-        } catch (TimeoutIOException e) {
-            // The timeout of an earlier, completed request can make Ratis fail this one. Retry on the next call.
-            LOG.debug("log compaction timed out; will retry", e);
+    /** Returns the first entry to retain for other members, or {@link Long#MAX_VALUE} if there is none. */
+    private long firstRetained(List<LogSegment> segments, long durable) throws IOException {
+        Optional<DiskSpace> space = options.disk().space(directory);
+        long entries = RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), receiver.groupCount());
+        long first = Long.MAX_VALUE;
+
+        RetentionLimit lagging = RetentionLimit.forLaggingMember(machine.snapshotBytes(), space, entries);
+        for (long index : commitIndexes().values()) {
+            boolean needsSnapshot =
+                    index != UNKNOWN && index + 1 < segments.get(0).first();
+            if (!needsSnapshot && fits(from(index, segments), durable, lagging)) {
+                first = Math.min(first, index);
+            }
         }
+
+        RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(space, entries);
+        for (LogSender sender : ((Transport) member.getRaftServer().getServerRpc()).catchingUp()) {
+            long index = sender.matchIndex();
+            if (fits(from(index, segments), durable, receiving)) {
+                first = Math.min(first, index);
+            }
+        }
+        return first;
+    }
+
+    /**
+     * Returns the last known commit index of each other member. That entry is retained as well, because the next request
+     * to the member must name its term.
+     */
+    private Map<RaftPeerId, Long> commitIndexes() {
+        Map<RaftPeerId, Long> indexes = new HashMap<>();
+        for (RaftPeerRole role : List.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)) {
+            member.getRaftConf().getAllPeers(role).forEach(peer -> indexes.put(peer.getId(), UNKNOWN));
+        }
+        for (CommitInfoProto info : member.getCommitInfos()) {
+            indexes.put(RaftPeerId.valueOf(info.getServer().getId()), info.getCommitIndex());
+        }
+        indexes.remove(member.getId());
+        return indexes;
+    }
+
+    private static boolean fits(List<LogSegment> needed, long durable, RetentionLimit limit) throws IOException {
+        return !needed.isEmpty()
+                && limit.allows(bytes(needed), durable + 1 - needed.get(0).first());
+    }
+
+    /** Returns the segments that contain an entry or later ones. */
+    private static List<LogSegment> from(long index, List<LogSegment> segments) {
+        return segments.stream().filter(segment -> segment.last() >= index).toList();
+    }
+
+    private static long bytes(List<LogSegment> segments) throws IOException {
+        long bytes = 0;
+        for (LogSegment segment : segments) {
+            bytes += segment.bytes(DISK);
+        }
+        return bytes;
     }
 }

@@ -42,16 +42,7 @@ record LogSegment(Path path, long first, long last) {
         return Long.parseLong(parts.group(group));
     }
 
-    /** Returns the total size of the segments in a directory. Ratis may rename or delete them concurrently. */
-    static long bytesIn(Path directory, Disk disk) throws IOException {
-        long bytes = 0;
-        for (LogSegment segment : in(directory, disk)) {
-            bytes += segment.bytes(disk);
-        }
-        return bytes;
-    }
-
-    /** Returns the file size, or 0 if the file no longer exists. */
+    /** Returns the file size, or 0 if Ratis has since renamed or deleted the file. */
     long bytes(Disk disk) throws IOException {
         try {
             return disk.size(path);

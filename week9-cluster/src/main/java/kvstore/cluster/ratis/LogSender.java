@@ -83,10 +83,6 @@ final class LogSender extends LogAppenderBase {
         return getFollower().getMatchIndex();
     }
 
-    long entriesInLog() {
-        return getRaftLog().getNextIndex() - getRaftLog().getStartIndex();
-    }
-
     @Override
     public long getCallId() {
         return calls.get();

@@ -51,9 +51,7 @@ final class RatisMachine<E, R> extends BaseStateMachine {
 
     private volatile LogPosition durable = LogPosition.NONE;
 
-    /**
-     * The last {@link #durable} position reported to Ratis, which purges the log only if there are entries after it.
-     */
+    /** The last {@link #durable} position reported to Ratis. */
     private volatile @Nullable TermIndex snapshot;
 
     /** The last entry that the state machine has applied. */
@@ -71,7 +69,6 @@ final class RatisMachine<E, R> extends BaseStateMachine {
      */
     private final Semaphore oneCopy = new Semaphore(1);
 
-    private volatile boolean isFetching;
     private volatile boolean logFailed;
 
     private final ApplyFailure applyFailure = new ApplyFailure();
@@ -225,16 +222,25 @@ final class RatisMachine<E, R> extends BaseStateMachine {
         return durable.index() < lastApplied;
     }
 
+    /** Returns the last durable entry, as of the last {@link #hasMoreOnDisk}. */
+    long durableIndex() {
+        return durable.index();
+    }
+
+    long snapshotBytes() {
+        return machine.snapshotBytes();
+    }
+
     void flush() throws IOException {
         machine.flush();
     }
 
     /**
-     * Reports the durable position found by {@link #hasMoreOnDisk}, without writing anything. This method runs between
-     * two entries and must not delay the next.
+     * Reports the durable position found by {@link #hasMoreOnDisk}, without writing anything. Call before a purge,
+     * so that Ratis knows the term of the last flushed entry.
      */
     @Override
-    public long takeSnapshot() {
+    public synchronized long takeSnapshot() {
         LogPosition reached = durable;
         snapshot = termIndex(reached);
         return reached.index();
@@ -257,7 +263,6 @@ final class RatisMachine<E, R> extends BaseStateMachine {
 
     private void fetch(Peer leader, CompletableFuture<TermIndex> fetched) {
         oneCopy.acquireUninterruptibly();
-        isFetching = true;
         try {
             LogPosition copy = machine.fetch(leader);
             dropOverruled(copy);
@@ -268,8 +273,6 @@ final class RatisMachine<E, R> extends BaseStateMachine {
             oneCopy.release();
             fetched.completeExceptionally(e);
             return;
-        } finally {
-            isFetching = false;
         }
         repeatOffer();
     }
@@ -285,11 +288,6 @@ final class RatisMachine<E, R> extends BaseStateMachine {
         if (own != null && own.getTerm() != copy.term()) {
             var unused = entries.truncate(copy.index()).join();
         }
-    }
-
-    /** Returns whether a snapshot transfer is in progress, during which Ratis refuses to purge the log. */
-    boolean isFetching() {
-        return isFetching;
     }
 
     private void repeatOffer() {

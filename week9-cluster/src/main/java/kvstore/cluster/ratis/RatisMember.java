@@ -11,6 +11,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
@@ -111,10 +112,10 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         try {
             start(server);
             Requests requests = new Requests(group, server.getId());
-            LogRetention retention =
-                    new LogRetention(files, requests, server, machine, options.memtableBytes(), timing);
-            RatisMember<E, R> member = new RatisMember<>(
-                    server, server.getDivision(group), requests, machine, watermark, retention, timing);
+            RaftServer.Division division = server.getDivision(group);
+            LogRetention retention = new LogRetention(files, division, machine, options, receiver);
+            RatisMember<E, R> member =
+                    new RatisMember<>(server, division, requests, machine, watermark, retention, timing);
             member.raiseWatermark(); // from now on, missing files are an error
             CompletableFuture.delayedExecutor(
                             RatisSettings.waitsForTurnMillis(setup.turn()), TimeUnit.MILLISECONDS, Runnable::run)
@@ -258,6 +259,11 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     @Override
     public void shortenLog() throws IOException {
         retention.look();
+    }
+
+    /** Sets the condition under which no log entries are retained for other members. */
+    public void releaseLogWhen(BooleanSupplier isDiskFull) {
+        retention.releaseWhen(isDiskFull);
     }
 
     @Override

@@ -77,8 +77,6 @@ final class RatisSettings {
         // Entries stay in memory until they are applied; those that a slow follower needs are reread from disk.
         RaftServerConfigKeys.Log.setSegmentCacheNumMax(settings, 2);
         RaftServerConfigKeys.Log.setSegmentCacheSizeMax(settings, SizeInBytes.valueOf(SEGMENT_BYTES));
-        // Purge up to the snapshot even if an unreachable follower lacks those entries: it will fetch a snapshot.
-        RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(settings, true);
         RaftServerConfigKeys.Log.setPurgeGap(settings, 1);
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(settings, false);
         // The group's store deduplicates writes. By default this cache would hold every entry for a minute.

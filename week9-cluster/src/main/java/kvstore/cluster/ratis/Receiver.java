@@ -156,6 +156,11 @@ public final class Receiver implements Closeable {
         servers.values().removeIf(known -> known == server);
     }
 
+    /** Returns the number of groups that run on this node. */
+    int groupCount() {
+        return servers.size();
+    }
+
     private RaftServer server(RaftRpcRequestProto header) throws IOException {
         partitions().check(header.getRequestorId().toStringUtf8());
         RaftGroupId group = ProtoUtils.toRaftGroupId(header.getRaftGroupId());

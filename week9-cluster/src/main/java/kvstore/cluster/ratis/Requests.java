@@ -9,7 +9,6 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
-import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.jspecify.annotations.Nullable;
 
@@ -43,10 +42,6 @@ final class Requests {
     /** @param next the new leader, or {@code null} to step down and let an election decide */
     TransferLeadershipRequest leader(@Nullable RaftPeerId next, long millis) {
         return new TransferLeadershipRequest(sender, member, group, calls.incrementAndGet(), next, millis);
-    }
-
-    SnapshotManagementRequest snapshot(long millis) {
-        return SnapshotManagementRequest.newCreate(sender, member, group, calls.incrementAndGet(), millis, 1);
     }
 
     static void check(RaftClientReply reply) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import kvstore.cluster.group.GroupMember;
 import kvstore.io.RealDisk;
@@ -75,6 +76,100 @@ class LogRetentionIT {
         });
     }
 
+    @Test
+    void absentMemberCatchesUpFromTheLogWhichIsThenPurged() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            Absence absent = leaveWithinTheLimit(group);
+
+            assertCatchesUpFromTheLog(group, absent);
+
+            for (GroupMember member : group.running()) {
+                TestGroup.flush(member);
+                Eventually.isTrue(() -> firstEntryAfterShortening(group, member) > absent.lastIndex());
+            }
+        }
+    }
+
+    @Test
+    void absentMemberCatchesUpFromTheLogOfAFormerFollower() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            Absence absent = leaveWithinTheLimit(group);
+
+            group.stop(group.nameOf(group.leader()));
+
+            assertCatchesUpFromTheLog(group, absent);
+        }
+    }
+
+    @Test
+    void logForAnAbsentMemberIsPurgedOnceItIsLargerThanTheStore() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            Absence absent = leaveWithinTheLimit(group);
+
+            writeSegments(group); // compressible, so the store hardly grows
+            writeSegments(group);
+
+            for (GroupMember member : group.running()) {
+                Eventually.isTrue(() -> firstEntryAfterShortening(group, member) > absent.lastIndex());
+            }
+        }
+    }
+
+    @Test
+    void logForAnAbsentMemberIsPurgedWhenFreeSpaceIsLow() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            Absence absent = leaveWithinTheLimit(group);
+
+            group.disk().setFreeMegabytes(99);
+
+            for (GroupMember member : group.running()) {
+                Eventually.isTrue(() -> firstEntryAfterShortening(group, member) > absent.lastIndex());
+            }
+        }
+    }
+
+    private record Absence(String name, long lastIndex) {}
+
+    /** Stops a follower, which then misses 8 of 24 MB. The other members purge the entries that it already has. */
+    private static Absence leaveWithinTheLimit(TestGroup group) throws Exception {
+        group.startAll();
+        writeRandom(group, 0, 16);
+        GroupMember follower = group.follower();
+        long written = group.leader().applied();
+        follower.reach(written).get();
+        Absence absent = new Absence(group.nameOf(follower), written);
+        group.stop(absent.name());
+        writeRandom(group, 16, 24);
+        for (GroupMember member : group.running()) {
+            member.reach(group.leader().applied()).get();
+            TestGroup.flush(member);
+            Eventually.isTrue(() -> firstEntryAfterShortening(group, member) > 0);
+            assertThat(member.durable()).isGreaterThan(written + 4);
+            assertThat(firstEntryAfterShortening(group, member)).isLessThanOrEqualTo(written);
+        }
+        return absent;
+    }
+
+    private static void writeRandom(TestGroup group, int fromMegabyte, int toMegabyte) throws Exception {
+        for (int i = fromMegabyte; i < toMegabyte; i++) {
+            byte[] value = new byte[1 << 20];
+            new Random(i).nextBytes(value);
+            group.write(Write.newBuilder()
+                    .addChanges(Change.newBuilder()
+                            .setKey(ByteString.copyFromUtf8("random" + i))
+                            .setValue(ByteString.copyFrom(value)))
+                    .build());
+        }
+    }
+
+    private static void assertCatchesUpFromTheLog(TestGroup group, Absence absent) throws Exception {
+        int copies = group.copies();
+        group.start(absent.name());
+        GroupMember returned = group.member(absent.name());
+        Eventually.isTrue(() -> !TestGroup.get(returned, "random23").isEmpty());
+        assertThat(group.copies()).as("snapshot transfers").isEqualTo(copies);
+    }
+
     private interface Scenario {
         void run(TestGroup group) throws Exception;
     }
@@ -131,9 +226,12 @@ class LogRetentionIT {
 
     /** Returns the first index of the leader's log after truncation. */
     private static long firstEntryAfterShortening(TestGroup group) throws Exception {
-        GroupMember leader = group.leader();
-        leader.shortenLog();
-        return group.logOf(group.nameOf(leader)).get(0).first();
+        return firstEntryAfterShortening(group, group.leader());
+    }
+
+    private static long firstEntryAfterShortening(TestGroup group, GroupMember member) throws IOException {
+        member.shortenLog();
+        return group.logOf(group.nameOf(member)).get(0).first();
     }
 
     private static long logBytes(TestGroup group) throws IOException {

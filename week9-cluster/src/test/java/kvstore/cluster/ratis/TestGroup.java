@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 import kvstore.StoreOptions;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.SnapshotWriteException;
+import kvstore.cluster.node.LimitedDisk;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.state.StateDirectories;
@@ -45,6 +46,7 @@ public final class TestGroup implements Closeable {
     private final List<Member> members = new ArrayList<>();
     private final Map<String, TestMember> running = new ConcurrentSkipListMap<>();
     private final AtomicInteger copies = new AtomicInteger();
+    private final LimitedDisk disk = new LimitedDisk();
     private volatile boolean copiesHang;
     private volatile boolean sourcesEnd;
     private volatile boolean copiesFindNoRoom;
@@ -88,10 +90,15 @@ public final class TestGroup implements Closeable {
                 id,
                 member,
                 first,
-                StoreOptions.defaults().withMemtableBytes(1 << 20),
+                StoreOptions.defaults().withMemtableBytes(1 << 20).withDisk(disk.disk()),
                 this::copy);
         running.put(member.getId(), started);
         return started.member();
+    }
+
+    /** Returns the disk that all members share. */
+    LimitedDisk disk() {
+        return disk;
     }
 
     void letCopiesFindNoRoom() {

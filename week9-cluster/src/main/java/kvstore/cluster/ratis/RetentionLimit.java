@@ -1,0 +1,54 @@
+package kvstore.cluster.ratis;
+
+import java.util.Optional;
+import kvstore.io.DiskSpace;
+
+/**
+ * The upper bound on the log that a member retains for another member.
+ *
+ * @param bytes the size of the log from the first segment that the other member needs
+ * @param entries the number of entries that could otherwise be purged
+ */
+record RetentionLimit(long bytes, long entries) {
+    private static final long MAX_BYTES = 1L << 30;
+
+    /** Ratis indexes every entry of the log on the heap, even if the entry's content is only on disk. */
+    private static final long HEAP_BYTES_PER_ENTRY = 256;
+
+    /** The retained entries of all groups together may take an eighth of the heap. */
+    private static final int HEAP_DIVISOR = 8;
+
+    /** Few snapshots are transferred at a time, so a transfer may exceed its group's share of the heap. */
+    private static final long MIN_ENTRIES_AFTER_SNAPSHOT = 200_000;
+
+    /** A tenth of the disk stays free, up to this size: twice the default threshold at which puts are rejected. */
+    private static final long MAX_RESERVE_BYTES = 10L << 30;
+
+    private static final int RESERVE_DIVISOR = 10;
+
+    /** Returns one group's share of the entries that a node may retain. */
+    static long entriesPerGroup(long heapBytes, int groups) {
+        return heapBytes / HEAP_DIVISOR / HEAP_BYTES_PER_ENTRY / Math.max(1, groups);
+    }
+
+    /** Returns the limit for an absent or slow member. Beyond the size of a snapshot, the snapshot is cheaper. */
+    static RetentionLimit forLaggingMember(long snapshotBytes, Optional<DiskSpace> disk, long entries) {
+        boolean isLow = disk.filter(
+                        space -> space.freeBytes() < Math.min(space.sizeBytes() / RESERVE_DIVISOR, MAX_RESERVE_BYTES))
+                .isPresent();
+        return new RetentionLimit(isLow ? 0 : Math.min(snapshotBytes, MAX_BYTES), entries);
+    }
+
+    /**
+     * Returns the limit for a member that is fetching a snapshot or the entries after it. It is higher, because a purge
+     * would force another transfer, and so on. The log may take half of the space that would be free without it.
+     */
+    static RetentionLimit forSnapshotReceiver(Optional<DiskSpace> disk, long entries) {
+        long freeBytes = disk.map(DiskSpace::freeBytes).orElse(MAX_BYTES);
+        return new RetentionLimit(Math.min(freeBytes, MAX_BYTES), Math.max(entries, MIN_ENTRIES_AFTER_SNAPSHOT));
+    }
+
+    boolean allows(long logBytes, long flushedEntries) {
+        return logBytes <= bytes && flushedEntries <= entries;
+    }
+}
