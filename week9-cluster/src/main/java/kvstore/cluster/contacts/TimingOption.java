@@ -19,11 +19,13 @@ public enum TimingOption {
     REJECTION_TIMEOUT(2),
     /** How long a snapshot transfer may deliver nothing after another node has become the leader. */
     SNAPSHOT_STALL_TIMEOUT(2),
+    /** The delay before a snapshot that did not fit on the disk is requested again, unless space is freed earlier. */
+    SNAPSHOT_RETRY_DELAY(60),
     /** How long a request waits for a replica to catch up, before the caller can try another node. */
     CATCH_UP_TIMEOUT(30),
-    /** The timeout of a log purge, of the flush before a shard is split, and of a placement change. */
+    /** The timeout of the flush before a shard is split, and of a placement change. */
     MAINTENANCE_TIMEOUT(60),
-    /** The time since the last purge after which a log of several segments is purged, even below its size limit. */
+    /** The time since the last flush after which a log of several segments is flushed, even below its size limit. */
     MAX_LOG_AGE(5 * 60),
     /** The interval between the checksums with which replicas detect divergence. */
     CHECKSUM_INTERVAL(6 * 3600),

@@ -9,7 +9,7 @@ import kvstore.cluster.v1.Member;
 @FunctionalInterface
 public interface StateSource {
     /**
-     * Blocks until all files of the snapshot are durable.
+     * Blocks until all files of the snapshot are durable. This may include waiting for free disk space.
      *
      * @param directory an empty target directory
      * @param cancelled completes when the snapshot is no longer needed; the call must then end promptly

@@ -5,6 +5,7 @@ import static kvstore.cluster.contacts.TimingOption.REPLICA_FAILURE_TIMEOUT;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import kvstore.StoreOptions;
 import kvstore.cluster.group.GroupMember;
@@ -20,7 +21,7 @@ import kvstore.cluster.peers.LeaderOnly;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.peers.QuorumDiagnosis;
-import kvstore.cluster.peers.SnapshotTransfer;
+import kvstore.cluster.peers.SnapshotFetcher;
 import kvstore.cluster.ratis.GroupSetup;
 import kvstore.cluster.ratis.RatisMember;
 import kvstore.cluster.requests.DiskSpaceGuard;
@@ -30,7 +31,6 @@ import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
 import kvstore.io.Disk;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +41,7 @@ public final class HostedGroup implements Closeable {
     private final Path directory;
     private final RatisMember<?, ?> log;
     private final GroupMember member;
+    private final SnapshotFetcher snapshots;
     private final Neighbours neighbours;
     private final QuorumDiagnosis quorum;
     private final LeaderOnly leader;
@@ -60,11 +61,13 @@ public final class HostedGroup implements Closeable {
             NodeIdentity identity,
             RatisMember<?, ?> log,
             GroupMember member,
+            SnapshotFetcher snapshots,
             boolean first,
             NodeResources shared) {
         this.directory = directory;
         this.log = log;
         this.member = member;
+        this.snapshots = snapshots;
         this.neighbours =
                 new Neighbours(member, identity.self().getId(), identity.group().toString(), log::heard);
         log.confirmBy(neighbours);
@@ -90,18 +93,13 @@ public final class HostedGroup implements Closeable {
         String group = identity.group().toString();
         Disk disk = options.disk();
         AtomicReference<RatisMember<?, ?>> started = new AtomicReference<>();
-        StoreMachine machine = new StoreMachine(
-                new StateDirectories(directory.resolve("data"), disk), options, (from, target, cancelled) -> {
-                    shared.receiver().partitions().check(from.getId());
-                    SnapshotTransfer.fetch(
-                            from,
-                            shared.receiver().contacts(),
-                            group,
-                            target,
-                            disk,
-                            cancelled,
-                            () -> hasOtherLeader(started.get(), from));
-                });
+        SnapshotFetcher snapshots = new SnapshotFetcher(
+                group,
+                shared.receiver().contacts(),
+                disk,
+                () -> Optional.ofNullable(started.get()).flatMap(RatisMember::leaderId));
+        StoreMachine machine =
+                new StoreMachine(new StateDirectories(directory.resolve("data"), disk), options, snapshots);
         RatisMember<LogEntry, GroupStore.Applied> log = RatisMember.start(
                 directory,
                 machine.directory(),
@@ -110,21 +108,16 @@ public final class HostedGroup implements Closeable {
                 machine,
                 shared.receiver());
         started.set(log);
+        log.releaseLogWhen(shared.room()::isFull);
         GroupMember member =
                 new GroupMember(group, log, machine, shared.receiver().contacts(), new ThreadTimer());
         try {
-            return new HostedGroup(directory, identity, log, member, first, shared);
+            return new HostedGroup(directory, identity, log, member, snapshots, first, shared);
         } catch (RuntimeException | Error e) {
             try (member) {
                 throw e;
             }
         }
-    }
-
-    /** @param log null while the member is starting */
-    private static boolean hasOtherLeader(@Nullable RatisMember<?, ?> log, Member sender) {
-        return log != null
-                && log.leaderId().filter(id -> !id.equals(sender.getId())).isPresent();
     }
 
     /** Starts the periodic tasks. */
@@ -175,6 +168,10 @@ public final class HostedGroup implements Closeable {
 
     public GroupMember member() {
         return member;
+    }
+
+    public SnapshotFetcher snapshots() {
+        return snapshots;
     }
 
     public Neighbours neighbours() {

@@ -142,6 +142,13 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .ifPresentOrElse(
                         leader -> status.setLeader(leader.getId()),
                         () -> status.setTrouble(group.quorum().describe()));
+        if (group == groups.first()) { // even without a known leader, as on a joining node
+            groups.all().stream()
+                    .map(replica -> replica.snapshots().shortage())
+                    .filter(shortage -> !shortage.isEmpty())
+                    .findFirst()
+                    .ifPresent(status::setTrouble);
+        }
         return status.build();
     }
 

@@ -53,13 +53,18 @@ public final class SnapshotTransfer {
                 return copy;
             });
             Set<KnownFile> there = Set.copyOf(known);
-            for (String name : disk.list(copy)) {
+            List<String> names = disk.list(copy);
+            long totalBytes = 0;
+            for (String name : names) {
+                totalBytes += disk.size(copy.resolve(name));
+            }
+            for (String name : names) {
                 Path file = copy.resolve(name);
                 if (there.contains(PeerClient.knownFile(name, file, disk))) {
                     receiver.send(
                             StateChunk.newBuilder().setFile(name).setKnown(true).build());
                 } else {
-                    sendFile(disk, file, name, receiver);
+                    sendFile(disk, file, name, totalBytes, receiver);
                 }
             }
             receiver.send(StateChunk.newBuilder().setEnd(true).build());
@@ -68,7 +73,7 @@ public final class SnapshotTransfer {
         }
     }
 
-    private static void sendFile(Disk disk, Path path, String name, PacedReceiver<StateChunk> receiver)
+    private static void sendFile(Disk disk, Path path, String name, long totalBytes, PacedReceiver<StateChunk> receiver)
             throws IOException, InterruptedException {
         CRC32C checksum = new CRC32C();
         try (ReadFile file = disk.openRead(path)) {
@@ -80,7 +85,7 @@ public final class SnapshotTransfer {
                 checksum.update(bytes, 0, bytes.length);
                 StateChunk.Builder chunk = StateChunk.newBuilder().setContent(UnsafeByteOperations.unsafeWrap(bytes));
                 if (at == 0) {
-                    chunk.setFile(name);
+                    chunk.setFile(name).setTotalBytes(totalBytes);
                 }
                 at += bytes.length;
                 if (at == size) {
@@ -106,6 +111,7 @@ public final class SnapshotTransfer {
      * Fetches a snapshot from the leader, and fails early if the transfer stalls after a failover.
      *
      * @param hasOtherLeader returns whether a node other than the sender is known to lead
+     * @throws InsufficientSpaceException if the snapshot does not fit on the disk; the caller must delete the files
      */
     public static void fetch(
             Member from,
@@ -130,6 +136,8 @@ public final class SnapshotTransfer {
                     "node " + from.getId() + " at " + from.getAddress() + " did not send a complete snapshot: "
                             + reason,
                     e);
+        } catch (InsufficientSpaceException e) {
+            throw e;
         } catch (IOException e) {
             throw new SnapshotWriteException(e);
         } finally {
@@ -138,28 +146,32 @@ public final class SnapshotTransfer {
     }
 
     /**
-     * Throws {@link IOException} only for local disk errors. Sender and network errors are a {@link
+     * Throws {@link IOException} only for local disk errors and lack of space. Sender and network errors are a {@link
      * StatusRuntimeException}.
      */
     private static void receive(Supplier<StateChunk> chunks, Path target, Disk disk) throws IOException {
+        SnapshotSpace space = new SnapshotSpace(target, disk);
         for (StateChunk chunk = chunks.get(); !chunk.getEnd(); chunk = chunks.get()) {
-            receiveFile(chunk, chunks, target, disk);
+            receiveFile(chunk, chunks, target, disk, space);
         }
         disk.forceDirectory(target);
     }
 
-    private static void receiveFile(StateChunk first, Supplier<StateChunk> more, Path target, Disk disk)
+    private static void receiveFile(
+            StateChunk first, Supplier<StateChunk> more, Path target, Disk disk, SnapshotSpace space)
             throws IOException {
         String name = first.getFile();
         if (!name.matches("[A-Za-z0-9_.-]+") || name.startsWith(".")) {
             throw unusable("the snapshot contains an invalid file name: " + name);
         }
+        space.admit(first);
         CRC32C checksum = new CRC32C();
         try (AppendFile file = disk.create(target.resolve(name))) {
             StateChunk chunk = first;
             append(chunk.getContent(), file, checksum);
             while (!chunk.hasCrc32C()) {
                 chunk = more.get();
+                space.admit(chunk);
                 append(chunk.getContent(), file, checksum);
             }
             if (chunk.getCrc32C() != (int) checksum.getValue()) {

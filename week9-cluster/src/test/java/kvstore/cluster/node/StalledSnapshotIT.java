@@ -58,7 +58,7 @@ class StalledSnapshotIT {
     }
 
     /** Stops a follower, and writes until the other nodes have deleted the log entries that it needs. */
-    private static String leaveFollowerBehind(TestCluster cluster) throws Exception {
+    static String leaveFollowerBehind(TestCluster cluster) throws Exception {
         Eventually.isTrue(() -> cluster.statuses().values().stream()
                 .noneMatch(status -> status.getGroups(0).getWithoutLog()));
         String lagging = cluster.follower();

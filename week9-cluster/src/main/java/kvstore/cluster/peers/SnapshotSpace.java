@@ -1,0 +1,77 @@
+package kvstore.cluster.peers;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Locale;
+import java.util.Optional;
+import kvstore.cluster.v1.StateChunk;
+import kvstore.io.Disk;
+import kvstore.io.DiskSpace;
+
+/**
+ * The free-space check of one incoming snapshot. A snapshot that does not fit is rejected at its first chunk. The check
+ * is repeated for every chunk, because other replicas write to the same disk, and older senders do not announce the
+ * size.
+ *
+ * <p>Not thread-safe.
+ */
+final class SnapshotSpace {
+    /** A twentieth of the disk stays free for the node's logs and flushes, up to this size. */
+    private static final long MAX_RESERVE_BYTES = 256L << 20;
+
+    private static final int RESERVE_DIVISOR = 20;
+    private static final long MEGABYTE = 1 << 20;
+
+    private final Path target;
+    private final Disk disk;
+
+    /** The announced size of the snapshot, or 0 if it is unknown. */
+    private long totalBytes;
+
+    private long receivedBytes;
+
+    SnapshotSpace(Path target, Disk disk) {
+        this.target = target;
+        this.disk = disk;
+    }
+
+    /**
+     * Accounts for a chunk. Call before writing it.
+     *
+     * @throws InsufficientSpaceException if the rest of the snapshot does not fit
+     */
+    void admit(StateChunk chunk) throws IOException {
+        totalBytes = Math.max(totalBytes, chunk.getTotalBytes());
+        int chunkBytes = chunk.getContent().size();
+        Optional<DiskSpace> space = disk.space(target);
+        if (space.isPresent()) {
+            long reserveBytes = Math.min(space.get().sizeBytes() / RESERVE_DIVISOR, MAX_RESERVE_BYTES);
+            long neededBytes = Math.max(totalBytes, receivedBytes + chunkBytes) + reserveBytes;
+            long freeBytes = space.get().freeBytes() + receivedBytes; // once the partial snapshot is deleted
+            if (freeBytes < neededBytes) {
+                throw totalBytes > 0 ? shortage(neededBytes, freeBytes) : unknownShortage(freeBytes, reserveBytes);
+            }
+        }
+        receivedBytes += chunkBytes;
+    }
+
+    private static InsufficientSpaceException shortage(long neededBytes, long freeBytes) {
+        return new InsufficientSpaceException(
+                "a snapshot transfer needs " + megabytes(neededBytes) + " of free disk space; free up "
+                        + megabytes(neededBytes - freeBytes) + ", and it resumes automatically",
+                neededBytes);
+    }
+
+    /** Requires a substantial gain before a retry, because each attempt fills the disk up to the reserve. */
+    private static InsufficientSpaceException unknownShortage(long freeBytes, long reserveBytes) {
+        return new InsufficientSpaceException(
+                "a snapshot transfer needs more than the " + megabytes(freeBytes)
+                        + " of free disk space; free up space for a second copy of the data, and it resumes"
+                        + " automatically",
+                freeBytes + reserveBytes);
+    }
+
+    private static String megabytes(long bytes) {
+        return String.format(Locale.ROOT, "%,d MB", (bytes + MEGABYTE - 1) / MEGABYTE);
+    }
+}
