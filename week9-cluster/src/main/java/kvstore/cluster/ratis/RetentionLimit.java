@@ -12,8 +12,8 @@ import kvstore.io.DiskSpace;
 record RetentionLimit(long bytes, long entries) {
     private static final long MAX_BYTES = 1L << 30;
 
-    /** Ratis indexes every entry of the log on the heap, even if the entry's content is only on disk. */
-    private static final long HEAP_BYTES_PER_ENTRY = 256;
+    /** Ratis indexes every entry on the heap, even if its content is only on disk. Measured with Ratis 3.3.0. */
+    private static final long HEAP_BYTES_PER_ENTRY = 320;
 
     /** The retained entries of all groups together may take an eighth of the heap. */
     private static final int HEAP_DIVISOR = 8;

@@ -35,8 +35,8 @@ class RetentionLimitTest {
 
     @Test
     void groupsShareAnEighthOfTheHeap() {
-        assertThat(RetentionLimit.entriesPerGroup(512 << 20, 1)).isEqualTo(262_144);
-        assertThat(RetentionLimit.entriesPerGroup(512 << 20, 8)).isEqualTo(32_768);
+        assertThat(RetentionLimit.entriesPerGroup(512 << 20, 1)).isEqualTo(209_715);
+        assertThat(RetentionLimit.entriesPerGroup(512 << 20, 8)).isEqualTo(26_214);
     }
 
     private static Optional<DiskSpace> disk(long freeMegabytes, long sizeMegabytes) {
