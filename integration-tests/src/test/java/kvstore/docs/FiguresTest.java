@@ -32,7 +32,28 @@ class FiguresTest {
         long chunk = constant("kvstore.sstable.SsTableFormat", "CHUNK_BYTES");
         String groupStore = "kvstore.cluster.state.GroupStore";
         String gym = "kvstore.course.gym.run.Gym";
+        String retention = "kvstore.cluster.ratis.RetentionLimit";
         return Stream.of(
+                new Statement(
+                        "docs/internals/servers.md",
+                        "the group's tables, up to %s GiB",
+                        Long.toString(constant(retention, "MAX_BYTES") >> 30)),
+                new Statement(
+                        "docs/internals/servers.md",
+                        "stays free, up to %s GiB",
+                        Long.toString(constant(retention, "MAX_RESERVE_BYTES") >> 30)),
+                new Statement(
+                        "docs/internals/servers.md",
+                        "at %s bytes per entry",
+                        Long.toString(constant(retention, "HEAP_BYTES_PER_ENTRY"))),
+                new Statement(
+                        "docs/internals/servers.md",
+                        "but at least %s entries",
+                        String.format(Locale.ROOT, "%,d", constant(retention, "MIN_ENTRIES_AFTER_SNAPSHOT"))),
+                new Statement(
+                        "docs/internals/servers.md",
+                        "of the disk free, up to %s MiB",
+                        Long.toString(mebi(constant("kvstore.cluster.peers.SnapshotSpace", "MAX_RESERVE_BYTES")))),
                 new Statement(
                         "docs/gym.md",
                         "There can be %s nodes.",
