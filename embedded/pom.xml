@@ -166,7 +166,7 @@
             <configuration>
               <!-- The packages of the types that appear in the API. -->
               <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../week11-transactions/src/main/java</sourcepath>
-              <excludePackageNames>kvstore.codec:kvstore.directory:kvstore.fields:kvstore.txn:kvstore.optimistic:kvstore.serializable:kvstore.io.sim</excludePackageNames>
+              <excludePackageNames>kvstore.codec:kvstore.directory:kvstore.fields:kvstore.txn:kvstore.optimistic:kvstore.twophase:kvstore.serializable:kvstore.io.sim</excludePackageNames>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>
               <quiet>true</quiet>

@@ -128,7 +128,7 @@ class LayersIT {
             .optionalLayer("wal")
             .definedBy("kvstore.wal..")
             .optionalLayer("serializable")
-            .definedBy("kvstore.serializable..", "kvstore.optimistic..")
+            .definedBy("kvstore.serializable..", "kvstore.optimistic..", "kvstore.twophase..")
             .layer("view")
             .definedBy("kvstore.view..")
             .layer("txn")
