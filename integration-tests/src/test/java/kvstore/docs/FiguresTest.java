@@ -31,6 +31,7 @@ class FiguresTest {
         long block = usual.tables().blockBytes();
         long chunk = constant("kvstore.sstable.SsTableFormat", "CHUNK_BYTES");
         String groupStore = "kvstore.cluster.state.GroupStore";
+        String crossShard = "kvstore.cluster.crossshard.";
         String gym = "kvstore.course.gym.run.Gym";
         return Stream.of(
                 new Statement(
@@ -57,6 +58,30 @@ class FiguresTest {
                         "docs/formats/cluster.md",
                         "records or %s with each",
                         mebi(constant(groupStore, "EXPIRED_BYTES_AT_ONCE")) + " MiB"),
+                new Statement(
+                        "docs/cluster.md",
+                        "waits up to %s second for a lock",
+                        Long.toString(constant(crossShard + "ShardReplica", "LOCK_WAIT_MILLIS") / 1000)),
+                new Statement(
+                        "docs/cluster.md",
+                        "has at most %s,000 conditions",
+                        Long.toString(constant(crossShard + "Parts", "MAX_CONDITIONS") / 1000)),
+                new Statement(
+                        "docs/internals/servers.md",
+                        "Every %s ms, each leader",
+                        Long.toString(constant(crossShard + "ShardReplica", "RESOLVE_INTERVAL_MILLIS"))),
+                new Statement(
+                        "docs/internals/servers.md",
+                        "it waits %s times as long",
+                        Long.toString(constant(crossShard + "WriteHolds", "QUIET_FACTOR"))),
+                new Statement(
+                        "docs/internals/servers.md",
+                        "but at most %s seconds.",
+                        Long.toString(constant(crossShard + "WriteHolds", "MAX_QUIET_MILLIS") / 1000)),
+                new Statement(
+                        "docs/internals/servers.md",
+                        "from %s of recent keys",
+                        kibi(constant("kvstore.cluster.state.KeyHistory", "MAX_BYTES")) + " KiB"),
                 new Statement("docs/engines.md", "a few memtables of %s,", mebi(memtable) + " MB"),
                 new Statement("docs/engines.md", "about one key for each %s of the tables", kibi(chunk) + " KiB"),
                 new Statement("docs/engines.md", "a cache of %s ", mebi(cache) + " MB"),
