@@ -111,7 +111,8 @@ public interface KeyValueStore extends Reader, Closeable {
      * validated, because reads from one snapshot are consistent.
      *
      * @throws ConflictException if a range has changed; nothing was written
-     * @throws IllegalArgumentException if the ranges and the batch span shards; nothing was written
+     * @throws IllegalArgumentException if the ranges and the batch span shards that cannot commit together, such as
+     *     sharded servers; nothing was written
      * @throws UnsupportedOperationException if this store does not support transactions
      */
     default void writeIf(ReadSet reads, WriteBatch batch) throws IOException {

@@ -8,12 +8,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * A strictly serializable transaction with optimistic concurrency control. Reads see a snapshot, overlaid with the
  * transaction's own writes. Writes are buffered, and {@link #commit} applies them atomically if nothing that the
- * transaction has read has changed. No locks are held. {@link KeyValueStore#transact} also retries after a conflict.
+ * transaction has read has changed. No locks are held before the commit. {@link KeyValueStore#transact} also retries
+ * after a conflict.
  *
  * <p><b>Conflicts.</b> A get conflicts with a change of its key, even if the key was absent. A scan conflicts with a
  * change, insertion or deletion between its start and the last key that it returned, or in its whole range once {@link
  * Cursor#next} has returned {@code false}. Writes outside transactions and expired TTLs count as changes. Writes alone
- * never conflict, and neither does a transaction that only reads.
+ * never conflict, and neither does a commit without writes. On a remote store, a read throws {@link ConflictException}
+ * if the snapshot is lost or, in a sharded cluster, if its keys were changing while the transaction began.
  *
  * <p><b>Limits.</b> A transaction reads at most {@link Limits#MAX_TRANSACTION_READS} distinct entries, excluding {@link
  * #unchecked} reads. Its writes have the limits of a {@link WriteBatch}. A call that exceeds a limit throws {@link

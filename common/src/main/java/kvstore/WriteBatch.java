@@ -89,7 +89,7 @@ public final class WriteBatch {
      *
      * <p>An embedded {@code leveled} store writes a single range tombstone. Other stores delete the keys one by one in a
      * {@linkplain StoreTransaction transaction}, so they reject a batch whose ranges have more than {@link
-     * Limits#MAX_TRANSACTION_READS} keys or span shards.
+     * Limits#MAX_TRANSACTION_READS} keys or span sharded servers.
      *
      * @throws IllegalArgumentException if a bound is longer than a key and a zero byte, or the batch is too large
      */

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * key spaces never overlap. Keys may be empty, and the prefix counts towards {@link Limits#MAX_KEY_BYTES}.
  *
  * <p><b>Shards.</b> A name may contain one hash tag, as in <code>{shop}users</code>. Key spaces with the same tag are
- * on one shard, so batches and transactions can span them. If the name has no tag, keys are distributed individually.
+ * on one shard, so batches and transactions can span them even on sharded servers. If the name has no tag, keys are
+ * distributed individually.
  */
 public final class KeySpace {
     /** All keys of a store, without a prefix. */

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Atomicity.</b> Each method that reads and writes an entry, such as {@code put}, {@code merge} or {@code
  * pollFirstEntry}, is one {@linkplain KeyValueStore#transact transaction}. After a conflict, a function is called
  * again, so it must have no side effects and must not write to the map. Bulk operations are not atomic, except that
- * {@link #clear} has the guarantees of {@link KeyValueStore#deleteRange}. On a sharded store, polling requires a key
+ * {@link #clear} has the guarantees of {@link KeyValueStore#deleteRange}. On sharded servers, polling requires a key
  * space with a hash tag.
  *
  * <p>A map never joins the caller's transaction: inside {@code transact}, it writes immediately, on every attempt. A slow

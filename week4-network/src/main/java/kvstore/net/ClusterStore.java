@@ -8,6 +8,9 @@ import kvstore.KeyValueStore;
 /**
  * A remote store, on a cluster or a single server, with versioned entries, TTLs and conditional updates.
  *
+ * <p><b>Shards.</b> In a sharded cluster, an update may span shards, and is still atomic. Versions and watch events are
+ * ordered only within a shard.
+ *
  * <p><b>Errors.</b> After a lost connection, the client reconnects and retries its requests. A cluster deduplicates
  * retried updates. An update that may have reached a single server is not retried, and fails with a {@link
  * ConnectionLostException}. A standby supports neither versions nor watches, and throws an {@link

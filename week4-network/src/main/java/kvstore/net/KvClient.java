@@ -54,10 +54,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Asynchronous calls.</b> Methods such as {@link #putAsync} return immediately. Hundreds of concurrent requests
  * are much faster than sequential ones. Writes reach a server in call order. In a cluster they may be reordered while
- * the client discovers the leader or a key is locked, so if order matters, wait for the earlier write. Pending requests stay in memory, so
- * limit their number. A network thread completes the futures, so dependent actions must not block: use {@code
- * thenApplyAsync} for those that do. Of the methods that take a batch, only {@link #write} and {@link #writeIf(ReadSet,
- * WriteBatch)} accept range deletions.
+ * the client discovers the leader or a key is locked, so if order matters, wait for the earlier write. Pending requests
+ * stay in memory, so limit their number. A network thread completes the futures, so dependent actions must not block:
+ * use {@code thenApplyAsync} for those that do. Of the methods that take a batch, only {@link #write} and {@link
+ * #writeIf(ReadSet, WriteBatch)} accept range deletions.
+ *
+ * <p><b>Shards.</b> In a sharded cluster, batches, updates and transactions are atomic for any keys, and a {@link
+ * #snapshot} shows one instant. A plain scan shows each shard at its own instant, and a watch is ordered per shard.
  *
  * <p><b>Errors.</b> If a connection is lost, the client reconnects, to the next address if there are several. It
  * retries reads, and also writes if the server deduplicates them. Otherwise an unacknowledged write fails with a {@link

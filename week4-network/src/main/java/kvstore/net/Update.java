@@ -16,8 +16,8 @@ import kvstore.net.v1.Write;
  * UpdateResult result = store.update(new Update().ifAbsent(lock).put(lock, me, Duration.ofSeconds(15)));
  * }</pre>
  *
- * <p>With conditions, all keys must be in the same slot. Give them the same hash tag (the part in braces), as in
- * <code>{user:1}:name</code> and <code>{user:1}:cart</code>.
+ * <p>A server or a cluster accepts any keys. Sharded servers require the same hash tag (the part in braces), as in
+ * <code>{user:1}:name</code> and <code>{user:1}:cart</code>. In a sharded cluster, a common tag avoids two-phase commit.
  *
  * <p>Arrays are copied. <b>Threads.</b> One at a time.
  */

@@ -18,7 +18,8 @@ public final class UpdateResult {
 
     /**
      * Returns the new version of the changed entries. Touched entries keep their versions; for a touch-only update,
-     * this is the highest of those.
+     * this is the highest of those. Returns 0 if the update spans shards of a cluster, because each shard numbers its
+     * own versions; read the key instead.
      *
      * @throws IllegalStateException if the update was refused
      */

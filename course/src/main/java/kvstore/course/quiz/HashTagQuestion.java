@@ -10,7 +10,7 @@ import kvstore.net.Slots;
 final class HashTagQuestion implements QuestionKind {
     @Override
     public String title() {
-        return "keys that one batch may change";
+        return "keys that share a shard";
     }
 
     @Override
@@ -27,8 +27,8 @@ final class HashTagQuestion implements QuestionKind {
                         "cart:{" + user + "2}:items",
                         "Similar keys have unrelated hashes, so a common prefix does not keep keys together."));
         return Question.choice(
-                List.of("In a sharded cluster, a batch may change the keys of one shard only. A batch changes " + key
-                        + " and one more key."),
+                List.of("In a sharded cluster, a batch within one shard needs no two-phase commit. A batch changes "
+                        + key + " and one more key."),
                 "Which key is in the same shard, however the slots are divided?",
                 candidates,
                 random,

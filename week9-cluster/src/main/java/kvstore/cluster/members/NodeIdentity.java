@@ -30,8 +30,8 @@ import kvstore.io.ReadFile;
  * </pre>
  *
  * @param firstMembers the initial members; the current ones are in the log
- * @param format 1; 2 if the log has settings; 3 if it may also have transactions; 4 and 5 with the etcd API; 6 with two-phase commit. The lines are
- *     the same, but a release without those features refuses to start
+ * @param format 1; 2 if the log has settings; 3 if it may also have transactions; 4 and 5 with the etcd API; 6
+ *     with two-phase commit. The lines are the same, but a release without those features refuses to start
  */
 public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> firstMembers, int format) {
     private static final String FILE = "NODE";

@@ -21,7 +21,8 @@ import picocli.CommandLine.Mixin;
             "",
             "Before sharding, every node stores all data, and one node leads. Afterwards,",
             "each shard ('group' in the output) has 3 replicas and its own leader. Sharding",
-            "cannot be undone, and a batch or transaction is then limited to one shard.",
+            "cannot be undone. Batches and transactions stay atomic, but are slower across",
+            "shards. Plain scans and watches are consistent only within each shard.",
             "",
             "Clients are not interrupted. After Ctrl-C, run the command again to resume. The",
             "cluster rebalances automatically when you add nodes later.",
@@ -43,8 +44,8 @@ final class ClusterBalanceCommand extends Subcommand {
         if (nodes.state().canBeDivided()
                 && !confirmation.isGiven(
                         context,
-                        "The data will be split into shards. A batch or transaction can then use keys of only one shard,"
-                                + " and a scan reads each shard at a different point in time")) {
+                        "The data will be split into shards. Writes across shards stay atomic but are slower,"
+                                + " and plain scans and watches are consistent only within each shard")) {
             return ExitStatus.USAGE;
         }
         BalanceReply even;
