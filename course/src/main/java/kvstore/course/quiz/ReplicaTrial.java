@@ -75,6 +75,7 @@ final class ReplicaTrial implements Closeable {
             case OUTDATED -> "ignored: the client no longer waits for it";
             case CLIENT_FORGOTTEN -> "rejected: the session has expired";
             case MOVED -> "rejected: another shard owns a key";
+            case LOCKED -> "rejected: a transaction across shards has locked a key";
         };
     }
 
