@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import kvstore.ConflictException;
+import kvstore.net.CrossSlotException;
 import kvstore.net.KvClient;
 import kvstore.serializable.ListAppendWorkload;
 import kvstore.serializable.Operation;
@@ -43,10 +44,10 @@ final class TransactionClients implements Outages.Clients, Closeable {
     private final Deque<IOException> failures = new ConcurrentLinkedDeque<>();
     private volatile boolean stopped;
 
-    /** @param prefix an unused key prefix without a hash tag; the workload adds its own */
+    /** @param prefix an unused key prefix without a hash tag */
     TransactionClients(String prefix, long seed, Workload.Connector connector) {
         this.connector = connector;
-        this.workload = ListAppendWorkload.mixed(prefix);
+        this.workload = ListAppendWorkload.acrossShards(prefix);
         for (int i = 0; i < CLIENTS; i++) {
             Duration timeout = i % 2 == 0 ? Workload.IMPATIENT : Workload.PATIENT;
             Random random = new Random(seed + i);
@@ -74,6 +75,9 @@ final class TransactionClients implements Outages.Clients, Closeable {
             answers.incrementAndGet();
         } catch (IOException expectedDuringAnOutage) {
             failures.add(expectedDuringAnOutage);
+        } catch (CrossSlotException e) {
+            // The first commit across shards raises the cluster's format, which needs all nodes.
+            failures.add(new IOException(e));
         }
         LockSupport.parkNanos(PAUSE.toNanos());
     }

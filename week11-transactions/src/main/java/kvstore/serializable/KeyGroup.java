@@ -17,10 +17,12 @@ import kvstore.serializable.Operation.Read;
 import org.jspecify.annotations.Nullable;
 
 /**
- * List operations on a few adjacent keys, such as {@code {7}0} to {@code {7}7}. The keys share a hash tag, so they are
- * in one shard. A list is stored as comma-separated numbers.
+ * List operations on a few adjacent keys. A list is stored as comma-separated numbers.
+ *
+ * @param tagged whether the keys share a hash tag and therefore a shard, as {@code {7}0} to {@code {7}7} do; otherwise
+ *     they are {@code (7)0} to {@code (7)7}
  */
-record KeyGroup(String prefix, int number) {
+record KeyGroup(String prefix, int number, boolean tagged) {
     /** At most 9, so that the indexes and the end of the last range are single digits. */
     static final int SIZE = 8;
 
@@ -84,7 +86,7 @@ record KeyGroup(String prefix, int number) {
     }
 
     String key(int index) {
-        return prefix + "{" + number + "}" + index;
+        return prefix + (tagged ? "{" + number + "}" : "(" + number + ")") + index;
     }
 
     byte[] bytes(int index) {

@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import kvstore.ConflictException;
 import kvstore.KeyValueStore;
+import kvstore.Snapshot;
 import kvstore.StoreTransaction;
 import kvstore.TimeSource;
 import kvstore.io.Closing;
@@ -36,8 +37,12 @@ public final class ListAppendWorkload {
     /** Short enough that most keys expire while their group is in use. */
     private static final int MAX_TTL_MILLIS = 20;
 
+    /** Odd, so that groups with and without overwrites keep their hash tag. */
+    private static final int GROUPS_PER_TAGGED_GROUP = 5;
+
     private final String prefix;
     private final boolean mixed;
+    private final boolean acrossShards;
     private final AtomicInteger lastId = new AtomicInteger();
     private final AtomicInteger randomAttempts = new AtomicInteger();
     private final AtomicLong lastValue = new AtomicLong();
@@ -47,12 +52,13 @@ public final class ListAppendWorkload {
 
     /** @param prefix begins every key; the store must have no such keys yet */
     public ListAppendWorkload(String prefix) {
-        this(prefix, false);
+        this(prefix, false, false);
     }
 
-    private ListAppendWorkload(String prefix, boolean mixed) {
+    private ListAppendWorkload(String prefix, boolean mixed, boolean acrossShards) {
         this.prefix = prefix;
         this.mixed = mixed;
+        this.acrossShards = acrossShards;
     }
 
     /**
@@ -63,7 +69,18 @@ public final class ListAppendWorkload {
      * @param prefix begins every key; the store must have no such keys yet
      */
     public static ListAppendWorkload mixed(String prefix) {
-        return new ListAppendWorkload(prefix, true);
+        return new ListAppendWorkload(prefix, true, false);
+    }
+
+    /**
+     * Returns a {@linkplain #mixed mixed} workload in which most groups have no hash tag, so that its transactions span
+     * the shards of a cluster. It also takes snapshots, and records them as read-only transactions. Sharded servers
+     * reject it, because their transactions need a hash tag.
+     *
+     * @param prefix begins every key, and has no hash tag; the store must have no such keys yet
+     */
+    public static ListAppendWorkload acrossShards(String prefix) {
+        return new ListAppendWorkload(prefix, true, true);
     }
 
     /** Returns a simulated clock that advances with the workload. A store that uses it expires keys reproducibly. */
@@ -112,10 +129,13 @@ public final class ListAppendWorkload {
 
     /** Returns a random transaction or plain call that has not begun, for a caller that schedules the steps itself. */
     public Attempt attempt(KeyValueStore store, Random random) {
-        KeyGroup keys = new KeyGroup(prefix, randomAttempts.getAndIncrement() / ATTEMPTS_PER_GROUP);
+        KeyGroup keys = group(randomAttempts.getAndIncrement() / ATTEMPTS_PER_GROUP);
         if (random.nextInt(10) == 0) {
             int key = random.nextInt(KeyGroup.SIZE);
             return new Attempt(store, List.of(attempt -> List.of(keys.get(store, key))), false);
+        }
+        if (acrossShards && random.nextInt(20) == 0) {
+            return new Attempt(store, List.of(attempt -> readSnapshot(store, keys)), false);
         }
         boolean overwrites = mixed && keys.number() % 2 == 1;
         if (overwrites && random.nextInt(8) == 0) {
@@ -134,6 +154,16 @@ public final class ListAppendWorkload {
             });
         }
         return new Attempt(store, steps, overwrites);
+    }
+
+    private KeyGroup group(int number) {
+        return new KeyGroup(prefix, number, !acrossShards || (number + 1) % GROUPS_PER_TAGGED_GROUP == 0);
+    }
+
+    private static List<Operation> readSnapshot(KeyValueStore store, KeyGroup keys) throws IOException {
+        try (Snapshot snapshot = store.snapshot()) {
+            return keys.scan(snapshot, 0, KeyGroup.SIZE, false, KeyGroup.SIZE);
+        }
     }
 
     /** @param plain whether the write is outside a transaction */
@@ -181,7 +211,7 @@ public final class ListAppendWorkload {
     /** Reads every key that has been used, so that the checker sees lost appends and resolves unknown outcomes. */
     public void readAll(KeyValueStore store) throws IOException {
         for (int group = 0; group * ATTEMPTS_PER_GROUP < randomAttempts.get(); group++) {
-            readGroup(store, new KeyGroup(prefix, group)).finishOrThrow();
+            readGroup(store, group(group)).finishOrThrow();
         }
     }
 

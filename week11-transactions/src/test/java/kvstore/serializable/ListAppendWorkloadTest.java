@@ -39,6 +39,20 @@ class ListAppendWorkloadTest {
     }
 
     @Test
+    void transactionsWithoutHashTagsAndSnapshotsAreSerializable() throws IOException {
+        ListAppendWorkload untagged = ListAppendWorkload.acrossShards("list");
+        try (KeyValueStore store = open(untagged)) {
+            untagged.runInterleaved(store, 1, CLIENTS, TRANSACTIONS / 5);
+            untagged.readAll(store);
+        }
+
+        Report report = Serializability.check(untagged.history());
+
+        assertThat(report.isValid()).withFailMessage("%s", report).isTrue();
+        assertThat(untagged.history().toString()).contains("list(0)", "list{4}");
+    }
+
+    @Test
     void storeThatSkipsValidationLosesUpdates() throws IOException {
         try (KeyValueStore store = new ForwardingStore(open()) {
             @Override
@@ -67,7 +81,11 @@ class ListAppendWorkloadTest {
     }
 
     private KeyValueStore open() throws IOException {
+        return open(workload);
+    }
+
+    private KeyValueStore open(ListAppendWorkload clock) throws IOException {
         return StorageEngine.named("map")
-                .open(Path.of("/data"), StoreOptions.defaults().withDisk(disk).withTimeSource(workload.timeSource()));
+                .open(Path.of("/data"), StoreOptions.defaults().withDisk(disk).withTimeSource(clock.timeSource()));
     }
 }
