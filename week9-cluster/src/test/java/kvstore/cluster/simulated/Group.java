@@ -31,7 +31,11 @@ public abstract class Group implements Closeable {
     private int prefixes;
 
     protected Group(long seed) {
-        this.simulation = new Simulation(seed);
+        this(new Simulation(seed));
+    }
+
+    Group(Simulation simulation) {
+        this.simulation = simulation;
     }
 
     protected static List<Peer> peers(int count) {
@@ -42,7 +46,11 @@ public abstract class Group implements Closeable {
 
     /** Starts one more node. */
     protected final void add(Peer peer, SimulatedNode.Log log) throws IOException {
-        SimulatedNode node = new SimulatedNode(peer, log, simulation, this::node);
+        add(peer, log, SimulatedNode.Setup.UNSHARDED);
+    }
+
+    final void add(Peer peer, SimulatedNode.Log log, SimulatedNode.Setup setup) throws IOException {
+        SimulatedNode node = new SimulatedNode(peer, log, setup, simulation, this::node);
         nodes.put(peer.id(), node);
         node.start();
     }

@@ -20,14 +20,24 @@ final class SimulatedGroup extends Group {
     private boolean oneIsAway;
 
     SimulatedGroup(long seed) throws IOException {
-        super(seed);
-        log.elect("n1");
+        this(new Simulation(seed), SimulatedNode.Setup.UNSHARDED, 1);
+    }
+
+    /** @param terms the number of initial elections; their log entries stand for the data on a new node's disk */
+    SimulatedGroup(Simulation simulation, SimulatedNode.Setup setup, int terms) throws IOException {
+        super(simulation);
+        for (int term = 1; term <= terms; term++) {
+            log.elect("n1");
+        }
         for (Peer peer : log.configuration().voters()) {
-            add(peer, machine -> {
-                var member = new SimulatedMember<>(peer, log, simulation, machine);
-                member.start();
-                return member;
-            });
+            add(
+                    peer,
+                    machine -> {
+                        var member = new SimulatedMember<>(peer, log, simulation, machine);
+                        member.start();
+                        return member;
+                    },
+                    setup);
         }
     }
 
@@ -57,6 +67,16 @@ final class SimulatedGroup extends Group {
             case 2, 3, 4 -> leave(node, cut -> inLog(cut).cutOff(true));
             default -> electAnother(node);
         }
+    }
+
+    /** Makes a node the leader. */
+    void elect(String id) {
+        log.elect(id);
+    }
+
+    /** Partitions a node from its peers, or reconnects it. */
+    void cutOff(String id, boolean cutOff) {
+        inLog(node(id)).cutOff(cutOff);
     }
 
     private void kill(SimulatedNode node) throws IOException {

@@ -31,7 +31,7 @@ final class SimulatedLog {
     void elect(String id) {
         term++;
         leader = id;
-        entries.add(new Entry(term, null));
+        append(new Entry(term, null));
     }
 
     /** Ends the leadership of a member that has stopped. */
@@ -56,6 +56,7 @@ final class SimulatedLog {
 
     long append(Entry entry) {
         entries.add(entry);
+        members.values().forEach(SimulatedMember::wake);
         return last();
     }
 
@@ -66,6 +67,14 @@ final class SimulatedLog {
     /** The index of the last entry. */
     long last() {
         return entries.size() - 1L;
+    }
+
+    /** Returns the highest index that a member has applied. In Raft, the leader's commit index is never lower. */
+    long lastApplied() {
+        return members.values().stream()
+                .mapToLong(SimulatedMember::committed)
+                .max()
+                .orElse(-1);
     }
 
     /** The first entry of the present leader. */
@@ -83,7 +92,7 @@ final class SimulatedLog {
 
     void change(Configuration wanted) {
         configuration = wanted;
-        entries.add(new Entry(term, null));
+        append(new Entry(term, null));
     }
 
     /** Registers the member, replacing an earlier one with its id. */

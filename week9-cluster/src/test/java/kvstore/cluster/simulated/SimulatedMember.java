@@ -46,6 +46,7 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
     /** The index of the oldest log entry that this member can still send to a peer. */
     private long first;
 
+    private boolean idle;
     private boolean cutOff;
     private boolean closed;
 
@@ -82,7 +83,7 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
         return !closed && term == log.term() && applied == log.last();
     }
 
-    /** Periodically receives updates from the other members. */
+    /** Receives updates from the other members, repeatedly until there are none. */
     private void hear() {
         if (closed) {
             return;
@@ -99,7 +100,18 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
                 throw new UncheckedIOException(e);
             }
         }
-        simulation.soon(this::hear);
+        idle = true;
+        if (!isUpToDate() || !proposed.isEmpty()) {
+            wake();
+        }
+    }
+
+    /** Schedules the next update, unless one is scheduled. */
+    void wake() {
+        if (idle) {
+            idle = false;
+            simulation.soon(this::hear);
+        }
     }
 
     private void hearWhoLeads() {
@@ -167,6 +179,7 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
         Proposal<R> proposal =
                 new Proposal<>(term, ByteString.copyFrom(machine.encode(entry)), new CompletableFuture<>());
         proposed.add(proposal);
+        wake();
         return proposal.result;
     }
 
@@ -177,7 +190,7 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
             return CompletableFuture.failedFuture(new NotProposedException("this member does not lead"));
         }
         CompletableFuture<Long> answer = new CompletableFuture<>();
-        long known = applied;
+        long known = log.lastApplied();
         long asked = term;
         simulation.soon(() -> {
             boolean follow = !cutOff && log.isLedBy(self.id(), asked);

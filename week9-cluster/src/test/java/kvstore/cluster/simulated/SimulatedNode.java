@@ -7,15 +7,19 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.StoreMachine;
+import kvstore.cluster.group.Timer;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
+import kvstore.cluster.v1.PlacedGroup;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.Peer;
 import kvstore.net.link.Callbacks;
@@ -23,17 +27,14 @@ import org.jspecify.annotations.Nullable;
 
 /** A simulated node with a disk, running the real classes above the Raft log. */
 public final class SimulatedNode implements Closeable {
-    /** The group ID. Its low bits are 0, so client IDs start at the first number. */
-    private static final String GROUP = new UUID(1, 0).toString();
-
     private static final Path DIRECTORY = Path.of("/data");
-    private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemtableBytes(16 << 10);
 
     private final Peer self;
     private final Log log;
+    private final Setup setup;
     private final Simulation simulation;
     private final Function<String, SimulatedNode> others;
-    private NodeDisk disk = new NodeDisk();
+    private NodeDisk disk;
     private int copies;
     private @Nullable Running running;
 
@@ -43,15 +44,45 @@ public final class SimulatedNode implements Closeable {
         Consensus<LogEntry, GroupStore.Applied> start(StoreMachine machine) throws IOException;
     }
 
+    /**
+     * What the nodes of a group have in common.
+     *
+     * @param group the group's ID
+     * @param disks returns the disk of a new node
+     * @param started notified of each start of a node
+     */
+    record Setup(String group, StoreOptions options, Supplier<NodeDisk> disks, Consumer<SimulatedNode> started) {
+        /** The low bits of the group ID are 0, so client IDs start at the first number. */
+        static final Setup UNSHARDED = new Setup(
+                new UUID(1, 0).toString(),
+                StoreOptions.defaults().withMemtableBytes(16 << 10),
+                NodeDisk::new,
+                node -> {});
+    }
+
     /** The state that is lost when the process exits. */
-    private record Running(GroupMember member, StoreMachine machine) {}
+    private record Running(GroupMember member, StoreMachine machine, Timer timer) {}
 
     /** @param others finds a node by its id */
-    SimulatedNode(Peer self, Log log, Simulation simulation, Function<String, SimulatedNode> others) {
+    SimulatedNode(Peer self, Log log, Setup setup, Simulation simulation, Function<String, SimulatedNode> others) {
         this.self = self;
         this.log = log;
+        this.setup = setup;
+        this.disk = setup.disks.get();
         this.simulation = simulation;
         this.others = others;
+    }
+
+    /** Returns a disk with the initial data of an empty shard. */
+    static NodeDisk diskOf(PlacedGroup shard) throws IOException {
+        NodeDisk disk = new NodeDisk();
+        Path directory = new StateDirectories(DIRECTORY, disk.disk()).current();
+        try (GroupStore store =
+                GroupStore.open(directory, StoreOptions.defaults().withDisk(disk.disk()))) {
+            store.become(shard);
+            store.flush();
+        }
+        return disk;
     }
 
     public String id() {
@@ -60,10 +91,11 @@ public final class SimulatedNode implements Closeable {
 
     public void start() throws IOException {
         StoreMachine machine = new StoreMachine(
-                new StateDirectories(DIRECTORY, disk.disk()), OPTIONS.withDisk(disk.disk()), this::copy);
+                new StateDirectories(DIRECTORY, disk.disk()), setup.options.withDisk(disk.disk()), this::copy);
         Consensus<LogEntry, GroupStore.Applied> inLog = log.start(machine);
-        running = new Running(
-                new GroupMember(GROUP, inLog, machine, new Contacts(), new SimulatedTimer(simulation)), machine);
+        Timer timer = new SimulatedTimer(simulation);
+        running = new Running(new GroupMember(setup.group, inLog, machine, new Contacts(), timer), machine, timer);
+        setup.started.accept(this);
     }
 
     /** Transfers a snapshot from another node. */
@@ -89,6 +121,11 @@ public final class SimulatedNode implements Closeable {
 
     public GroupMember member() {
         return running().member;
+    }
+
+    /** Returns the timer of the current process, which stops when the node is killed. */
+    Timer timer() {
+        return running().timer;
     }
 
     GroupStore store() {

@@ -52,6 +52,10 @@ public final class Simulation {
         events.add(new Event(now + nanos, number++, work));
     }
 
+    void afterMillis(long millis, Runnable work) {
+        after(TimeUnit.MILLISECONDS.toNanos(millis), work);
+    }
+
     /** Schedules work after a message delay. The delay is occasionally long, which reorders messages. */
     public void soon(Runnable work) {
         after(SHORTEST_NANOS + draw(oneIn(ONE_IS_LONG_IN) ? LONG_NANOS : TYPICAL_NANOS), work);
@@ -59,6 +63,7 @@ public final class Simulation {
 
     /** Runs events until the condition holds. Failures in callbacks propagate to the caller. */
     public void runUntil(BooleanSupplier done) {
+        long deadline = now + MAX_NANOS;
         List<Throwable> failures = new ArrayList<>();
         Thread thread = Thread.currentThread();
         Thread.UncaughtExceptionHandler before = thread.getUncaughtExceptionHandler();
@@ -71,7 +76,7 @@ public final class Simulation {
                 if (!failures.isEmpty()) {
                     throw new AssertionError("a callback has failed", failures.get(0));
                 }
-                if (now > MAX_NANOS) {
+                if (now > deadline) {
                     throw new AssertionError("the group stands still");
                 }
             }
