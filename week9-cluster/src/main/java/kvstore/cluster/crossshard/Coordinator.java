@@ -17,6 +17,7 @@ import kvstore.cluster.v1.ShardCall;
 import kvstore.cluster.v1.ShardResult;
 import kvstore.cluster.v1.Step;
 import kvstore.cluster.v1.Vote;
+import kvstore.consensus.NotProposedException;
 import kvstore.net.CrossSlotException;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Failures;
@@ -83,7 +84,12 @@ final class Coordinator {
     }
 
     private CompletableFuture<Outcome> attempt(Parts parts, Shards shards) {
-        Attempt attempt = resolver.begin();
+        Attempt attempt;
+        try {
+            attempt = resolver.begin();
+        } catch (NotProposedException deposedWhileWaiting) {
+            return CompletableFuture.failedFuture(deposedWhileWaiting);
+        }
         List<CompletableFuture<ShardResult>> results = parts.participants().stream()
                 .map(part -> shards.call(
                         part.group(),

@@ -22,6 +22,7 @@ import kvstore.cluster.v1.Resolve;
 import kvstore.cluster.v1.ShardCall;
 import kvstore.cluster.v1.ShardResult;
 import kvstore.cluster.v1.Step;
+import kvstore.consensus.NotProposedException;
 import kvstore.net.link.Callbacks;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,7 +44,8 @@ final class Resolver {
 
     private final GroupMember member;
     private final Waits waits;
-    private final AtomicLong attempts = new AtomicLong();
+    /** Starts at a random number, so that two nodes never share an attempt's ID, even during a change of leader. */
+    private final AtomicLong attempts;
 
     /** The attempts of this coordinator that may still commit. */
     private final Set<Attempt> running = ConcurrentHashMap.newKeySet();
@@ -60,13 +62,22 @@ final class Resolver {
     Resolver(GroupMember member, Waits waits) {
         this.member = member;
         this.waits = waits;
+        this.attempts = new AtomicLong(waits.random());
     }
 
-    /** Starts an attempt, which must end with {@link #commit}, {@link #abort} or {@link #endInDoubt}. */
-    Attempt begin() {
+    /**
+     * Starts an attempt, which must end with {@link #commit}, {@link #abort} or {@link #endInDoubt}.
+     *
+     * @throws NotProposedException unless this replica leads; an attempt belongs to the leader of its term
+     */
+    Attempt begin() throws NotProposedException {
+        long term = member.term();
+        if (!member.leads()) {
+            throw new NotProposedException("this node no longer leads");
+        }
         Attempt attempt = Attempt.newBuilder()
                 .setHome(member.group())
-                .setTerm(member.term())
+                .setTerm(term)
                 .setNumber(attempts.incrementAndGet())
                 .build();
         running.add(attempt);

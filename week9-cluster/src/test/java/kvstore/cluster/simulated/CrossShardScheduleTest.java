@@ -122,6 +122,21 @@ class CrossShardScheduleTest {
     }
 
     @Test
+    void aDeposedCoordinatorDoesNotReuseTheAttemptIdOfItsSuccessor() {
+        once(Call.PREPARE, 1, Delivery.slowResponse(300));
+        put(0, "cb", "w");
+        // The first leader finds b locked, and learns that only after it was deposed. Its next attempt is its second.
+        once(Call.PREPARE, 1, Delivery.slowResponse(600));
+        once(Call.WRITE, 0, Delivery.slowResponse(600));
+        put(120, "ab", "x");
+        at(270, () -> cluster.group(0).elect("n2"));
+        put(450, "ae", "y");
+        put(880, "de", "z");
+
+        run.check();
+    }
+
+    @Test
     void aDuplicatePrepareIsNotCommittedAgain() {
         once(Call.PREPARE, 1, Delivery.duplicatedAfter(300));
         once(Call.RESOLVE, 2, Delivery.slowRequest(1_200));
