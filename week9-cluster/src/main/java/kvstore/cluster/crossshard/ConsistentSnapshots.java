@@ -18,11 +18,12 @@ import kvstore.cluster.group.Timer;
 import kvstore.cluster.scatter.CompositeSnapshot;
 import kvstore.cluster.scatter.SlotMap;
 import kvstore.cluster.v1.PlacedGroup;
+import kvstore.cluster.v1.ShardCall;
 import kvstore.net.RefusedException;
-import kvstore.net.Slots;
 import kvstore.net.VersionedSnapshot;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Ranges;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.ReadPoint;
 import org.slf4j.Logger;
@@ -67,15 +68,33 @@ public final class ConsistentSnapshots {
         return attempt(1, slots, involved, ranges);
     }
 
-    /** Opens a snapshot in which each shard's share of a range shows one instant, but not necessarily the same. */
+    /**
+     * Opens a snapshot of a range that has every write acknowledged before the call. It shows one instant only if the
+     * range is within one shard; in exchange, a scan of all shards never pauses writes.
+     */
     public CompletableFuture<Snapshot> openForScan(SlotMap slots, KeyRange range) {
-        Map<String, CompletableFuture<Snapshot>> parts = new LinkedHashMap<>();
-        for (PlacedGroup shard : slots.groupsOf(range)) {
-            SlotMap alone = new SlotMap(List.of(
-                    shard.toBuilder().setFirstSlot(0).setSlots(Slots.COUNT).build()));
-            parts.put(shard.getGroup(), attempt(1, alone, List.of(shard), List.of(range)));
+        if (slots.groupsOf(range).size() == 1) {
+            return open(slots, List.of(range));
         }
+        Map<String, CompletableFuture<Snapshot>> parts = new LinkedHashMap<>();
+        slots.groups().forEach(shard -> parts.put(shard.getGroup(), openAfterEarlierCommits(shard, range)));
         return CompositeSnapshot.of(slots, parts);
+    }
+
+    private CompletableFuture<Snapshot> openAfterEarlierCommits(PlacedGroup shard, KeyRange range) {
+        return shards.open(shard).thenCompose(part -> {
+            if (!readPointOf(part).getPrepared()) {
+                return CompletableFuture.completedFuture(part);
+            }
+            discard(part);
+            ShardCall await =
+                    ShardCall.newBuilder().setAwaitResolved(Ranges.of(range)).build();
+            return shards.call(shard.getGroup(), await).thenCompose(resolved -> shards.open(shard));
+        });
+    }
+
+    private static ReadPoint readPointOf(Snapshot part) {
+        return VersionedSnapshot.readPointsOf(part).stream().findFirst().orElse(ReadPoint.getDefaultInstance());
     }
 
     private CompletableFuture<Snapshot> attempt(
@@ -172,8 +191,7 @@ public final class ConsistentSnapshots {
     }
 
     private static CompletableFuture<Snapshot> validate(Cut cut, String group, Snapshot part, Validation validation) {
-        ReadPoint since =
-                VersionedSnapshot.readPointsOf(part).stream().findFirst().orElse(ReadPoint.getDefaultInstance());
+        ReadPoint since = readPointOf(part);
         if (since.getLogIndex() == 0) {
             validation.unsupported();
         }

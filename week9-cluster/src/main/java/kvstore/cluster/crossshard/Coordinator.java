@@ -1,5 +1,6 @@
 package kvstore.cluster.crossshard;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +42,11 @@ import kvstore.net.v1.Written;
  */
 final class Coordinator {
 
+    private static final int MIN_BACKOFF_MILLIS = 2;
     private static final int MAX_BACKOFF_MILLIS = 64;
+
+    private static final CompletableFuture<ShardResult> OPEN =
+            CompletableFuture.completedFuture(ShardResult.getDefaultInstance());
 
     private final GroupMember member;
     private final Waits waits;
@@ -69,13 +74,15 @@ final class Coordinator {
                 || parts.participants().stream().anyMatch(part -> part.group().equals(shards.firstGroup()))) {
             return CompletableFuture.failedFuture(GroupStore.moved());
         }
-        return attemptUntil(waits.nowMillis() + ShardReplica.LOCK_WAIT_MILLIS, 2, parts, shards);
+        return attemptUntil(waits.nowMillis() + ShardReplica.LOCK_WAIT_MILLIS, MIN_BACKOFF_MILLIS, parts, shards);
     }
 
     /** Backs off randomly after a lock conflict, because two attempts can abort each other. */
     private CompletableFuture<Outcome> attemptUntil(long deadline, int backoffMillis, Parts parts, Shards shards) {
         CompletableFuture<Outcome> attempt = waits.until(() -> !holds.isHeld(), deadline)
-                .thenCompose(free -> free ? attempt(parts, shards) : CompletableFuture.completedFuture(Outcome.LOCKED));
+                .thenCompose(free -> free
+                        ? attempt(parts, backoffMillis > MIN_BACKOFF_MILLIS, shards)
+                        : CompletableFuture.completedFuture(Outcome.LOCKED));
         return attempt.thenCompose(outcome -> outcome.kind() != Outcome.Kind.LOCKED || waits.nowMillis() >= deadline
                 ? attempt
                 : waits.pause(1 + waits.random() % backoffMillis)
@@ -83,20 +90,14 @@ final class Coordinator {
                                 deadline, Math.min(MAX_BACKOFF_MILLIS, 2 * backoffMillis), parts, shards)));
     }
 
-    private CompletableFuture<Outcome> attempt(Parts parts, Shards shards) {
+    private CompletableFuture<Outcome> attempt(Parts parts, boolean contended, Shards shards) {
         Attempt attempt;
         try {
             attempt = resolver.begin();
         } catch (NotProposedException deposedWhileWaiting) {
             return CompletableFuture.failedFuture(deposedWhileWaiting);
         }
-        List<CompletableFuture<ShardResult>> results = parts.participants().stream()
-                .map(part -> shards.call(
-                        part.group(),
-                        ShardCall.newBuilder()
-                                .setStep(Steps.of(Step.newBuilder().setPrepare(attempt), part.write()))
-                                .build()))
-                .toList();
+        List<CompletableFuture<ShardResult>> results = prepare(attempt, parts, contended, shards);
         return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
                 .handle((all, failure) -> {
                     if (failure != null) {
@@ -104,7 +105,11 @@ final class Coordinator {
                                 .thenCompose(aborted -> CompletableFuture.<Outcome>failedFuture(notPrepared(failure)));
                     }
                     if (results.stream().anyMatch(result -> result.join().getBusy())) {
-                        return abort(attempt, parts, shards).thenApply(aborted -> Outcome.LOCKED);
+                        List<String> prepared = IntStream.range(0, results.size())
+                                .filter(i -> !results.get(i).join().getBusy())
+                                .mapToObj(i -> parts.participants().get(i).group())
+                                .toList();
+                        return resolver.abort(attempt, prepared, shards).thenApply(aborted -> Outcome.LOCKED);
                     }
                     List<Vote> votes = results.stream()
                             .map(result -> result.join().getVote())
@@ -112,6 +117,23 @@ final class Coordinator {
                     return decide(attempt, parts, votes, shards);
                 })
                 .thenCompose(Function.identity());
+    }
+
+    /**
+     * Sends the prepares. Under contention, the first participant acts as a gate for the others. Otherwise each of the
+     * competing attempts would lock some shards and lose others, and none would commit.
+     */
+    private static List<CompletableFuture<ShardResult>> prepare(
+            Attempt attempt, Parts parts, boolean contended, Shards shards) {
+        List<CompletableFuture<ShardResult>> results = new ArrayList<>();
+        for (Part part : parts.participants()) {
+            ShardCall prepare = ShardCall.newBuilder()
+                    .setStep(Steps.of(Step.newBuilder().setPrepare(attempt), part.write()))
+                    .build();
+            CompletableFuture<ShardResult> gate = contended && !results.isEmpty() ? results.get(0) : OPEN;
+            results.add(gate.thenCompose(first -> first.getBusy() ? gate : shards.call(part.group(), prepare)));
+        }
+        return results;
     }
 
     private static RefusedException notPrepared(Throwable cause) {
@@ -132,10 +154,7 @@ final class Coordinator {
                 .setDecision(decision)
                 .setRefusedCondition(refusal.getRefusedCondition())
                 .addAllPositions(parts.home().positions());
-        Write own = refusal.getRefusedCondition() == 0
-                ? parts.remainder(votes)
-                : parts.home().write();
-        return member.write(Steps.of(Step.newBuilder().setDecide(decide), own))
+        return member.write(Steps.of(Step.newBuilder().setDecide(decide), parts.remainder(votes)))
                 .whenComplete((outcome, failure) -> {
                     if (failure != null) {
                         resolver.endInDoubt(attempt);

@@ -1,7 +1,7 @@
 package kvstore.cluster.crossshard;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -31,7 +31,11 @@ final class Parts {
      */
     record Part(String group, Write write, List<Integer> positions) {}
 
-    private record Draft(Write.Builder write, List<Integer> positions) {}
+    private record Draft(Write.Builder write, List<Integer> positions) {
+        Part build(PlacedGroup shard) {
+            return new Part(shard.getGroup(), write.build(), positions);
+        }
+    }
 
     private final Part home;
     private final List<Part> participants;
@@ -47,10 +51,11 @@ final class Parts {
             throw new CrossSlotException("a batch across shards has at most " + MAX_CONDITIONS
                     + " conditions; split it: conditions=" + whole.getConditionsCount());
         }
-        Map<String, Draft> drafts = new LinkedHashMap<>();
+        Map<String, Draft> drafts = new HashMap<>();
         Function<PlacedGroup, Draft> draftOf =
                 shard -> drafts.computeIfAbsent(shard.getGroup(), first -> draft(whole, shard));
-        draftOf.apply(WriteSplitter.home(whole, slots))
+        PlacedGroup home = WriteSplitter.home(whole, slots);
+        draftOf.apply(home)
                 .write
                 .setClient(whole.getClient())
                 .setNumber(whole.getNumber())
@@ -72,9 +77,14 @@ final class Parts {
                 draft.positions.add(position);
             }
         }
-        List<Part> parts = new ArrayList<>();
-        drafts.forEach((group, draft) -> parts.add(new Part(group, draft.write.build(), draft.positions)));
-        return new Parts(parts.get(0), parts.subList(1, parts.size()));
+        List<Part> participants = new ArrayList<>();
+        for (PlacedGroup shard : slots.groups()) {
+            Draft draft = drafts.get(shard.getGroup());
+            if (draft != null && !shard.equals(home)) {
+                participants.add(draft.build(shard));
+            }
+        }
+        return new Parts(draftOf.apply(home).build(home), participants);
     }
 
     private static Draft draft(Write whole, PlacedGroup shard) {
@@ -94,6 +104,7 @@ final class Parts {
         return home;
     }
 
+    /** Returns the other parts, in slot order. */
     List<Part> participants() {
         return participants;
     }
@@ -104,10 +115,13 @@ final class Parts {
      * <p>No shard has an entry that is newer than its read point, so none has more entries than in the snapshot. The
      * total is therefore right only if every share is unchanged.
      *
-     * @param votes those of all participants, which have prepared
+     * @param votes those of all participants
      */
     Write remainder(List<Vote> votes) {
         Write.Builder remainder = home.write.toBuilder();
+        if (ReadConditions.isCommit(home.write) && votes.stream().anyMatch(Vote::hasRefusal)) {
+            return remainder.clearConditions().clearChanges().build(); // a share is missing, and the conflict is known
+        }
         int range = 0;
         for (int i = 0; i < remainder.getConditionsCount(); i++) {
             if (Steps.spansShards(home.write.getConditions(i))) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import kvstore.KeyRange;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Timer;
 import kvstore.cluster.state.Outcome;
@@ -21,6 +22,7 @@ import kvstore.cluster.v1.Validate;
 import kvstore.cluster.v1.Vote;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Failures;
+import kvstore.net.link.Ranges;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.ReadPoint;
@@ -74,7 +76,11 @@ public final class ShardReplica {
 
     /** Completes when a get may read a key that is {@linkplain #isLocked locked} now. Later locks do not matter. */
     public CompletableFuture<Void> awaitUnlocked(ByteString key) {
-        return awaitResolved(member.locks().writersOf(key), waits.nowMillis() + LOCK_WAIT_MILLIS)
+        return awaitUnlocked(KeyRange.only(key.toByteArray()));
+    }
+
+    private CompletableFuture<Void> awaitUnlocked(KeyRange range) {
+        return awaitResolved(member.locks().writersOf(range), waits.nowMillis() + LOCK_WAIT_MILLIS)
                 .thenCompose(resolved ->
                         resolved ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(locked()));
     }
@@ -129,6 +135,10 @@ public final class ShardReplica {
             case INQUIRE -> resolver.decisionOf(call.getInquire());
             case HOLD -> hold(call.getHold());
             case VALIDATE -> validate(call.getValidate());
+            case AWAIT_RESOLVED ->
+                member.fresh()
+                        .thenCompose(fresh -> awaitUnlocked(Ranges.of(call.getAwaitResolved())))
+                        .thenApply(unlocked -> ShardResult.getDefaultInstance());
             case RELEASE -> {
                 holds.release(call.getRelease());
                 yield CompletableFuture.completedFuture(ShardResult.getDefaultInstance());

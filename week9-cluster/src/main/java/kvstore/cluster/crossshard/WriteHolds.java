@@ -20,6 +20,9 @@ final class WriteHolds {
     /** Bounds the wait of a snapshot after an exceptionally long pause. */
     private static final long MAX_QUIET_MILLIS = 3_000;
 
+    /** An unpaced hold may borrow this much quiet time, because its owner is already pausing another shard. */
+    private static final long MAX_BORROWED_MILLIS = 1_000;
+
     private final GroupMember member;
     private final Waits waits;
 
@@ -44,7 +47,7 @@ final class WriteHolds {
 
     /** Starts a hold. Completes with true once the shard has drained, or with false if the hold has ended before. */
     CompletableFuture<Boolean> acquire(Hold hold, BooleanSupplier isDrained) {
-        CompletableFuture<Boolean> turn = hold.getPaced() ? turn() : CompletableFuture.completedFuture(true);
+        CompletableFuture<Boolean> turn = hold.getPaced() ? turn() : CompletableFuture.completedFuture(mayBorrow());
         return turn.thenCompose(granted -> {
             if (!granted) {
                 return turn;
@@ -57,13 +60,20 @@ final class WriteHolds {
 
     private synchronized CompletableFuture<Boolean> turn() {
         if (nextTurn == null || nextTurn.isDone()) {
-            nextTurn = waits.until(this::isRested, waits.nowMillis() + 2 * MAX_QUIET_MILLIS);
+            long deadline = waits.nowMillis() + 2 * MAX_QUIET_MILLIS;
+            // The quiet time is read once, so that later unpaced holds cannot postpone the turn indefinitely.
+            nextTurn = waits.until(() -> !held, deadline).thenCompose(ended -> awaitQuietTime(deadline));
         }
         return nextTurn;
     }
 
-    private synchronized boolean isRested() {
-        return !held && waits.nowMillis() >= quietUntilMillis;
+    private synchronized CompletableFuture<Boolean> awaitQuietTime(long deadline) {
+        long end = quietUntilMillis;
+        return waits.until(() -> waits.nowMillis() >= end, deadline);
+    }
+
+    private synchronized boolean mayBorrow() {
+        return quietUntilMillis - waits.nowMillis() <= MAX_BORROWED_MILLIS;
     }
 
     private synchronized void add(long id) {
@@ -90,7 +100,8 @@ final class WriteHolds {
         }
         held = false;
         long now = waits.nowMillis();
-        quietUntilMillis = now + Math.min(MAX_QUIET_MILLIS, QUIET_FACTOR * (now - pausedAtMillis));
+        long owed = Math.max(0, quietUntilMillis - now) + QUIET_FACTOR * (now - pausedAtMillis);
+        quietUntilMillis = now + Math.min(MAX_QUIET_MILLIS, owed);
         return true;
     }
 

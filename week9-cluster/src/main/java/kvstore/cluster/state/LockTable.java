@@ -15,6 +15,7 @@ import kvstore.WriteBatch;
 import kvstore.cluster.v1.Attempt;
 import kvstore.cluster.v1.Decision;
 import kvstore.cluster.v1.Prepared;
+import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +46,16 @@ public final class LockTable {
             .thenComparingLong(Attempt::getTerm)
             .thenComparing(Attempt::getHome);
 
-    private record Held(Prepared prepared, Footprint footprint) {}
+    /**
+     * Bounds the heap of the prepared parts, and the batch of a log entry that resolves all of them. A single part may
+     * exceed it.
+     */
+    private static final long MAX_PREPARED_BYTES = 64 << 20;
+
+    /** A touch rewrites its value, which may have this size. */
+    private static final long TOUCH_BYTES = 1 << 20;
+
+    private record Held(Prepared prepared, Footprint footprint, long bytes) {}
 
     private final WriteBatch batch;
     private final Map<Attempt, Held> locks = new ConcurrentSkipListMap<>(ORDER);
@@ -107,10 +117,11 @@ public final class LockTable {
 
     /** Returns the attempts that may write a key. */
     public List<Attempt> writersOf(ByteString key) {
-        if (locks.isEmpty()) {
-            return List.of();
-        }
-        KeyRange range = KeyRange.only(key.toByteArray());
+        return locks.isEmpty() ? List.of() : writersOf(KeyRange.only(key.toByteArray()));
+    }
+
+    /** Returns the attempts that may write a key of a range. */
+    public List<Attempt> writersOf(KeyRange range) {
         return locks.values().stream()
                 .filter(held -> held.footprint.writes(range))
                 .map(held -> held.prepared.getAttempt())
@@ -165,7 +176,22 @@ public final class LockTable {
     }
 
     private void hold(Prepared prepared) {
-        locks.put(prepared.getAttempt(), new Held(prepared, Footprint.of(prepared.getPart())));
+        locks.put(
+                prepared.getAttempt(), new Held(prepared, Footprint.of(prepared.getPart()), bytes(prepared.getPart())));
+    }
+
+    private static long bytes(Write part) {
+        return part.getSerializedSize()
+                + TOUCH_BYTES
+                        * part.getChangesList().stream()
+                                .filter(change -> change.getKind() == Change.Kind.TOUCH)
+                                .count();
+    }
+
+    /** Returns whether another part may be prepared. The parts that the current log entry has resolved still count. */
+    boolean hasSpaceFor(Write part) {
+        return locks.isEmpty()
+                || locks.values().stream().mapToLong(Held::bytes).sum() + bytes(part) <= MAX_PREPARED_BYTES;
     }
 
     void unlock(Attempt attempt) {

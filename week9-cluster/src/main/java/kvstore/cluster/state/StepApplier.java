@@ -52,7 +52,7 @@ final class StepApplier {
         if (locks.prepared(attempt) != null) {
             return DONE; // a duplicate
         }
-        if (locks.blocksApply(requested)) {
+        if (locks.blocksApply(requested) || !locks.hasSpaceFor(requested)) {
             return Outcome.LOCKED;
         }
         Write.Builder part = requested.toBuilder();

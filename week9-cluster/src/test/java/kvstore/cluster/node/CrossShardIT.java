@@ -13,8 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -189,6 +191,33 @@ class CrossShardIT {
                     .mapToInt(Integer::parseInt)
                     .summaryStatistics();
             assertThat(shown.getMax() - shown.getMin()).isLessThan(KEYS);
+        });
+    }
+
+    @Test
+    void concurrentBatchesOfTheSameKeysAllCommit() throws IOException {
+        List<CompletableFuture<?>> writes = new ArrayList<>();
+        for (int i = 0; i < 16; i++) {
+            writes.add(client.writeAsync(batch("contended", i)));
+        }
+
+        writes.forEach(CompletableFuture::join);
+
+        assertThat(Set.copyOf(values(client.snapshot(), "contended"))).hasSize(1);
+    }
+
+    @Test
+    void scanHasEveryAcknowledgedBatch() throws Exception {
+        AtomicInteger acknowledged = new AtomicInteger();
+        client.write(batch("scanned", 0));
+        Writer writer = number -> {
+            client.write(batch("scanned", number));
+            acknowledged.set(number);
+        };
+
+        whileWriting(writer, () -> {
+            int before = acknowledged.get();
+            assertThat(scan(client, "scanned")).hasSize(KEYS).allMatch(value -> Integer.parseInt(value) >= before);
         });
     }
 

@@ -84,6 +84,19 @@ class StepApplierTest {
     }
 
     @Test
+    void partsArePreparedOnlyWhileOneLogEntryCanResolveAllOfThem() throws IOException {
+        Write.Builder touches = Write.newBuilder();
+        for (int i = 0; i < 90; i++) {
+            store.once(0, put("large" + i, "1"));
+            touches.mergeFrom(touch("large" + i, 100));
+        }
+
+        GroupStore.Applied applied = store.at(0, prepare(FIRST, touches.build()), prepare(SECOND, put("a", "2")));
+
+        assertThat(applied.outcomes()).extracting(Outcome::kind).containsExactly(Kind.DONE, Kind.LOCKED);
+    }
+
+    @Test
     void blindWriteCannotInsertIntoARangeThatAPreparedPartHasRead() throws IOException {
         store.once(0, prepare(FIRST, afterReading(store, put("total", "0"), prefix("item:"))));
 
