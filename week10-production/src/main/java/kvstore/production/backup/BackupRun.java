@@ -6,7 +6,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -16,9 +15,8 @@ import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.UnsupportedFormatException;
-import kvstore.cluster.node.NodeName;
+import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.state.Bootstrap;
-import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.OwnedSlots;
 import kvstore.cluster.v1.PlacedGroup;
@@ -36,8 +34,8 @@ import org.slf4j.LoggerFactory;
  * <p>Replicas compact independently, so their tables differ. Each shard is therefore copied from the same node as last
  * time, and that node skips the tables that the target already has.
  *
- * <p>All shards take their checkpoints before any is transferred. The checkpoints are close together in time, however
- * long the transfer takes, but they are not one atomic snapshot. A shard whose transfer fails gets a later checkpoint.
+ * <p>The shards take {@linkplain ConsistentCheckpoints checkpoints of one instant} before any is transferred. If a
+ * transfer fails, all shards take new checkpoints, and the tables that have already arrived are reused.
  */
 public final class BackupRun {
     public static final int KEEP_ALL = Integer.MAX_VALUE;
@@ -46,6 +44,8 @@ public final class BackupRun {
 
     /** A larger shard is opened but not scanned: the scan would take longer than the incremental transfer. */
     private static final long MAX_SCANNED_BYTES = 1L << 30;
+
+    private static final long RETRY_MILLIS = 200;
 
     private final BackupTarget backups;
     private final StoreOptions options;
@@ -56,6 +56,10 @@ public final class BackupRun {
     /** By group id, the files that the target should have: from the last backup, or from an attempt that is retried. */
     private final Map<String, Backup.Group> earlier = new HashMap<>();
 
+    /** The newest placement seen so far. */
+    private Placement placement = Placement.getDefaultInstance();
+
+    private boolean isOneInstant;
     private long entries;
     private int format = 1;
 
@@ -74,7 +78,7 @@ public final class BackupRun {
      * @param newBytes the size of the files that were transferred
      * @param bytes the size of all files of the backup
      * @param removed the number of older backups that were pruned
-     * @param warnings problems with other backups in the target, each with a suggested action
+     * @param warnings problems that did not prevent the backup, each with a suggested action
      */
     public record Result(
             String name, Optional<Long> entries, long newBytes, long bytes, int removed, List<String> warnings) {
@@ -116,14 +120,17 @@ public final class BackupRun {
             do {
                 List<Backup.Group> groups = copyAll(any.getGroups(0).getGroup(), files);
                 backup = new Backup(cluster, any.getSoftware(), groups, format);
-                remember(backup.groups()); // a retry transfers only the files that were pruned meanwhile
-                name = backups.add(backup, files);
+                name = backups.add(backup, files); // a retry transfers only the files that were pruned meanwhile
             } while (name.isEmpty());
+            if (!isOneInstant) {
+                warnings.add("a node runs an older release, so the shards were not backed up at one instant; upgrade"
+                        + " all nodes");
+            }
             int removed = keep == KEEP_ALL ? 0 : prune(keep, cluster);
             return new Result(
                     name.get(),
                     isScanned(backup.bytes()) ? Optional.of(entries) : Optional.empty(),
-                    files.bytes(),
+                    files.bytesOf(backup),
                     backup.bytes(),
                     removed,
                     List.copyOf(warnings));
@@ -135,7 +142,7 @@ public final class BackupRun {
                 cluster,
                 (name, cause) -> warnings.add("cannot read the earlier backup " + backups.describe(name) + " ("
                         + cause.getMessage() + "); repair or delete that manifest"));
-        last.ifPresent(backup -> remember(backup.groups()));
+        last.ifPresent(backup -> backup.groups().forEach(group -> earlier.put(group.id(), group)));
         if (last.isEmpty() && Catalog.of(backups).clusters().stream().anyMatch(other -> !other.equals(cluster))) {
             warnings.add(backups + " also has backups of another cluster; 'kv restore --data' will need the name of a"
                     + " manifest, so prefer one directory for each cluster");
@@ -156,60 +163,77 @@ public final class BackupRun {
         return bytes <= MAX_SCANNED_BYTES && !backups.isRemote();
     }
 
-    private void remember(List<Backup.Group> groups) {
-        groups.forEach(group -> earlier.put(group.id(), group));
-    }
-
-    /**
-     * Backs up the first group and then the shards. The shards are taken from the placement in the first group's
-     * checkpoint, because they own the keys that this checkpoint lacks.
-     */
+    /** Backs up all groups, and starts over if a replica fails or a new shard starts. */
     private List<Backup.Group> copyAll(String first, StagingArea files) throws IOException {
-        Map<String, Download> checkpoints = new LinkedHashMap<>();
-        try {
-            takeCheckpoints(checkpoints, files);
-            Copied whole = copy(first, checkpoints.get(first), files);
-            List<Copied> all = new ArrayList<>(List.of(whole));
-            for (PlacedGroup group : Bootstrap.begun(whole.placement)) {
-                all.add(copy(group.getGroup(), checkpoints.get(group.getGroup()), files));
+        while (true) {
+            List<Download> downloads = new ArrayList<>();
+            try {
+                chooseReplicas(first, files, downloads);
+                if (tryCopy(downloads, files)) {
+                    return downloads.stream()
+                            .map(download -> Objects.requireNonNull(earlier.get(download.group())))
+                            .toList();
+                }
+            } finally {
+                downloads.forEach(Download::close);
             }
-            entries = all.stream().mapToLong(Copied::entries).sum();
-            return all.stream().map(Copied::group).toList();
-        } finally {
-            checkpoints.values().forEach(Download::close);
+            RetryDelay.millis(RETRY_MILLIS, "the backup was retried");
         }
     }
 
-    /** Takes a checkpoint of every group that has a running replica. {@link #copy} retries those that fail here. */
-    private void takeCheckpoints(Map<String, Download> checkpoints, StagingArea files) throws IOException {
+    /** Adds a download for the first group, and then one for each shard that has started. */
+    private void chooseReplicas(String first, StagingArea files, List<Download> downloads) throws IOException {
         List<NodeStatus> nodes = sources.statuses();
-        nodes.stream()
-                .flatMap(node -> node.getGroupsList().stream())
-                .map(GroupStatus::getGroup)
-                .distinct()
-                .forEach(group -> Sources.replicas(nodes, group, lastSource(group)).stream()
-                        .findFirst()
-                        .ifPresent(replica -> checkpoints.put(group, new Download(replica, login, files))));
-        dropFailing(checkpoints, (group, download) -> download.prepare(group, earlierFiles(group)));
-        checkpoints.values().forEach(Download::start);
-        dropFailing(checkpoints, (group, download) -> download.awaitCheckpoint());
+        nodes.forEach(node -> learn(node.getPlacement()));
+        for (String group :
+                Stream.concat(Stream.of(first), shardsOf(placement).stream()).toList()) {
+            downloads.add(new Download(group, sources.choose(nodes, group, lastSource(group)), login, files));
+        }
     }
 
-    @FunctionalInterface
-    private interface Step {
-        void run(String group, Download download) throws IOException;
+    private void learn(Placement seen) {
+        placement = seen.getVersion() > placement.getVersion() ? seen : placement;
     }
 
-    private static void dropFailing(Map<String, Download> checkpoints, Step step) {
-        new LinkedHashMap<>(checkpoints).forEach((group, download) -> {
-            try {
-                step.run(group, download);
-            } catch (IOException | IllegalArgumentException e) {
-                LOG.debug("the checkpoint of group {} failed and will be retried", group, e);
-                download.close();
-                checkpoints.remove(group);
+    private static List<String> shardsOf(Placement placement) {
+        return Bootstrap.begun(placement).stream().map(PlacedGroup::getGroup).toList();
+    }
+
+    /** Takes and transfers the checkpoints. Returns false if the attempt must be repeated. */
+    private boolean tryCopy(List<Download> downloads, StagingArea files) throws IOException {
+        Download first = downloads.get(0);
+        List<Download> shards = downloads.subList(1, downloads.size());
+        try {
+            for (Download download : downloads) {
+                download.prepare(earlierFiles(download.group()));
             }
-        });
+            isOneInstant = takeCheckpoints(first, shards);
+            entries = 0;
+            Placement copied = copy(first, files);
+            if (!shardsOf(copied).equals(shardsOf(placement))) {
+                learn(copied); // a shard has started meanwhile, and owns keys that this checkpoint lacks
+                return false;
+            }
+            for (Download shard : shards) {
+                var unused = copy(shard, files);
+            }
+            return true;
+        } catch (ReplicaException e) {
+            LOG.debug("the backup of group {} failed and will be retried", e.group(), e);
+            sources.add(e);
+            return false;
+        }
+    }
+
+    /** Returns whether the checkpoints show one instant. The first group is part of the cut while it shares the slots. */
+    private boolean takeCheckpoints(Download first, List<Download> shards) throws IOException {
+        List<Download> owners = new ArrayList<>(shards);
+        if (shards.isEmpty() || Bootstrap.waiting(placement).isEmpty()) {
+            Download.takeCheckpoints(List.of(first), Map.of());
+        } else {
+            owners.add(first);
+        }
+        return owners.isEmpty() || new ConsistentCheckpoints(sources, login, owners).take();
     }
 
     private @Nullable String lastSource(String group) {
@@ -223,69 +247,36 @@ public final class BackupRun {
     }
 
     /**
-     * A group whose files have been transferred.
+     * Transfers a checkpoint, opens its files as a restore would, and records the group in {@link #earlier}.
      *
-     * @param placement the shards as of the checkpoint
-     * @param entries 0 if the group was too large to scan
+     * @return the placement in the checkpoint
+     * @throws ReplicaException unless the backup target has failed, in which case another replica would not help
      */
-    private record Copied(Backup.Group group, Placement placement, long entries) {}
-
-    /**
-     * Transfers a checkpoint that was already taken. If there is none or the transfer fails, tries each replica twice,
-     * because a concurrent prune may have deleted a stored file.
-     */
-    private Copied copy(String group, @Nullable Download checkpoint, StagingArea files) throws IOException {
-        if (checkpoint != null) {
-            try (checkpoint) {
-                return open(group, checkpoint.node(), checkpoint.transfer(), files);
-            } catch (IOException | IllegalArgumentException e) {
-                LOG.debug("the transfer of group {} failed and will be retried", group, e);
-            }
-        }
-        IOException failure = null;
-        List<NodeStatus> replicas = sources.awaitReplicas(group, lastSource(group));
-        for (NodeStatus node :
-                Stream.concat(replicas.stream(), replicas.stream()).toList()) {
-            try (Download download = new Download(node, login, files)) {
-                download.prepare(group, earlierFiles(group));
-                download.start();
-                return open(group, node.getNode(), download.transfer(), files);
-            } catch (IOException | IllegalArgumentException e) {
-                failure = new IOException(NodeName.of(node.getNode()) + ": " + e.getMessage(), e);
-            }
-        }
-        throw Objects.requireNonNull(failure);
-    }
-
-    /**
-     * Opens the transferred files as a restore would, and reads the group's metadata.
-     *
-     * @throws UncheckedIOException if the backup target fails, so that trying another replica would not help
-     */
-    private Copied open(String group, String node, List<Backup.StoredFile> stored, StagingArea files)
-            throws IOException {
+    private Placement copy(Download download, StagingArea files) throws IOException {
+        List<Backup.StoredFile> stored = download.transfer();
         try (OpenedGroup opened =
                 OpenedGroup.open(stored, files::find, files.path().resolve("opened"), options)) {
             Progress progress = opened.store().progress();
             format = Math.max(format, Backup.formatFor(opened.store()));
             OwnedSlots slots = opened.store().slots();
-            boolean small =
-                    isScanned(stored.stream().mapToLong(Backup.StoredFile::size).sum());
-            Backup.Group copied = new Backup.Group(
-                    group,
-                    slots.getFirstSlot(),
-                    slots.getSlots(),
-                    progress.getRevision() + opened.store().extension().revision(),
-                    progress.getClockMillis(),
-                    node,
-                    stored);
-            return new Copied(copied, opened.store().placement(), small ? opened.count() : 0);
-        } catch (CorruptionException | NoSuchFileException e) {
+            if (isScanned(stored.stream().mapToLong(Backup.StoredFile::size).sum())) {
+                entries += opened.count();
+            }
+            earlier.put(
+                    download.group(),
+                    new Backup.Group(
+                            download.group(),
+                            slots.getFirstSlot(),
+                            slots.getSlots(),
+                            progress.getRevision() + opened.store().extension().revision(),
+                            progress.getClockMillis(),
+                            download.node(),
+                            stored));
+            return opened.store().placement();
+        } catch (CorruptionException | NoSuchFileException | IllegalArgumentException e) {
             // A reused table may be the cause, so the retry transfers every file and replaces those that differ.
-            earlier.remove(group);
-            throw e;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            earlier.remove(download.group());
+            throw download.failure(e);
         }
     }
 }

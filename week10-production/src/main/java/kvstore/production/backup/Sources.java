@@ -2,6 +2,8 @@ package kvstore.production.backup;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -17,7 +19,7 @@ import kvstore.net.Login;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Discovers the nodes that a backup can copy from. Each status carries the address at which this process reached the
+ * Discovers the nodes that a backup can copy from, and chooses among them. Each status carries the address at which this process reached the
  * node, which differs from the advertised address behind a forwarded port.
  */
 final class Sources {
@@ -27,9 +29,13 @@ final class Sources {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(3);
     private static final long RETRY_MILLIS = 500;
 
+    /** A node gets a second try, because the cause may be a stored file that a concurrent prune has deleted. */
+    private static final int TRIES_PER_NODE = 2;
+
     private final List<String> given;
     private final Set<String> known;
     private final Login login;
+    private final List<ReplicaException> failures = new ArrayList<>();
 
     Sources(List<String> given, Login login) {
         this.given = given;
@@ -76,8 +82,34 @@ final class Sources {
         }
     }
 
+    /** Records a failure, which later choices take into account. */
+    void add(ReplicaException failure) {
+        failures.add(failure);
+    }
+
+    /**
+     * Chooses the replica from which to copy a group. Avoids the nodes that have failed repeatedly, for whichever group.
+     *
+     * @param nodes recent statuses; if they have no running replica, this method waits for one
+     * @throws ReplicaException the group's last failure, if it has used up its tries
+     */
+    NodeStatus choose(List<NodeStatus> nodes, String group, @Nullable String preferred) throws IOException {
+        List<NodeStatus> running = replicas(nodes, group, preferred);
+        List<NodeStatus> replicas = running.isEmpty() ? awaitReplicas(group, preferred) : running;
+        List<ReplicaException> ofGroup = failures.stream()
+                .filter(failure -> failure.group().equals(group))
+                .toList();
+        if (ofGroup.size() > TRIES_PER_NODE * replicas.size()) {
+            throw ofGroup.get(ofGroup.size() - 1);
+        }
+        List<String> failed = failures.stream().map(ReplicaException::node).toList();
+        return Collections.min(
+                replicas,
+                Comparator.comparingInt(node -> Collections.frequency(failed, node.getNode()) / TRIES_PER_NODE));
+    }
+
     /** Waits until a group has a running replica, and returns its replicas as {@link #replicas} does. Never empty. */
-    List<NodeStatus> awaitReplicas(String group, @Nullable String preferred) throws IOException {
+    private List<NodeStatus> awaitReplicas(String group, @Nullable String preferred) throws IOException {
         long started = System.nanoTime();
         while (true) {
             List<NodeStatus> replicas = replicas(statuses(), group, preferred);
@@ -93,7 +125,7 @@ final class Sources {
     }
 
     /** Returns the nodes with a running replica of a group: the preferred node, then followers, then the leader. */
-    static List<NodeStatus> replicas(List<NodeStatus> nodes, String group, @Nullable String preferred) {
+    private static List<NodeStatus> replicas(List<NodeStatus> nodes, String group, @Nullable String preferred) {
         return nodes.stream()
                 .filter(node -> roleOf(node, group).isPresent())
                 .sorted(Comparator.comparing(

@@ -96,8 +96,12 @@ final class StagingArea implements Closeable {
                 && newest.filter(other -> other.isAheadOf(backup)).isPresent();
     }
 
-    long bytes() {
-        return arrived.values().stream().mapToLong(Arrived::size).sum();
+    /** Returns the size of a backup's received files, without those that only a failed attempt needed. */
+    long bytesOf(Backup backup) {
+        return backup.distinctFiles().values().stream()
+                .filter(file -> arrived.containsKey(file.sha256()))
+                .mapToLong(Backup.StoredFile::size)
+                .sum();
     }
 
     /** Durably moves the needed files into the target's shared file directory. */

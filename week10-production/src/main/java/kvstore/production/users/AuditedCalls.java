@@ -24,7 +24,7 @@ import kvstore.net.link.Authentication;
  * plaintext calls have no user, and are not logged.
  */
 final class AuditedCalls implements ServerInterceptor {
-    private static final Set<String> ONLY_LOOK = Set.of("Status", "GetSettings", "ReadIndex", "Confirm");
+    private static final Set<String> ONLY_LOOK = Set.of("Status", "GetSettings", "ReadIndex", "EndCut", "Confirm");
 
     /** With an empty request, this call only lists the members. */
     private static final String ASKS_FOR_MEMBERS = "Join";

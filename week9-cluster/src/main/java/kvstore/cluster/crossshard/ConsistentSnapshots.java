@@ -152,7 +152,12 @@ public final class ConsistentSnapshots {
 
     /** Returns a new cut of these shards. */
     public Cut cut(List<PlacedGroup> involved, int holdMillis) {
-        return new Cut(shards, involved.stream().map(PlacedGroup::getGroup).toList(), waits.random(), holdMillis);
+        return cut(involved.stream().map(PlacedGroup::getGroup).toList(), waits.random(), holdMillis);
+    }
+
+    /** Returns a cut whose ID the caller chooses, so that separate calls can begin and validate it. */
+    public Cut cut(List<String> groups, long id, int holdMillis) {
+        return new Cut(shards, groups, id, holdMillis);
     }
 
     /** Runs both rounds, and returns the snapshot of each shard. */

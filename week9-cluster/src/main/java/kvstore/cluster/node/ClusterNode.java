@@ -112,7 +112,16 @@ public final class ClusterNode implements Closeable {
         NodeRights rights = new NodeRights(first.neighbours()::mayHaveOlderNode);
         this.service = new ClusterService(groups, shared, rights, settings);
         Balancer balancer = new Balancer(groups, shared.forwarder());
-        this.endpoint = new NodeEndpoint(groups, balancer, leadership, status, disk, experiments, rights, settings);
+        this.endpoint = new NodeEndpoint(
+                groups,
+                balancer,
+                leadership,
+                status,
+                disk,
+                experiments,
+                rights,
+                settings,
+                new BackupCuts(service.snapshots()));
         this.server = KvServer.start(
                 service,
                 options.forClients(identity.self()),

@@ -2,12 +2,15 @@ package kvstore.cluster.node;
 
 import static kvstore.cluster.contacts.TimingOption.CALL_TIMEOUT;
 
+import io.grpc.Context;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.members.NameAssigner;
 import kvstore.cluster.peers.NodeStatuses;
@@ -16,7 +19,10 @@ import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.BackUpRequest;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
+import kvstore.cluster.v1.BeginCutReply;
+import kvstore.cluster.v1.BeginCutRequest;
 import kvstore.cluster.v1.CutOffRequest;
+import kvstore.cluster.v1.EndCutRequest;
 import kvstore.cluster.v1.GetSettingsRequest;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinRequest;
@@ -211,6 +217,36 @@ public final class NodeClient extends PeerClient {
         return readIndex(ReadIndexRequest.newBuilder().setGroup(group).build()).getIndex();
     }
 
+    /**
+     * Begins an attempt to back up several groups at one instant. Take a checkpoint of each at or after its index, and
+     * then call {@link #endCut}.
+     *
+     * @param groups the groups that own slots, in slot order
+     * @param holdMillis the longest time for which their writes are paused; 0 for no pause
+     * @return empty if this node or the leader of a group runs an older release
+     */
+    public Optional<BeginCutReply> beginCut(List<String> groups, int holdMillis) throws IOException {
+        BeginCutRequest request = BeginCutRequest.newBuilder()
+                .addAllGroups(groups)
+                .setHoldMillis(holdMillis)
+                .build();
+        try {
+            return Optional.of(ask(CALL_TIMEOUT, node -> node.beginCut(request)))
+                    .filter(reply -> !reply.getUnsupported());
+        } catch (IOException e) {
+            if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
+                return Optional.empty();
+            }
+            throw e;
+        }
+    }
+
+    /** Resumes the writes, and returns whether the checkpoints taken since {@link #beginCut} show one instant. */
+    public boolean endCut(BeginCutReply begun) throws IOException {
+        EndCutRequest request = EndCutRequest.newBuilder().setBegun(begun).build();
+        return ask(CALL_TIMEOUT, node -> node.endCut(request)).getConsistent();
+    }
+
     /** Receives the chunks of a checkpoint, in order. */
     @FunctionalInterface
     public interface CopyReceiver {
@@ -227,15 +263,26 @@ public final class NodeClient extends PeerClient {
 
     /** Requests a checkpoint of a group's store, without blocking. Closing this client discards the checkpoint. */
     public Checkpoint checkpoint(BackUpRequest request) {
-        return new Checkpoint(stub().backUp(request));
+        return new Checkpoint(request);
     }
 
     /** A checkpoint that the node keeps until it is transferred. Flow control holds the stream back until then. */
     public final class Checkpoint {
+        private final Context.CancellableContext call = Context.current().withCancellation();
         private final Iterator<StateChunk> chunks;
 
-        private Checkpoint(Iterator<StateChunk> chunks) {
-            this.chunks = chunks;
+        private Checkpoint(BackUpRequest request) {
+            Context previous = call.attach();
+            try {
+                this.chunks = stub().backUp(request);
+            } finally {
+                call.detach(previous);
+            }
+        }
+
+        /** Makes the node delete the checkpoint. The client stays connected. */
+        public void discard() {
+            call.close();
         }
 
         /** Blocks until the node has taken the checkpoint, which it does before it sends the first chunk. */

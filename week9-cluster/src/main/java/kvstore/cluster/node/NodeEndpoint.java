@@ -31,11 +31,15 @@ import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.v1.BackUpRequest;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
+import kvstore.cluster.v1.BeginCutReply;
+import kvstore.cluster.v1.BeginCutRequest;
 import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.ConfirmReply;
 import kvstore.cluster.v1.ConfirmRequest;
 import kvstore.cluster.v1.CutOffReply;
 import kvstore.cluster.v1.CutOffRequest;
+import kvstore.cluster.v1.EndCutReply;
+import kvstore.cluster.v1.EndCutRequest;
 import kvstore.cluster.v1.FetchStateRequest;
 import kvstore.cluster.v1.GetSettingsRequest;
 import kvstore.cluster.v1.JoinReply;
@@ -82,6 +86,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
     private final FaultInjection experiments;
     private final NodeRights rights;
     private final ClusterSettings settings;
+    private final BackupCuts cuts;
 
     NodeEndpoint(
             HostedGroups groups,
@@ -91,7 +96,9 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
             Disk disk,
             FaultInjection experiments,
             NodeRights rights,
-            ClusterSettings settings) {
+            ClusterSettings settings,
+            BackupCuts cuts) {
+        this.cuts = cuts;
         this.settings = settings;
         this.groups = groups;
         this.balancer = balancer;
@@ -196,6 +203,16 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
     }
 
     @Override
+    public void beginCut(BeginCutRequest request, StreamObserver<BeginCutReply> asker) {
+        answer(asker, () -> cuts.begin(request));
+    }
+
+    @Override
+    public void endCut(EndCutRequest request, StreamObserver<EndCutReply> asker) {
+        answer(asker, () -> cuts.end(request));
+    }
+
+    @Override
     public void readIndex(ReadIndexRequest request, StreamObserver<ReadIndexReply> asker) {
         answer(
                 asker,
@@ -223,7 +240,8 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
                     .asRuntimeException());
             return;
         }
-        PacedReceiver<StateChunk> receiver = new PacedReceiver<>((ServerCallStreamObserver<StateChunk>) asker);
+        ServerCallStreamObserver<StateChunk> call = (ServerCallStreamObserver<StateChunk>) asker;
+        PacedReceiver<StateChunk> receiver = new PacedReceiver<>(call);
         SLOW_WORK.execute(() -> {
             try {
                 awaitEntry(index, group.get().member());
@@ -231,7 +249,11 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
                 SnapshotTransfer.send(group.get().member(), group.get().directory(), disk, known, receiver);
                 asker.onCompleted();
             } catch (IOException | InterruptedException | RuntimeException e) {
-                LOG.warn("a snapshot transfer did not complete: {}", e.getMessage());
+                if (index != NO_ENTRY && call.isCancelled()) { // routine after a cut that was not consistent
+                    LOG.debug("a backup has discarded its checkpoint", e);
+                } else {
+                    LOG.warn("a snapshot transfer did not complete: {}", e.getMessage());
+                }
                 fail(asker, unavailable(e));
             }
         });
