@@ -42,6 +42,8 @@ public final class Recovery {
     /** The most up-to-date replica of each group. */
     private final Map<String, Copy> newest = new HashMap<>();
 
+    private final UnresolvedTransactions transactions = new UnresolvedTransactions();
+
     /**
      * One node's replica of a Raft group.
      *
@@ -100,26 +102,32 @@ public final class Recovery {
     private void look() throws IOException {
         for (StoppedNode node : nodes) {
             for (String group : node.groups()) {
-                Copy copy = use(path -> {
+                copies.add(use(path -> {
                     try (StoppedNode.Data data = node.open(group, path, options, (store, next) -> {})) {
-                        return new Copy(
-                                node,
-                                group,
-                                data.store().progress().getRevision(),
-                                data.lastTerm(),
-                                data.lastIndex(),
-                                node.newestLogOf(group),
-                                data.damage());
+                        return inspect(node, group, data);
                     }
-                });
-                copies.add(copy);
-                boolean isOnItsWay =
-                        copy.lastIndex() < 0 && !group.equals(node.firstGroup()); // the replica has no data yet
-                if (!isOnItsWay) {
-                    newest.merge(group, copy, (one, other) -> NEWEST.compare(one, other) >= 0 ? one : other);
-                }
+                }));
             }
         }
+    }
+
+    /** Describes a replica, and selects it if it is the most up-to-date one so far. */
+    private Copy inspect(StoppedNode node, String group, StoppedNode.Data data) throws IOException {
+        Copy copy = new Copy(
+                node,
+                group,
+                data.store().progress().getRevision(),
+                data.lastTerm(),
+                data.lastIndex(),
+                node.newestLogOf(group),
+                data.damage());
+        boolean hasData = copy.lastIndex() >= 0 || group.equals(node.firstGroup());
+        Copy selected = newest.get(group);
+        if (hasData && (selected == null || NEWEST.compare(copy, selected) > 0)) {
+            newest.put(group, copy);
+            transactions.select(group, data.store(), copy.lastIndex());
+        }
+        return copy;
     }
 
     /** Returns all replicas found. */
@@ -194,6 +202,11 @@ public final class Recovery {
         return read(Optional.empty());
     }
 
+    /** Returns the transactions across shards that {@link #restore} may apply only in part. */
+    public List<UnresolvedTransactions.Incomplete> incompleteTransactions() {
+        return transactions.incomplete();
+    }
+
     /** Restores the selected replica of each group into the first node of a new cluster. */
     public void restore(ContinuedCluster next) throws IOException {
         var unused = read(Optional.of(next));
@@ -238,6 +251,7 @@ public final class Recovery {
             try (StoppedNode.Data data =
                     Objects.requireNonNull(newest.get(group), group).node().open(group, path, options, listener)) {
                 if (next.isPresent()) {
+                    transactions.complete(group, data.store());
                     next.get().add(data.store(), KeyRange.all());
                 }
                 return data.store().placement();

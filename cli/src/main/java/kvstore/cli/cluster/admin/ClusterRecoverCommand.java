@@ -14,10 +14,12 @@ import kvstore.StoreOptions;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.net.Slots;
 import kvstore.production.recovery.Recovery;
+import kvstore.production.recovery.UnresolvedTransactions;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -81,6 +83,9 @@ final class ClusterRecoverCommand extends Subcommand {
             context.out().println(describe(ofNode, recovery) + "; its log was last written at " + lastWritten(ofNode));
         }
         boolean isWhole = reportLosses(recovery);
+        for (UnresolvedTransactions.Incomplete transaction : recovery.incompleteTransactions()) {
+            context.out().println(describe(transaction));
+        }
         if (!begins) {
             context.out().println("nothing was changed; to create a new cluster from this data, add --data new");
             return ExitStatus.DONE;
@@ -110,6 +115,14 @@ final class ClusterRecoverCommand extends Subcommand {
         long newest = ofNode.stream().filter(recovery::isNewest).count();
         return first.node().name() + " has " + ofNode.size() + " shards, and the newest replica of " + newest
                 + " of them";
+    }
+
+    private static String describe(UnresolvedTransactions.Incomplete transaction) {
+        String missing = transaction.keys().isEmpty()
+                ? "its changes in " + transaction.lostShards() + " of the shards are on none of these nodes"
+                : "these keys would lack its changes: "
+                        + transaction.keys().stream().map(Slots::text).map(Escaping::visible).collect(Collectors.joining(", "));
+        return "a transaction across shards is unresolved and may be half applied; " + missing;
     }
 
     private static String lastWritten(List<Recovery.Copy> ofNode) throws IOException {
