@@ -237,6 +237,18 @@ public final class ClusterReport {
             fields.put("up_millis", status.getUpMillis());
             fields.put("cut_off", node.cutOff().stream().map(NodeName::of).toList());
             fields.put("at_risk", new GroupRisks(state).ledBy(node));
+            fields.put(
+                    "unresolved_transactions",
+                    node.groups().stream()
+                            .filter(group -> group.getRole() == GroupStatus.Role.LEADER)
+                            .mapToLong(GroupStatus::getUnresolvedTransactions)
+                            .sum());
+            fields.put(
+                    "oldest_lock_millis",
+                    node.groups().stream()
+                            .mapToLong(GroupStatus::getOldestLockMillis)
+                            .max()
+                            .orElse(0));
             fields.put("version", status.getSoftware());
             fields.put("http_address", status.getHttpAddress());
             fields.put("disk_free_bytes", status.getDiskFreeBytes());

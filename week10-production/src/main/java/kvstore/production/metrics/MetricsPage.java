@@ -15,6 +15,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeControl;
+import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.Durations;
 import kvstore.net.link.PageServer.Page;
@@ -47,7 +48,9 @@ public final class MetricsPage {
     public Page make() throws IOException {
         Scrape page = new Scrape(PREFIX);
         page.addAll(java);
-        addStatus(page, node.status());
+        NodeStatus status = node.status();
+        addStatus(page, status);
+        addLocks(page, status.getGroupsList());
         addGroups(page, node.control().groups());
         addRequests(page);
         addMachine(page, node.control());
@@ -81,6 +84,21 @@ public final class MetricsPage {
                     "Earliest expiry time in this node's certificate chain.",
                     status.getCertificateExpirySeconds());
         }
+    }
+
+    private static void addLocks(Scrape page, List<GroupStatus> groups) {
+        page.gauge(
+                "unresolved_transactions",
+                "Transactions across shards that hold locks in this replica.",
+                groups.stream()
+                        .collect(Collectors.toMap(
+                                group -> labelOf(group.getGroup()), GroupStatus::getUnresolvedTransactions)));
+        page.gauge(
+                "oldest_lock_seconds",
+                "Age of the oldest lock of such a transaction; 0 on a follower.",
+                groups.stream()
+                        .collect(Collectors.toMap(
+                                group -> labelOf(group.getGroup()), group -> group.getOldestLockMillis() / 1e3)));
     }
 
     private static void addHasLeader(Scrape page, List<NodeControl.Group> groups) {
@@ -118,8 +136,11 @@ public final class MetricsPage {
 
     private static Map<Labels, Number> byGroup(
             List<NodeControl.Group> groups, Function<NodeControl.Group, Number> stat) {
-        return groups.stream()
-                .collect(Collectors.toMap(group -> Labels.of("group", group.id().substring(0, GROUP_LETTERS)), stat));
+        return groups.stream().collect(Collectors.toMap(group -> labelOf(group.id()), stat));
+    }
+
+    private static Labels labelOf(String group) {
+        return Labels.of("group", group.substring(0, GROUP_LETTERS));
     }
 
     private void addRequests(Scrape page) {

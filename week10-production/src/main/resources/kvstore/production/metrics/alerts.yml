@@ -78,6 +78,12 @@ groups:
         annotations:
           summary: "Replicas in cluster {{ or $labels.cluster $labels.job }} have diverged"
           description: "Run 'kv cluster check', and keep a copy of each directory before you replace a node."
+      - alert: TransactionStuck
+        expr: max by (job, cluster, group) (kvstore_oldest_lock_seconds) > 30
+        labels: {severity: critical}
+        annotations:
+          summary: "An unresolved transaction blocks keys in cluster {{ or $labels.cluster $labels.job }}"
+          description: "It resolves once its home shard has a reachable leader. 'kv cluster status' shows which nodes to start."
       - alert: CertificateExpires
         expr: kvstore_certificate_expiry_timestamp_seconds - time() < 21 * 86400
         labels: {severity: warning}

@@ -47,6 +47,8 @@ class MetricsIT {
                         "request_duration_seconds",
                         "requests_failed_total",
                         "transactions_total",
+                        "unresolved_transactions",
+                        "oldest_lock_seconds",
                         "commit_duration_seconds",
                         "fsync_duration_seconds",
                         "peer_round_trip_seconds",

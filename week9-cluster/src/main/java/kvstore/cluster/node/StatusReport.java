@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kvstore.cluster.group.GroupMember;
@@ -25,6 +26,9 @@ import kvstore.net.link.SoftwareVersion;
 
 /** Builds the node's {@link NodeStatus}. */
 final class StatusReport implements Supplier<NodeStatus> {
+
+    /** A lock of this age has outlasted a normal failover. */
+    private static final Duration STUCK_LOCK = Duration.ofSeconds(5);
 
     private final DiskUse diskUse;
     private final NodeIdentity identity;
@@ -99,6 +103,7 @@ final class StatusReport implements Supplier<NodeStatus> {
             status.setPlacement(placement);
             status.getPlacementBuilder().getGroupsBuilderList().forEach(PlacedGroup.Builder::clearFirstMembers);
         }
+        lockWarning().ifPresent(status::addWarnings);
         return status.setCluster(identity.cluster().toString())
                 .setNode(identity.self().getId())
                 .setAddress(identity.self().getAddress())
@@ -131,6 +136,8 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setTerm(member.term())
                 .setCommitted(Math.max(0, member.committed()))
                 .setApplied(Math.max(0, member.applied()))
+                .setUnresolvedTransactions(member.locks().prepared().size())
+                .setOldestLockMillis(group.service().replica().oldestLockMillis())
                 .setWithoutLog(member.applied() < 0)
                 .setChanging(changing || member.configuration().isChanging())
                 .setDurable(Math.max(0, member.durable()))
@@ -143,6 +150,19 @@ final class StatusReport implements Supplier<NodeStatus> {
                         leader -> status.setLeader(leader.getId()),
                         () -> status.setTrouble(group.quorum().describe()));
         return status.build();
+    }
+
+    private Optional<String> lockWarning() {
+        long oldestMillis = groups.all().stream()
+                .mapToLong(group -> group.service().replica().oldestLockMillis())
+                .max()
+                .orElse(0);
+        return oldestMillis < STUCK_LOCK.toMillis()
+                ? Optional.empty()
+                : Optional.of("an unresolved transaction across shards has locked keys for "
+                        + Duration.ofMillis(oldestMillis).toSeconds()
+                        + " s; it resolves by itself once its home shard has a reachable leader, so start the nodes that"
+                        + " are down, or repair the network");
     }
 
     /** Node-wide problems are reported with the first group. */
