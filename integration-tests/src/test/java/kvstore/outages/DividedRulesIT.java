@@ -2,10 +2,8 @@ package kvstore.outages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
-import kvstore.cluster.node.NodeClient;
 import kvstore.history.History;
 import kvstore.history.Rules;
 import kvstore.repeat.LongTest;
@@ -50,25 +48,13 @@ class DividedRulesIT {
                 TransactionClients transactions = new TransactionClients("list", seed, cluster::client);
                 LockUsers programs = new LockUsers(cluster, "lock")) {
             transactions.awaitFirstWrite();
-            while (!isEven(cluster)) {
+            while (!cluster.isEven()) {
                 outages.next(clients.and(transactions));
             }
             transactions.awaitAnswers(); // on the balanced shards too
             System.out.println(transactions.check());
             assertThat(programs.end()).as("owners of the lock").isPositive();
             return clients.end();
-        }
-    }
-
-    /**
-     * Requests a rebalance and returns whether the cluster is balanced. Starts sharding if the cluster is not sharded
-     * yet.
-     */
-    private static boolean isEven(NodesOfTest cluster) throws IOException, InterruptedException {
-        try (NodeClient leader = new NodeClient(cluster.leader().address())) {
-            return leader.balance().getEven();
-        } catch (IOException noLeaderNow) {
-            return false;
         }
     }
 }

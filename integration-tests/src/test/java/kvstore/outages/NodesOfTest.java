@@ -26,6 +26,7 @@ import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
 import kvstore.cli.cluster.LocalCluster;
+import kvstore.cli.cluster.LocalNetwork;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cluster.node.ClusterNode;
@@ -230,6 +231,20 @@ final class NodesOfTest implements AutoCloseable {
         cluster.members().remove(node.name());
     }
 
+    /** Requests a rebalance, which shards the cluster if necessary. Returns whether the cluster is balanced. */
+    boolean isEven() throws IOException, InterruptedException {
+        try (NodeClient leader = new NodeClient(leader().address())) {
+            return leader.balance().getEven();
+        } catch (IOException noLeaderNow) {
+            return false;
+        }
+    }
+
+    /** Returns the partitions that the nodes inject themselves, which need no {@link NodeNetwork}. */
+    LocalNetwork partitions() throws IOException {
+        return cluster.network();
+    }
+
     void stop() throws IOException, InterruptedException {
         cluster.stop(cluster.nodes());
     }
@@ -259,7 +274,12 @@ final class NodesOfTest implements AutoCloseable {
 
     /** @param timeout how long a request is retried before it fails */
     KvClient client(Duration timeout) throws IOException {
-        return KvClient.connect(nodes().stream().map(LocalNode::address).collect(Collectors.joining(",")), timeout);
+        return KvClient.connect(addresses(), timeout);
+    }
+
+    /** Returns the addresses of all nodes, separated by commas. */
+    String addresses() throws IOException {
+        return nodes().stream().map(LocalNode::address).collect(Collectors.joining(","));
     }
 
     /** Returns when every node has applied what is committed, after the last write. */

@@ -1,6 +1,8 @@
 package kvstore.outages;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.net.URI;
@@ -15,11 +17,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import kvstore.Snapshot;
+import kvstore.WriteBatch;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodeProcesses;
+import kvstore.cluster.members.NodeIdentity;
+import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
+import kvstore.io.RealDisk;
+import kvstore.net.CrossSlotException;
 import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
 import kvstore.programs.Programs;
@@ -46,6 +55,10 @@ class RollingUpgradeIT {
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     private static final int PORTS = 210;
+
+    /** Keys without hash tags, in several shards. */
+    private static final List<String> KEYS =
+            IntStream.range(0, 30).mapToObj(number -> "key" + number).toList();
 
     @TempDir
     private Path directory;
@@ -99,6 +112,81 @@ class RollingUpgradeIT {
             assertThat(Set.copyOf(cluster.checksums())).hasSize(1);
         } catch (Exception | AssertionError e) {
             throw ExplainedFailure.of(e, cluster.nodes());
+        }
+    }
+
+    @Test
+    void writesAcrossShardsAreRejectedUntilTheLastNodeIsUpgraded() throws Exception {
+        Path released = jarOf("ffe21a13");
+        LocalCluster cluster = beginWithTheReleasedProgram(released, "4");
+        try {
+            assertThat(kv("cluster", "balance")).contains("The cluster is balanced");
+            LocalNode old = cluster.node("n4");
+            LocalNode upgraded = cluster.node("n1");
+            for (LocalNode node : List.of(upgraded, cluster.node("n2"))) {
+                stop(node);
+                awaitCaughtUp(node, start(node, TODAY), cluster);
+            }
+            assertReleasedCommandsWork(upgraded);
+            assertReleasedCommandsWork(old);
+            LocalNode third = cluster.node("n3");
+            stop(third);
+            awaitCaughtUp(third, start(third, TODAY), cluster);
+            assertThatThrownBy(() -> writeAcrossShards(upgraded))
+                    .isInstanceOf(CrossSlotException.class)
+                    .hasMessageContaining("n4 runs an older release");
+            assertThat(kv("backup", directory.resolve("backups").toString()))
+                    .contains("the shards were not backed up at one instant", "backup verified");
+
+            stop(old);
+            awaitCaughtUp(old, start(old, TODAY), cluster);
+            writeAcrossShards(upgraded);
+
+            assertThat(redis(old, "MGET " + String.join(" ", KEYS))).containsOnly("batch");
+            assertThat(kv("backup", directory.resolve("backups").toString()))
+                    .contains("backup verified")
+                    .doesNotContain("warning");
+            Eventually.isTrue(() ->
+                    NodeIdentity.read(old.directory(), RealDisk.instance()).format() == Settings.WITH_TWO_PHASE_COMMIT);
+            stop(old);
+            assertThat(start(old, released).waitFor()).isNotZero();
+            assertThat(old.log()).content().contains("has node format version " + Settings.WITH_TWO_PHASE_COMMIT);
+        } catch (Exception | AssertionError e) {
+            throw ExplainedFailure.of(e, cluster.nodes());
+        }
+    }
+
+    private static void assertReleasedCommandsWork(LocalNode node) throws Exception {
+        try (KvClient client = KvClient.connect(node.address(), TIMEOUT)) {
+            for (String key : KEYS) {
+                client.put(key.getBytes(UTF_8), key.getBytes(UTF_8));
+            }
+            try (Snapshot snapshot = client.snapshot()) {
+                for (String key : KEYS) {
+                    assertThat(snapshot.get(key.getBytes(UTF_8)))
+                            .asString(UTF_8)
+                            .isEqualTo(key);
+                }
+            }
+        }
+        assertThat(redis(node, "MGET " + String.join(" ", KEYS))).isEqualTo(KEYS);
+        assertThat(redis(node, "DEL " + String.join(" ", KEYS))).containsExactly("" + KEYS.size());
+        assertThat(redis(node, "SET {tag}old value")).containsExactly("OK");
+        assertThat(redis(node, "RENAME {tag}old {tag}new")).containsExactly("OK");
+        assertThat(redis(node, "MGET {tag}old {tag}new")).containsExactly("nil", "value");
+    }
+
+    private static List<String> redis(LocalNode node, String command) throws Exception {
+        Eventually.isTrue(
+                () -> !node.status().map(NodeStatus::getRedisAddress).orElse("").isEmpty());
+        return RedisCall.send(node, command);
+    }
+
+    private static void writeAcrossShards(LocalNode node) throws IOException {
+        WriteBatch batch = new WriteBatch();
+        KEYS.forEach(key -> batch.put(key.getBytes(UTF_8), "batch".getBytes(UTF_8)));
+        try (KvClient client = KvClient.connect(node.address(), TIMEOUT)) {
+            client.write(batch);
         }
     }
 
@@ -175,16 +263,24 @@ class RollingUpgradeIT {
         List<LocalNode> others =
                 cluster.nodes().stream().filter(node -> !node.equals(leader)).toList();
         for (LocalNode node : List.of(others.get(0), leader, others.get(1))) {
-            ProcessHandle process = ProcessHandle.of(node.pid().orElseThrow()).orElseThrow();
-            NodeProcesses.signal("TERM", process);
-            NodeProcesses.awaitEnd(process, TIMEOUT.toSeconds());
+            stop(node);
             load.awaitMore(); // the stopped node misses writes and must catch up
-            Process next = program(jar)
-                    .start(List.of("node", "--data", node.directory().toString()), node.log());
-            started.add(next);
-            awaitCaughtUp(node, next, cluster);
+            awaitCaughtUp(node, start(node, jar), cluster);
             load.awaitMore();
         }
+    }
+
+    private static void stop(LocalNode node) throws Exception {
+        ProcessHandle process = ProcessHandle.of(node.pid().orElseThrow()).orElseThrow();
+        NodeProcesses.signal("TERM", process);
+        NodeProcesses.awaitEnd(process, TIMEOUT.toSeconds());
+    }
+
+    private Process start(LocalNode node, Path jar) throws IOException {
+        Process process =
+                program(jar).start(List.of("node", "--data", node.directory().toString()), node.log());
+        started.add(process);
+        return process;
     }
 
     private static void awaitCaughtUp(LocalNode node, Process process, LocalCluster cluster) throws Exception {
