@@ -121,7 +121,10 @@ final class ClusterRecoverCommand extends Subcommand {
         String missing = transaction.keys().isEmpty()
                 ? "its changes in " + transaction.lostShards() + " of the shards are on none of these nodes"
                 : "these keys would lack its changes: "
-                        + transaction.keys().stream().map(Slots::text).map(Escaping::visible).collect(Collectors.joining(", "));
+                        + transaction.keys().stream()
+                                .map(Slots::text)
+                                .map(Escaping::visible)
+                                .collect(Collectors.joining(", "));
         return "a transaction across shards is unresolved and may be half applied; " + missing;
     }
 
