@@ -195,7 +195,9 @@ class ClusterStoreCommandsIT {
 
         assertThat(run.kv("cluster", "status")).as(run.errors()).isZero();
 
-        assertThat(run.output()).containsPattern("n1 +" + node.address() + " +leader ");
+        assertThat(run.output())
+                .containsPattern("n1 +" + node.address() + " +leader ")
+                .contains("tolerates: 0 node failures");
     }
 
     @Test

@@ -33,6 +33,10 @@ class LoginFlagsTest {
             users add a/b                        | a user's name has
             cluster set disk-full 3%             | only disk-warn, disk-refuse, etcd-history, etcd-request-size and etcd-txn-ops
             cluster set etcd-request-size 10MB   | is 1536KB to 3MB
+            cluster set replicas 4               | is 3, 5 or 'default', not '4'
+            cluster set rebuild-after soon       | rebuild-after takes a time such as
+            cluster balance --shards 33          | a cluster has 2 to 32 shards, not 33
+            cluster balance --shards 0           | a cluster has 2 to 32 shards, not 0
             cluster set etcd-txn-ops many        | is 128 to 10000
             serve --plain-too                    | add --certs DIR
             node --new --log xml                 | text or json

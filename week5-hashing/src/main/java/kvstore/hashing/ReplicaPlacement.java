@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,8 +34,11 @@ public final class ReplicaPlacement {
 
     private final int copies;
     private final int maxInZone;
+    private final BiPredicate<Integer, String> accepts;
 
-    private ReplicaPlacement(List<List<String>> groups, List<ReplicaHost> nodes, int copies) {
+    private ReplicaPlacement(
+            List<List<String>> groups, List<ReplicaHost> nodes, int copies, BiPredicate<Integer, String> accepts) {
+        this.accepts = accepts;
         this.groups = groups.stream().map(List::copyOf).toList();
         for (ReplicaHost node : nodes) { // a node without a zone forms its own zone
             zones.put(node.name(), node.zone().isEmpty() ? "node " + node.name() : "zone " + node.zone());
@@ -66,11 +70,21 @@ public final class ReplicaPlacement {
      * @param copies the replication factor, which is capped at the number of nodes
      */
     public static Optional<List<List<String>>> next(List<List<String>> now, List<ReplicaHost> nodes, int copies) {
+        return next(now, nodes, copies, (group, node) -> true);
+    }
+
+    /**
+     * Like {@link #next(List, List, int)}, but skips the steps that would create a replica on a node that rejects it.
+     *
+     * @param accepts tests whether a new replica of a group, given by its index, may be created on a node
+     */
+    public static Optional<List<List<String>>> next(
+            List<List<String>> now, List<ReplicaHost> nodes, int copies, BiPredicate<Integer, String> accepts) {
         Nodes.checked(nodes.stream().map(ReplicaHost::name).toList());
         if (copies < 1) {
             throw new IllegalArgumentException("at least one replica is required: copies=" + copies);
         }
-        ReplicaPlacement placed = new ReplicaPlacement(now, nodes, copies);
+        ReplicaPlacement placed = new ReplicaPlacement(now, nodes, copies, accepts);
         return placed.repair().or(placed::moveCopy).or(placed::moveLead);
     }
 
@@ -80,6 +94,8 @@ public final class ReplicaPlacement {
                 .boxed()
                 .filter(group ->
                         groups.get(group).size() < copies || !excess(group).isEmpty())
+                .filter(group -> sound(group).size() == copies
+                        || targets(group, sound(group)).findAny().isPresent())
                 .min(Comparator.comparingInt(this::strength))
                 .map(group -> with(group, repaired(group)));
     }
@@ -143,11 +159,14 @@ public final class ReplicaPlacement {
     private String drawn(int group, List<String> others) {
         int share = groups.size() * copies / zones.size();
         Map<String, Integer> loads = copiesOfNodes();
-        return zones.keySet().stream()
-                .filter(node -> fits(node, others))
+        return targets(group, others)
                 .min(Comparator.<String>comparingInt(node -> Math.max(share, loads.getOrDefault(node, 0) + 1))
                         .thenComparing(node -> number(node, group), Comparator.reverseOrder()))
                 .orElseThrow();
+    }
+
+    private Stream<String> targets(int group, List<String> others) {
+        return zones.keySet().stream().filter(node -> fits(node, others) && accepts.test(group, node));
     }
 
     private static long number(String node, int group) {
@@ -170,7 +189,7 @@ public final class ReplicaPlacement {
             for (String from : groups.get(group)) {
                 List<String> others = without(from, group);
                 for (String to : zones.keySet()) {
-                    if (!to.equals(from) && fits(to, others)) {
+                    if (!to.equals(from) && fits(to, others) && accepts.test(group, to)) {
                         moves.add(new Move(group, from, to));
                     }
                 }

@@ -15,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import kvstore.cli.terminal.ByteSize;
+import kvstore.cli.terminal.Escaping;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
@@ -67,7 +68,9 @@ public final class ClusterReport {
         List<String> lines = new ArrayList<>();
         String place = state.isDivided() ? counts("leads", "copies") : "role";
         boolean isWide = isOperated();
+        String zone = state.zones().isEmpty() ? "" : "  %-" + widest(NodeState::zone, "zone".length()) + "s";
         lines.add(String.format(Locale.ROOT, format, "node", "address", place, "behind", "disk", "up", "redis")
+                + String.format(Locale.ROOT, zone, "zone")
                 + (isWide ? String.format(Locale.ROOT, FURTHER, "disk free", "certificate", "version") : ""));
         for (NodeState node : state.nodes()) {
             String line = node.status()
@@ -82,11 +85,13 @@ public final class ClusterReport {
                                     ByteSize.rounded(status.getDiskBytes()),
                                     since(status.getUpMillis()),
                                     redisPort(status))
+                            + String.format(Locale.ROOT, zone, Escaping.visible(node.zone()))
                             + (isWide ? further(status) : ""))
                     .orElseGet(() -> String.format(
                             Locale.ROOT, format, node.name(), node.address(), absence(node), "", "", "", ""));
-            lines.add(line.stripTrailing());
+            lines.add(line);
         }
+        lines.replaceAll(String::stripTrailing);
         List<String> etcdUrls = state.nodes().stream()
                 .flatMap(node -> node.status().stream())
                 .map(NodeStatus::getEtcdUrl)
@@ -182,6 +187,11 @@ public final class ClusterReport {
         return up.toMinutes() >= 1 ? up.toMinutes() + " min" : up.toSeconds() + " s";
     }
 
+    /** Returns the line that states how many further failures the cluster survives. */
+    public String tolerance() {
+        return "tolerates: " + FaultTolerance.of(state).describe();
+    }
+
     /** Returns the problems, each with a suggested action. */
     public List<String> problems() {
         return ClusterProblems.of(state);
@@ -211,11 +221,13 @@ public final class ClusterReport {
 
     /** Returns a JSON array with one object per node. */
     public String json() {
-        return GSON.toJson(state.nodes().stream().map(this::fields).toList());
+        FaultTolerance tolerance = FaultTolerance.of(state);
+        return GSON.toJson(
+                state.nodes().stream().map(node -> fields(node, tolerance)).toList());
     }
 
     /** Role, leader and applied entries are those of the first Raft group, which is on every node. */
-    private Map<String, Object> fields(NodeState node) {
+    private Map<String, Object> fields(NodeState node, FaultTolerance tolerance) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", node.name());
         fields.put("address", node.address());
@@ -244,6 +256,10 @@ public final class ClusterReport {
             fields.put("last_backup_seconds", status.getLastBackupSeconds());
             fields.put("warnings", status.getWarningsList());
         });
+        fields.put("tolerated_node_failures", tolerance.nodes());
+        fields.put(
+                "tolerated_zone_failures",
+                tolerance.zones().isPresent() ? tolerance.zones().getAsInt() : null);
         return fields;
     }
 }

@@ -3,7 +3,9 @@ package kvstore.cli.cluster;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -50,6 +52,46 @@ public final class ClusterState {
         return nodes;
     }
 
+    /** Returns the zones of the reachable nodes, in alphabetical order. */
+    List<String> zones() {
+        return nodes.stream()
+                .map(NodeState::zone)
+                .filter(zone -> !zone.isEmpty())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Returns the status of each group, from the replica that knows its members best. */
+    List<GroupStatus> groups() {
+        Comparator<GroupStatus> knowsMore = Comparator.comparing(GroupStatus::getTerm)
+                .thenComparing(group -> group.getRole() == GroupStatus.Role.LEADER)
+                .thenComparing(GroupStatus::getCommitted);
+        return List.copyOf(nodes.stream()
+                .flatMap(node -> node.groups().stream())
+                .collect(Collectors.toMap(GroupStatus::getGroup, group -> group, BinaryOperator.maxBy(knowsMore)))
+                .values());
+    }
+
+    static List<String> votersOf(GroupStatus group) {
+        return group.getMembersList().stream()
+                .map(Member::getId)
+                .filter(id -> !group.getSparesList().contains(id))
+                .toList();
+    }
+
+    /** Returns the voters of a group that are reachable and have a running replica with data. */
+    List<NodeState> workingVoters(GroupStatus group) {
+        List<String> voters = votersOf(group);
+        return nodes.stream()
+                .filter(node -> voters.contains(node.self().getId()))
+                .filter(node -> node.groups().stream()
+                        .anyMatch(replica -> replica.getGroup().equals(group.getGroup())
+                                && !replica.getWithoutLog()
+                                && replica.getRole() != GroupStatus.Role.STOPPED))
+                .toList();
+    }
+
     /** Returns whether the cluster is sharded. */
     public boolean isDivided() {
         return groupCount() > 1;
@@ -60,6 +102,13 @@ public final class ClusterState {
      */
     public boolean canBeDivided() {
         return !isDivided() && nodes.size() > COPIES;
+    }
+
+    /** Returns whether every reachable node runs a release that has cluster settings. */
+    public boolean supportsSettings() {
+        return nodes.stream()
+                .flatMap(node -> node.status().stream())
+                .allMatch(status -> status.getLogVersion() >= Settings.LOG_VERSION);
     }
 
     int groupCount() {

@@ -8,12 +8,19 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import kvstore.cli.terminal.ByteSize;
+import kvstore.cluster.node.NodeName;
+import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 
 /** Health warnings for a cluster, each with a suggested action. */
 final class ClusterWarnings {
     /** One day, plus time for the next daily backup to finish. */
     private static final Duration BACKUP_IS_OLD = Duration.ofHours(26);
+
+    /** The number of zones, or of nodes, from which a cluster can tolerate the failure of one. */
+    private static final int MIN_FAILURE_DOMAINS = 3;
 
     private ClusterWarnings() {}
 
@@ -33,7 +40,45 @@ final class ClusterWarnings {
                 .isPresent()) {
             warnings.add("the last backup is more than a day old; run 'kv backup TARGET'");
         }
+        if (state.zones().size() >= MIN_FAILURE_DOMAINS) {
+            state.zones().forEach(zone -> ofZone(zone, state).ifPresent(warnings::add));
+        }
+        if (!state.isDivided() && state.nodes().size() >= MIN_FAILURE_DOMAINS) {
+            ofSpaceToShard(state).ifPresent(warnings::add);
+        }
         return warnings;
+    }
+
+    private static Optional<String> ofZone(String zone, ClusterState state) {
+        long groups = state.groups().stream()
+                .filter(group -> dependsOn(zone, group, state))
+                .count();
+        String dependants = state.isDivided() ? groups + " of " + state.groupCount() + " shards" : "the cluster";
+        return groups == 0
+                ? Optional.empty()
+                : Optional.of(dependants + " would lose quorum if zone " + zone + " failed; unless replicas are"
+                        + " still moving, upgrade all nodes, or add nodes in the other zones");
+    }
+
+    /** Returns whether the voters outside a zone are too few for a quorum. */
+    private static boolean dependsOn(String zone, GroupStatus group, ClusterState state) {
+        long inZone = state.workingVoters(group).stream()
+                .filter(node -> node.zone().equals(zone))
+                .count();
+        return inZone > 0 && 2 * inZone >= ClusterState.votersOf(group).size();
+    }
+
+    private static Optional<String> ofSpaceToShard(ClusterState state) {
+        String full = state.nodes().stream()
+                .flatMap(node -> node.status().stream())
+                .filter(node -> node.getDiskSizeBytes() > 0 && node.getDiskBytes() > node.getDiskFreeBytes())
+                .map(node -> ByteSize.rounded(node.getDiskBytes() - node.getDiskFreeBytes()) + " on "
+                        + NodeName.of(node.getNode()))
+                .collect(Collectors.joining(", "));
+        return full.isEmpty()
+                ? Optional.empty()
+                : Optional.of("the cluster is too full to be sharded, which needs space for a second copy of the data;"
+                        + " to keep that option, free up " + full);
     }
 
     /** Returns the time of the latest backup that any node has recorded. */

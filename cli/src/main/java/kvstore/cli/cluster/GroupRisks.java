@@ -12,7 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.GroupStatus;
-import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.PlacedGroup;
 
 /** Finds the working Raft groups that would lose their quorum if one more node failed. */
@@ -62,10 +61,7 @@ final class GroupRisks {
     }
 
     private Optional<String> reasonOf(GroupStatus group) {
-        List<String> voters = group.getMembersList().stream()
-                .map(Member::getId)
-                .filter(id -> !group.getSparesList().contains(id))
-                .toList();
+        List<String> voters = ClusterState.votersOf(group);
         Map<String, String> missing = new TreeMap<>();
         for (String voter : voters) {
             trouble(voter, group.getGroup()).ifPresent(trouble -> missing.put(NodeName.of(voter), trouble));

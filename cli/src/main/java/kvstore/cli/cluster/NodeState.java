@@ -44,6 +44,16 @@ record NodeState(Member self, Place place, OptionalLong pid, Optional<NodeStatus
         return self.getAddress();
     }
 
+    /** Returns the node's zone; empty if it has none, or is unreachable. */
+    String zone() {
+        return status.map(NodeStatus::getZone).orElse("");
+    }
+
+    /** Returns a key that is equal for the nodes of one zone. A node without a zone forms its own. */
+    String failureDomain() {
+        return zone().isEmpty() ? self.getId() : "zone " + zone();
+    }
+
     boolean isStopped() {
         return place != Place.ELSEWHERE && pid.isEmpty();
     }

@@ -26,6 +26,10 @@ public record PersistentOption(Path directory, String name) {
         return new PersistentOption(directory, "CERTS");
     }
 
+    public static PersistentOption zoneOf(Path directory) {
+        return new PersistentOption(directory, "ZONE");
+    }
+
     /** Returns the stored value; empty if it was never set, or was cleared. */
     public Optional<String> get() throws IOException {
         Path file = directory.resolve(name);

@@ -34,11 +34,16 @@ public final class RebalanceDriver {
         return new RebalanceDriver(() -> nodes.ask(NodeClient::balance), PAUSE_MILLIS);
     }
 
+    /** Returns a driver that requires the given number of shards. */
+    public static RebalanceDriver of(ClusterNodes nodes, int shards) {
+        return new RebalanceDriver(() -> nodes.ask(node -> node.balance(shards)), PAUSE_MILLIS);
+    }
+
     /**
      * Blocks until the cluster is balanced.
      *
      * @param progress receives every response except the last
-     * @throws IllegalArgumentException if this cluster cannot be sharded
+     * @throws IllegalArgumentException if this cluster cannot be sharded, or lacks the space to continue
      * @throws IOException after too many consecutive failed requests
      */
     public BalanceReply finish(Consumer<BalanceReply> progress) throws IOException, InterruptedException {

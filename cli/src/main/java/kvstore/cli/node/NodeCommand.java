@@ -269,11 +269,9 @@ public final class NodeCommand extends Subcommand {
 
     private void begin(ClusterNode node, Path directory, Supervision supervision, EtcdPort etcd) throws IOException {
         new ElectionTimeout(directory).save(electionTimeout);
-        PersistentOption savedZone = new PersistentOption(directory, "ZONE");
         if (zone != null) {
-            savedZone.set(zone);
+            PersistentOption.zoneOf(directory).set(zone);
         }
-        savedZone.get().ifPresent(node::setZone);
         if (experiments) {
             node.allowExperiments(cutOff);
         }
@@ -348,7 +346,10 @@ public final class NodeCommand extends Subcommand {
                 Optional.ofNullable(listen).map(BindAddress::parse).or(() -> everywhere),
                 places,
                 protection,
-                timing);
+                timing,
+                zone != null
+                        ? zone.strip()
+                        : PersistentOption.zoneOf(directory).get().orElse(""));
         if (join != null) {
             ports.serveLiveness(directory, place, options, supervision);
             return join(

@@ -42,7 +42,8 @@ public enum DiskLimit {
                 .filter(limit -> limit.word.equals(word))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no limit '" + word
-                        + "', only disk-warn, disk-refuse, etcd-history, etcd-request-size and etcd-txn-ops"));
+                        + "', only disk-warn, disk-refuse, etcd-history, etcd-request-size and etcd-txn-ops;"
+                        + " the other settings are replicas and rebuild-after"));
     }
 
     public String word() {

@@ -25,6 +25,7 @@ public final class DiskWatch {
     private final DiskFullState room;
 
     private volatile DiskSpace space = new DiskSpace(0, 0);
+    private volatile long warnBytes;
     private volatile String warning = "";
 
     /** Measures disk space; returns empty if that is not possible. */
@@ -45,7 +46,8 @@ public final class DiskWatch {
         long limit = DiskLimit.REFUSE.bytes(settings, now.sizeBytes());
         long needed = room.isFull() ? (long) (limit * RESUMES_AT) : limit;
         boolean isFull = now.sizeBytes() > 0 && now.freeBytes() < needed;
-        boolean isLow = now.sizeBytes() > 0 && now.freeBytes() < DiskLimit.WARN.bytes(settings, now.sizeBytes());
+        warnBytes = DiskLimit.WARN.bytes(settings, now.sizeBytes());
+        boolean isLow = now.sizeBytes() > 0 && now.freeBytes() < warnBytes;
         String lack = "the disk is nearly full; free up space until " + megabytes((long) (limit * RESUMES_AT))
                 + " are free, or change the limit with 'kv cluster set disk-refuse'";
         if (isFull != room.isFull()) {
@@ -65,6 +67,11 @@ public final class DiskWatch {
     /** Returns the last measurement; all zeros if there is none. */
     public DiskSpace space() {
         return space;
+    }
+
+    /** Returns the limit {@link DiskLimit#WARN} for this disk, as of the last measurement. */
+    public long warnBytes() {
+        return warnBytes;
     }
 
     /** Returns a warning if free space is low but puts are still accepted; otherwise an empty string. */

@@ -114,6 +114,7 @@ public final class Supervision implements Closeable {
         disk.look(control.settings());
         NodeStatus.Builder found = NodeStatus.newBuilder()
                 .setDiskFreeBytes(disk.space().freeBytes())
+                .setDiskWarnBytes(disk.warnBytes())
                 .setDiskSizeBytes(disk.space().sizeBytes());
         if (!disk.warning().isEmpty()) {
             found.addWarnings(disk.warning());

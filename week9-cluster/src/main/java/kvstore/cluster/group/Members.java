@@ -58,8 +58,13 @@ public record Members(List<Member> voters, List<Member> learners) {
      * @param ready the learners that could vote immediately, in order of promotion
      */
     public Optional<Members> withNextVote(Collection<String> ready) {
+        return withNextVote(ready, MAX_VOTERS);
+    }
+
+    /** Like {@link #withNextVote(Collection)}, with a lower limit on the number of voters. */
+    public Optional<Members> withNextVote(Collection<String> ready, int maxVoters) {
         List<Member> candidates = ready(ready);
-        int possible = Math.min(MAX_VOTERS, voters.size() + candidates.size());
+        int possible = Math.min(maxVoters, voters.size() + candidates.size());
         int wanted = possible % 2 == 0 ? possible - 1 : possible;
         return voters.size() < wanted ? Optional.of(withVote(candidates.get(0))) : Optional.empty();
     }
@@ -67,6 +72,11 @@ public record Members(List<Member> voters, List<Member> learners) {
     /** Returns the membership with a learner promoted to voter. */
     public Members withVote(Member learner) {
         return new Members(plus(voters, learner), minus(learners, learner.getId()));
+    }
+
+    /** Returns the membership with a voter demoted to learner. */
+    public Members withoutVote(Member voter) {
+        return new Members(minus(voters, voter.getId()), plus(learners, voter));
     }
 
     /**

@@ -131,7 +131,6 @@ public final class HostedGroup implements Closeable {
     public void keepHouse() {
         repeat("cannot check the health of the other nodes", neighbours::look);
         repeat("cannot announce this node's new address to the other nodes", place::tellAddress);
-        repeat("cannot promote a learner to voter", voters::complete);
         repeat("cannot transfer leadership away from this node, whose disk is nearly full", disks::look);
         repeat("cannot compact the Raft log, so it keeps growing", member::shortenLog);
         repeat(

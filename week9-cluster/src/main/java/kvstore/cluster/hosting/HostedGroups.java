@@ -18,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
 import kvstore.StoreResources;
@@ -61,6 +62,9 @@ public final class HostedGroups implements Closeable {
 
     private final ScheduledThreadPoolExecutor cleaning =
             new ScheduledThreadPoolExecutor(1, Workers.named("kvstore-clean"));
+
+    /** The number of cleanups that are scheduled or running. */
+    private final AtomicInteger cleanups = new AtomicInteger();
 
     /** Memory and threads shared by the shards' stores; created with the first shard. */
     private @Nullable StoreResources stores;
@@ -226,23 +230,33 @@ public final class HostedGroups implements Closeable {
 
     /** Defers the cleanup while shards are starting, because it rewrites all data. */
     private void cleanLater(HostedGroup group) {
+        cleanups.incrementAndGet();
         var unused = cleaning.schedule(
                 () -> clean(group), first.member().timing().get(CLEANUP_DELAY).toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Reclaims the space used by keys of other shards. */
     private void clean(HostedGroup group) {
-        if (Bootstrap.haveStarted(placement())) {
-            cleanLater(group);
-            return;
-        }
         try {
-            new ForeignKeys(group, options.disk()).remove();
+            if (Bootstrap.haveStarted(placement())) {
+                cleanLater(group);
+            } else {
+                new ForeignKeys(group, options.disk()).remove();
+            }
         } catch (IOException | RuntimeException e) {
             LOG.warn(
                     "cannot delete the keys of other shards; they stay on disk until the node restarts: {}",
                     e.getMessage());
+        } finally {
+            cleanups.decrementAndGet();
         }
+    }
+
+    /** Returns whether this node is about to delete the keys of other shards, or a replica that has moved. */
+    public boolean reclaimsSpace() {
+        return cleanups.get() > 0
+                || placement().getGroupsList().stream()
+                        .anyMatch(group -> !isWanted(group) && others.containsKey(group.getGroup()));
     }
 
     private void endIfLost(HostedGroup group) throws IOException {

@@ -134,12 +134,19 @@ public final class Voters {
      * Promotes learners until the number of voters is odd. Call periodically, because a previous leader may not have
      * finished.
      */
-    public void complete() throws IOException {
-        Set<String> learners = members().learners().stream().map(Member::getId).collect(Collectors.toSet());
-        if (member.leads() && members().withNextVote(learners).isPresent() && changing.tryLock()) {
+    public void complete(int maxVoters) throws IOException {
+        List<String> learners = members().learners().stream().map(Member::getId).toList();
+        if (member.leads() && members().withNextVote(learners, maxVoters).isPresent() && !changing.isLocked()) {
+            Set<String> present = present();
+            changeUnlessBusy(now -> now.withNextVote(present, maxVoters));
+        }
+    }
+
+    /** Like {@link #change}, but does nothing while another change is in progress, which may take hours. */
+    public void changeUnlessBusy(Step steps) throws IOException {
+        if (changing.tryLock()) {
             try {
-                Set<String> present = present();
-                changeAlone(now -> now.withNextVote(present));
+                changeAlone(steps);
             } finally {
                 changing.unlock();
             }

@@ -83,6 +83,9 @@ public final class ClusterNode implements Closeable {
     /** A separate thread, because discovery blocks on unresponsive nodes. */
     private final Housekeeping searching = new Housekeeping(LOG::warn);
 
+    /** A separate thread, because the balancer blocks on unresponsive nodes and on membership changes. */
+    private final Housekeeping balancing = new Housekeeping(LOG::warn);
+
     private ClusterNode(
             Path directory,
             NodeOptions options,
@@ -104,14 +107,15 @@ public final class ClusterNode implements Closeable {
         this.experiments = new FaultInjection(first, shared);
         this.leadership = new LeadershipTransfer(groups);
         leadership.warmUp();
+        Balancer balancer = new Balancer(groups, shared.forwarder());
         this.status = new StatusReport(
-                directory, disk, identity, groups, leadership, experiments, shared.room(), clones.start());
+                directory, disk, identity, groups, leadership, balancer, experiments, shared.room(), clones.start());
+        status.isInZone(options.zone());
         this.control = new NodeControl(groups, status, shared.room(), leadership);
         ClusterSettings settings = new ClusterSettings(first, identity, directory, disk);
         status.setJoining(joining);
         NodeRights rights = new NodeRights(first.neighbours()::mayHaveOlderNode);
         this.service = new ClusterService(groups, shared.forwarder(), rights, settings);
-        Balancer balancer = new Balancer(groups, shared.forwarder());
         this.endpoint = new NodeEndpoint(groups, balancer, leadership, status, disk, experiments, rights, settings);
         this.server = KvServer.start(
                 service,
@@ -127,7 +131,7 @@ public final class ClusterNode implements Closeable {
         first.member().whenPlaced(housekeeping.repeat("cannot update the shard replicas on this node", groups::look));
         first.keepHouse();
         first.repeat("cannot mark the directory as incompatible with older releases", settings::markDirectory);
-        first.repeat("cannot rebalance replicas between nodes", balancer::look);
+        balancing.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
     }
 
     private static ClusterNode open(Path directory, NodeOptions options, Closeable lock, boolean joining)
@@ -360,7 +364,8 @@ public final class ClusterNode implements Closeable {
 
     /**
      * Sets this node's failure domain, such as a data centre or a rack. The replicas of a shard are placed in different
-     * zones if there are enough zones.
+     * zones if there are enough zones. Prefer {@link NodeOptions#withZone}, with which the other nodes never see this
+     * one without its zone.
      */
     public void setZone(String zone) {
         status.isInZone(zone);
@@ -409,6 +414,7 @@ public final class ClusterNode implements Closeable {
         closed = true;
         housekeeping.close();
         searching.close();
+        balancing.close();
         RedisFrontend front = redis;
         try (lock;
                 shared;

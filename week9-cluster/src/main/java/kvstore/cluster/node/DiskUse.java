@@ -2,8 +2,8 @@ package kvstore.cluster.node;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.HashSet;
-import java.util.Set;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +12,7 @@ import kvstore.io.Disk;
 import kvstore.io.FileIdentity;
 
 /**
- * Measures the total size of a node's files. If the disk hangs, returns the last result instead of blocking.
+ * Measures the size of a node's files. If the disk hangs, returns the last result instead of blocking.
  * Thread-safe.
  */
 final class DiskUse {
@@ -21,15 +21,22 @@ final class DiskUse {
 
     private final Path directory;
     private final Disk disk;
-    private CompletableFuture<Long> counting = CompletableFuture.completedFuture(0L);
-    private volatile long last;
+    private volatile Usage last = new Usage(0, Map.of());
+    private CompletableFuture<Usage> counting = CompletableFuture.completedFuture(last);
+
+    /**
+     * Sizes in bytes, each of which counts the hard links to a file once.
+     *
+     * @param byName the size of each file and subdirectory of the node's directory
+     */
+    record Usage(long bytes, Map<String, Long> byName) {}
 
     DiskUse(Path directory, Disk disk) {
         this.directory = directory;
         this.disk = disk;
     }
 
-    long bytes() {
+    Usage usage() {
         last = count().copy()
                 .completeOnTimeout(last, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
@@ -37,30 +44,44 @@ final class DiskUse {
     }
 
     /** Runs one measurement at a time, so that a hung disk ties up only one thread. */
-    private synchronized CompletableFuture<Long> count() {
+    private synchronized CompletableFuture<Usage> count() {
         if (counting.isDone()) {
-            counting = CompletableFuture.supplyAsync(() -> bytesIn(directory, new HashSet<>()), COUNTING);
+            counting = CompletableFuture.supplyAsync(this::measure, COUNTING);
         }
         return counting;
     }
 
-    /** Counts the hard links to a file once. Tolerates files that are deleted concurrently. */
-    private long bytesIn(Path place, Set<Object> counted) {
+    private Usage measure() {
+        Map<String, Map<Object, Long>> files = new HashMap<>();
+        collect(directory, files);
+        Map<Object, Long> all = new HashMap<>();
+        Map<String, Long> byName = new HashMap<>();
+        files.forEach((name, sizes) -> {
+            all.putAll(sizes);
+            byName.put(name, sum(sizes));
+        });
+        return new Usage(sum(all), byName);
+    }
+
+    private static long sum(Map<Object, Long> sizes) {
+        return sizes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /** Records the size of each file by its identity, under the name of its top-level directory. */
+    private void collect(Path place, Map<String, Map<Object, Long>> files) {
         try {
-            if (!disk.isDirectory(place)) {
-                Object file = disk.identity(place)
-                        .map(FileIdentity::file)
-                        .filter(key -> !key.equals("")) // on Windows, all files have this key
-                        .orElse(place);
-                return counted.add(file) ? disk.size(place) : 0;
+            if (disk.isDirectory(place)) {
+                disk.list(place).forEach(name -> collect(place.resolve(name), files));
+                return;
             }
-            long bytes = 0;
-            for (String name : disk.list(place)) {
-                bytes += bytesIn(place.resolve(name), counted);
-            }
-            return bytes;
+            Object file = disk.identity(place)
+                    .map(FileIdentity::file)
+                    .filter(key -> !key.equals("")) // on Windows, all files have this key
+                    .orElse(place);
+            files.computeIfAbsent(directory.relativize(place).getName(0).toString(), name -> new HashMap<>())
+                    .put(file, disk.size(place));
         } catch (IOException gone) {
-            return 0;
+            // The file was deleted concurrently, and occupies no space.
         }
     }
 }

@@ -12,6 +12,9 @@ import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.members.NameAssigner;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.peers.PeerClient;
+import kvstore.cluster.placement.Balancer;
+import kvstore.cluster.placement.NewGroups;
+import kvstore.cluster.placement.PlacementSettings;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.BackUpRequest;
 import kvstore.cluster.v1.BalanceReply;
@@ -123,6 +126,47 @@ public final class NodeClient extends PeerClient {
      */
     public BalanceReply balance() throws IOException {
         return balance(BalanceRequest.getDefaultInstance());
+    }
+
+    /**
+     * Like {@link #balance()}, with a given number of shards.
+     *
+     * @throws IllegalArgumentException also if the number is not between 2 and 32, or if the cluster is already sharded
+     *     into another number
+     */
+    public BalanceReply balance(int shards) throws IOException {
+        NewGroups.checkCount(shards);
+        NodeStatus own = status(timing.get(CALL_TIMEOUT));
+        if (shards != NewGroups.DEFAULT_COUNT && !own.hasPlacement()) { // an older leader would create the default
+            List<NodeStatus> statuses = statuses();
+            requirePlacementSupport("--shards", statuses);
+            if (statuses.size() < own.getGroups(0).getMembersCount()) {
+                throw new IOException("sharding needs all nodes; 'kv cluster status' shows which are unreachable");
+            }
+        }
+        BalanceReply reply =
+                balance(BalanceRequest.newBuilder().setShards(shards).build());
+        Balancer.requireShards(shards, reply.getGroups()); // an older leader does not check
+        return reply;
+    }
+
+    /**
+     * Checks that no reachable node runs a release that would ignore a placement setting.
+     *
+     * @param feature the name of the setting, for the error message
+     * @throws IllegalArgumentException if one does
+     */
+    public void requirePlacementSupport(String feature) throws IOException {
+        requirePlacementSupport(feature, statuses());
+    }
+
+    private static void requirePlacementSupport(String feature, List<NodeStatus> statuses) {
+        for (NodeStatus status : statuses) {
+            if (status.getPlacementVersion() < PlacementSettings.VERSION) {
+                throw new IllegalArgumentException("nothing was changed: all nodes must support " + feature
+                        + ", and node " + NodeName.of(status.getNode()) + " runs an older release; upgrade it first");
+            }
+        }
     }
 
     /**

@@ -15,15 +15,27 @@ import kvstore.net.Protection;
  *
  * @param listening the bind address; empty to use the advertised address
  * @param others seed addresses for discovering nodes that have moved
+ * @param zone the node's failure domain, such as a data centre or a rack; empty for none
  */
 public record NodeOptions(
         StoreOptions store,
         Optional<BindAddress> listening,
         List<String> others,
         Protection protection,
-        ClusterTiming timing) {
+        ClusterTiming timing,
+        String zone) {
     public NodeOptions {
         others = List.copyOf(others);
+    }
+
+    /** Creates options for a node without a zone. */
+    public NodeOptions(
+            StoreOptions store,
+            Optional<BindAddress> listening,
+            List<String> others,
+            Protection protection,
+            ClusterTiming timing) {
+        this(store, listening, others, protection, timing, "");
     }
 
     /** Creates options with the default timing. */
@@ -38,11 +50,15 @@ public record NodeOptions(
     }
 
     public NodeOptions with(Protection other) {
-        return new NodeOptions(store, listening, others, other, timing);
+        return new NodeOptions(store, listening, others, other, timing, zone);
     }
 
     public NodeOptions withTiming(ClusterTiming other) {
-        return new NodeOptions(store, listening, others, protection, other);
+        return new NodeOptions(store, listening, others, protection, other, zone);
+    }
+
+    public NodeOptions withZone(String other) {
+        return new NodeOptions(store, listening, others, protection, timing, other);
     }
 
     /** Returns the credentials for calls to other nodes. */

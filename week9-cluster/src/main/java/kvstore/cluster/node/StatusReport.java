@@ -12,7 +12,9 @@ import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.DiskFullState;
+import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.LeadershipTransfer;
+import kvstore.cluster.placement.PlacementSettings;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
@@ -30,6 +32,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     private final NodeIdentity identity;
     private final HostedGroups groups;
     private final LeadershipTransfer leadership;
+    private final Balancer balancer;
     private final FaultInjection experiments;
     private final long start;
     private final DiskFullState room;
@@ -47,6 +50,7 @@ final class StatusReport implements Supplier<NodeStatus> {
             NodeIdentity identity,
             HostedGroups groups,
             LeadershipTransfer leadership,
+            Balancer balancer,
             FaultInjection experiments,
             DiskFullState room,
             long start)
@@ -57,6 +61,7 @@ final class StatusReport implements Supplier<NodeStatus> {
         this.identity = identity;
         this.groups = groups;
         this.leadership = leadership;
+        this.balancer = balancer;
         this.experiments = experiments;
         this.start = start;
     }
@@ -94,6 +99,9 @@ final class StatusReport implements Supplier<NodeStatus> {
     public NodeStatus get() {
         NodeStatus.Builder status = NodeStatus.newBuilder();
         more.accept(status);
+        balancer.warning().ifPresent(status::addWarnings);
+        boolean reclaimsSpace = groups.reclaimsSpace(); // read first, so that false implies up-to-date sizes
+        DiskUse.Usage usage = diskUse.usage();
         Placement placement = groups.placement();
         if (placement.getVersion() > 0) {
             status.setPlacement(placement);
@@ -106,22 +114,25 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setPid(ProcessHandle.current().pid())
                 .setStart(start)
                 .setUpMillis(Duration.between(started, Instant.now()).toMillis())
-                .setDiskBytes(diskUse.bytes())
+                .setDiskBytes(usage.bytes())
+                .setReclaimsSpace(reclaimsSpace)
                 .setSoftware(SoftwareVersion.VERSION)
                 .setRedisAddress(redisAddress)
                 .setEtcdUrl(etcdUrl)
                 .setLogVersion(Settings.UPGRADED_EXTENSION_LOG_VERSION)
+                .setPlacementVersion(PlacementSettings.VERSION)
                 .setZone(zone)
                 .setRests(joining || leadership.rests() || room.isFull())
                 .setLastBackupSeconds(lastBackup.seconds())
                 .addAllAway(groups.first().neighbours().away())
                 .addAllHeard(groups.first().neighbours().heard())
                 .addAllCutOff(experiments.cutOff())
-                .addAllGroups(groups.all().stream().map(this::group).toList())
+                .addAllGroups(
+                        groups.all().stream().map(group -> group(group, usage)).toList())
                 .build();
     }
 
-    private GroupStatus group(HostedGroup group) {
+    private GroupStatus group(HostedGroup group, DiskUse.Usage usage) {
         GroupMember member = group.member();
         boolean changing = member.configuration().isChanging(); // checked before and after reading the members
         Members members = member.configuration().members();
@@ -136,6 +147,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setDurable(Math.max(0, member.durable()))
                 .addAllMembers(members.all())
                 .addAllSpares(members.learners().stream().map(Member::getId).toList())
+                .setDiskBytes(usage.byName().getOrDefault(group.id(), 0L))
                 .setChecksum(member.checksum())
                 .setTrouble(trouble(group));
         member.leader()

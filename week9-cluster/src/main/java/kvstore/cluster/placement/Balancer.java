@@ -7,7 +7,6 @@ import static kvstore.cluster.contacts.TimingOption.MAX_SHARD_START_INTERVAL;
 import io.grpc.Context;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -19,6 +18,7 @@ import java.util.stream.Stream;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.contacts.RetryDelay;
+import kvstore.cluster.group.Members;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.members.Membership;
@@ -26,20 +26,21 @@ import kvstore.cluster.peers.Forwarder;
 import kvstore.cluster.peers.LeaderOnly;
 import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.state.Bootstrap;
+import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
-import kvstore.hashing.ReplicaHost;
-import kvstore.hashing.ReplicaPlacement;
 import kvstore.net.v1.Flush;
 import kvstore.net.v1.Request;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Shards the cluster's data and assigns replicas to nodes. Runs on the leader of the first group. Only one replica
- * moves at a time, so rebalancing can be interrupted at any point and continued by another leader.
+ * Shards the cluster's data, assigns replicas to nodes, and chooses the voters of the first group. The leader of that
+ * group decides. Only one replica moves at a time, so rebalancing can be interrupted at any point and continued by
+ * another leader.
  *
  * <p>Thread-safe.
  */
@@ -49,7 +50,9 @@ public final class Balancer implements Membership.CopyKeeper {
 
     private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long PAUSE_MILLIS = 500;
-    private static final long MEGABYTE = 1 << 20;
+
+    /** How often a balanced cluster with an unreachable node is observed per down timeout; otherwise it is once. */
+    private static final int OBSERVATIONS_WHILE_DOWN = 6;
 
     /**
      * The interval between shard starts, as a multiple of the last start's duration. Keeps the share of blocked writes
@@ -64,8 +67,7 @@ public final class Balancer implements Membership.CopyKeeper {
     /** Nodes that are being drained and receive no new replicas. */
     private final Set<String> leaving = ConcurrentHashMap.newKeySet();
 
-    /** Each node's last reported zone, which is kept while the node is unreachable. */
-    private final Map<String, String> zones = new ConcurrentHashMap<>();
+    private final ClusterObserver observer;
 
     private long lookedNanos = System.nanoTime() - LOOK_AGAIN_NANOS;
 
@@ -75,43 +77,57 @@ public final class Balancer implements Membership.CopyKeeper {
     /** How long those shards took to elect leaders; 0 until that is known. */
     private long beginningNanos;
 
-    /** When each node last responded and each shard last had a leader, since this node became the leader. */
-    private final LastSeen seen;
+    /** The state in which the last observation found nothing to do; null if it did. */
+    private @Nullable Trigger idleWith;
 
-    private List<Member> evenWith = List.of();
-    private Placement even = Placement.getDefaultInstance();
+    private volatile String shortage = "";
+
+    /** The locally known state whose change causes an observation at once. */
+    private record Trigger(
+            boolean leads,
+            Members members,
+            long placement,
+            PlacementSettings settings,
+            Set<String> unreachable,
+            Set<String> leaving) {}
 
     public Balancer(HostedGroups groups, Forwarder forwarder) {
         this.groups = groups;
         this.forwarder = forwarder;
         this.timing = groups.first().member().timing();
-        this.seen = new LastSeen(timing.get(DOWN_TIMEOUT), System::nanoTime);
+        this.observer = new ClusterObserver(groups.first().member());
     }
 
     private HostedGroup first() {
         return groups.first();
     }
 
-    /** Shards the data unless it is already sharded, and returns the progress of rebalancing. */
+    /**
+     * Shards the data unless it is already sharded, and returns the progress of rebalancing.
+     *
+     * @throws IllegalArgumentException if the cluster cannot be sharded as requested, or lacks the space to continue
+     */
     public BalanceReply balance(BalanceRequest request) throws IOException {
         return first().leader()
                 .run(
                         "cannot shard the data across the nodes",
                         request.getForwarded(),
                         () -> {
-                            if (groups.placement().getVersion() == 0) {
-                                divide();
-                            }
+                            divide(request.getShards());
                             return progress();
                         },
                         leading -> leading.balance(
                                 request.toBuilder().setForwarded(true).build()));
     }
 
-    private synchronized void divide() throws IOException {
+    /** @param shards the requested number of shards; 0 for any */
+    private synchronized void divide(int shards) throws IOException {
         if (groups.placement().getVersion() > 0) {
+            requireShards(shards, groups.placement().getGroupsCount());
             return;
         }
+        int count = shards == 0 ? NewGroups.DEFAULT_COUNT : shards;
+        NewGroups.checkCount(count);
         List<Member> nodes = first().member().members();
         if (nodes.size() <= PlacementPlan.COPIES) {
             throw new IllegalArgumentException("every node holds all data, which is expected with a cluster size of "
@@ -124,7 +140,22 @@ public final class Balancer implements Membership.CopyKeeper {
         }
         nodes.forEach(this::flush);
         List<Member> voters = first().voters().members().voters();
-        begin(groups.placement(), NewGroups.on(voters, holders(voters, shards(nodes)), PlacementPlan.COPIES));
+        var unused = observer.observe(); // for the zones
+        begin(
+                groups.placement(),
+                NewGroups.on(voters, observer.hosts(voters), settings().replicas(), count));
+    }
+
+    /** Throws {@link IllegalArgumentException} if a number of shards was requested, and the cluster has another. */
+    public static void requireShards(int requested, int actual) {
+        if (requested != 0 && requested != actual) {
+            throw new IllegalArgumentException("the cluster already has " + actual + " shards, and their number cannot"
+                    + " change; omit --shards, or restore a backup into a new cluster and shard that");
+        }
+    }
+
+    private PlacementSettings settings() {
+        return PlacementSettings.in(first().member().settings());
     }
 
     /** The shards start as hard links to the old tables, whose space is freed only when the last shard has compacted. */
@@ -137,7 +168,7 @@ public final class Balancer implements Membership.CopyKeeper {
         long missingBytes = node.getDiskBytes() - node.getDiskFreeBytes();
         if (node.getDiskSizeBytes() > 0 && missingBytes > 0) {
             throw new IllegalArgumentException("sharding needs space for a second copy of the data; free up "
-                    + ((missingBytes + MEGABYTE - 1) / MEGABYTE) + " MB on node " + name + ", or enlarge its disk");
+                    + ShardMap.megabytes(missingBytes) + " MB on node " + name + ", or enlarge its disk");
         }
     }
 
@@ -168,51 +199,109 @@ public final class Balancer implements Membership.CopyKeeper {
         }
     }
 
-    /** Starts the next replica move once the previous one has finished. Call periodically. */
+    /** Takes the next step once the previous one has finished. Call periodically, on every node. */
     public synchronized void look() throws IOException {
-        Placement placement = groups.placement();
-        List<Member> nodes = first().member().members();
-        if (!first().member().leads()) {
-            seen.forget();
-            return;
+        boolean leads = first().member().leads();
+        Trigger trigger = new Trigger(
+                leads,
+                first().voters().members(),
+                leads ? groups.placement().getVersion() : 0,
+                settings(),
+                first().neighbours().away().stream().map(AwayNode::getNode).collect(Collectors.toSet()),
+                Set.copyOf(leaving));
+        if (!leads || (idleWith != null && idleWith.unreachable().isEmpty())) {
+            observer.forgetDowntimes();
         }
-        boolean quiet = nodes.equals(evenWith) && placement.equals(even) && leaving.isEmpty();
-        if (placement.getVersion() == 0 || quiet || System.nanoTime() - lookedNanos < LOOK_AGAIN_NANOS) {
-            return;
+        if (isDue(trigger)) {
+            lookedNanos = System.nanoTime();
+            idleWith = null;
+            ShardMap now = observer.observe(); // also on a follower, so that it knows the zone of a failed leader
+            int reachable = trigger.members().all().size() - trigger.unreachable().size();
+            boolean busy =
+                    leads ? step(now) || now.nodes().size() < reachable : !observer.knowsZones(trigger.unreachable());
+            idleWith = busy ? null : trigger;
         }
-        lookedNanos = System.nanoTime();
-        ShardMap now = shards(nodes);
-        if (!Bootstrap.waiting(placement).isEmpty()) {
-            beginNext(placement, now);
-            return;
-        }
-        PlacementPlan plan = plan(placement, nodes, now);
-        Optional<List<List<String>>> repair = plan.repair();
-        if (repair.isPresent()) {
-            place(placement, withNodes(placement, repair.get()));
-        } else if (!plan.isMoving()) {
-            makeEven(placement, nodes, plan);
-        }
+        first().voters().complete(observer.maxVoters());
     }
 
-    private void makeEven(Placement placement, List<Member> nodes, PlacementPlan plan) throws IOException {
-        boolean zonesAreKnown = nodes.stream()
-                .map(Member::getId)
-                .allMatch(node -> zones.containsKey(node) || plan.away().contains(node));
-        if (!zonesAreKnown) {
-            return;
+    private boolean isDue(Trigger trigger) {
+        if (groups.placement().getVersion() == 0 && trigger.members().all().size() <= PlacementPlan.COPIES) {
+            return false; // there is no choice
         }
-        Optional<List<List<String>>> next = plan.even();
+        long nanos = System.nanoTime() - lookedNanos;
+        if (!trigger.equals(idleWith)) {
+            return nanos >= LOOK_AGAIN_NANOS;
+        }
+        int observations = trigger.unreachable().isEmpty() ? 1 : OBSERVATIONS_WHILE_DOWN;
+        return trigger.leads() && nanos > timing.get(DOWN_TIMEOUT).toNanos() / observations;
+    }
+
+    /** Returns whether anything remains to be done. */
+    private boolean step(ShardMap now) throws IOException {
+        return placeVoters(now) || (groups.placement().getVersion() > 0 && placeReplicas(now)) || hasBetterVoters(now);
+    }
+
+    /** Returns whether the voters of the first group have changed. */
+    private boolean placeVoters(ShardMap now) throws IOException {
+        Members before = first().voters().members();
+        // A joining node waits for the role that it was given, and starting shards rely on the original voters.
+        if (!hasBetterVoters(now)
+                || now.hasJoiningNode()
+                || !Bootstrap.waiting(groups.placement()).isEmpty()) {
+            return false;
+        }
+        Optional<Members> next =
+                observer.voterPlan(before, now, first().voters().present()).next();
+        if (next.isPresent()) {
+            first().voters().changeUnlessBusy(members -> members.equals(before) ? next : Optional.empty());
+        }
+        return !before.equals(first().voters().members());
+    }
+
+    private boolean hasBetterVoters(ShardMap now) {
+        List<String> others = now.nodes().keySet().stream()
+                .filter(node -> !first().place().isSelf(node))
+                .toList();
+        return observer.voterPlan(first().voters().members(), now, others)
+                .next()
+                .isPresent();
+    }
+
+    /** Returns whether the placement of the shards is unfinished. */
+    private boolean placeReplicas(ShardMap now) throws IOException {
+        Placement placement = groups.placement();
+        if (!Bootstrap.waiting(placement).isEmpty()) {
+            beginNext(placement, now);
+            return true;
+        }
+        PlacementPlan plan = observer.plan(placement, now, leaving);
+        shortage = describe(plan.shortage(), placement, now);
+        if (plan.repair().isEmpty() && (plan.isMoving() || !observer.knowsZones(plan.away()))) {
+            return true;
+        }
+        Optional<List<List<String>>> next = plan.next();
         if (next.isPresent()) {
             if (plan.missing(next.get()).isEmpty()) {
                 place(placement, withNodes(placement, next.get()));
             }
-        } else if (Bootstrap.haveStarted(placement)) {
-            place(placement, placement.getGroupsList()); // a version bump marks sharding as complete
-        } else if (plan.isSettled()) {
-            evenWith = nodes;
-            even = placement;
+            return true;
         }
+        if (Bootstrap.haveStarted(placement)) {
+            place(placement, placement.getGroupsList()); // a version bump marks sharding as complete
+            return true;
+        }
+        return !plan.isSettled() || (!shortage.isEmpty() && now.reclaimsSpace());
+    }
+
+    private static String describe(Optional<PlacementPlan.Replica> shortage, Placement placement, ShardMap now) {
+        return shortage.map(replica -> now.describeShortage(placement.getGroups(replica.group()), replica.node()))
+                .orElse("");
+    }
+
+    /** Returns a warning if this node leads, and a lack of space prevents the next replica move. */
+    public Optional<String> warning() {
+        return Optional.of(shortage)
+                .filter(text -> !text.isEmpty() && first().member().leads());
     }
 
     /** Starts the next shards, some time after the previous ones have elected leaders. */
@@ -238,48 +327,6 @@ public final class Balancer implements Membership.CopyKeeper {
         place(before, groups);
     }
 
-    private ShardMap shards(List<Member> nodes) {
-        ShardMap now = ShardMap.of(nodes, first().member().contacts());
-        List<String> ids = nodes.stream().map(Member::getId).toList();
-        zones.putAll(now.zones());
-        zones.keySet().retainAll(ids);
-        List<PlacedGroup> all = groups.placement().getGroupsList();
-        List<PlacedGroup> waiting = Bootstrap.waiting(groups.placement());
-        seen.look(
-                Stream.concat(ids.stream(), all.stream().map(PlacedGroup::getGroup))
-                        .toList(),
-                Stream.concat(
-                                now.zones().keySet().stream(),
-                                all.stream()
-                                        .filter(group -> now.hasLeader(group) || waiting.contains(group))
-                                        .map(PlacedGroup::getGroup))
-                        .toList());
-        return now;
-    }
-
-    private PlacementPlan plan(Placement placement, List<Member> nodes, ShardMap now) {
-        return new PlacementPlan(
-                placement.getGroupsList().stream()
-                        .map(group -> new PlacementPlan.Group(
-                                group.getNodesList(),
-                                now.nodesOf(group),
-                                now.hasLeader(group),
-                                !now.hasLeader(group) && seen.isAway(group.getGroup())))
-                        .toList(),
-                holders(nodes, now),
-                now.zones().keySet(),
-                nodes.stream().map(Member::getId).filter(seen::isAway).collect(Collectors.toSet()));
-    }
-
-    private List<ReplicaHost> holders(List<Member> nodes, ShardMap now) {
-        return nodes.stream()
-                .map(Member::getId)
-                .filter(node -> !leaving.contains(node))
-                .map(node -> new ReplicaHost(
-                        node, zones.getOrDefault(node, now.zones().getOrDefault(node, ""))))
-                .toList();
-    }
-
     private static List<PlacedGroup> withNodes(Placement placement, List<List<String>> nodes) {
         List<PlacedGroup> before = placement.getGroupsList();
         return Stream.iterate(0, i -> i < before.size(), i -> i + 1)
@@ -291,8 +338,7 @@ public final class Balancer implements Membership.CopyKeeper {
     }
 
     private synchronized BalanceReply progress() throws IOException {
-        List<Member> nodes = first().member().members();
-        ShardMap now = shards(nodes);
+        ShardMap now = observer.observe();
         Placement placement = groups.placement();
         List<PlacedGroup> waiting = Bootstrap.waiting(placement);
         String waitingFor = now.unfinished(placement);
@@ -300,28 +346,46 @@ public final class Balancer implements Membership.CopyKeeper {
         if (waitingFor.isEmpty() && !waiting.isEmpty()) {
             waitingFor = ShardMap.name(waiting.get(0)) + " get a leader of their own";
         }
-        PlacementPlan plan = plan(placement, nodes, now);
-        List<List<String>> placed = plan.wanted();
-        for (Optional<List<List<String>>> next = plan.even();
+        PlacementPlan plan = observer.plan(placement, now, leaving);
+        for (Optional<List<List<String>>> next = plan.rebuild().or(plan::even);
                 next.isPresent();
-                next = ReplicaPlacement.next(placed, plan.holders(), PlacementPlan.COPIES)) {
+                next = plan.even(next.get())) {
             Optional<String> missing = plan.missing(next.get());
             if (waitingFor.isEmpty() && missing.isPresent()) {
                 waitingFor = NodeIds.nameOf(missing.get()) + " is unreachable, but must receive a replica";
             }
-            placed = next.get();
             left++;
         }
+        if (left == 0) {
+            waitingFor = hasBetterVoters(now)
+                    ? "the voters of the cluster metadata change"
+                    : awaitSpace(plan.shortage(), placement, now);
+            left = waitingFor.isEmpty() ? 0 : 1;
+        }
         if (left > 0) {
-            evenWith = List.of(); // a node may have changed its zone since the last check
+            idleWith = null; // a zone or the free space may have changed since the last observation
         }
         return BalanceReply.newBuilder()
                 .setGroups(placement.getGroupsCount())
-                .setCopies(Math.min(PlacementPlan.COPIES, nodes.size()))
+                .setCopies(Math.min(plan.copies(), first().member().members().size()))
                 .setMovesLeft(left)
                 .setWaitingFor(waitingFor)
                 .setEven(left == 0)
                 .build();
+    }
+
+    /**
+     * Describes a shortage that may end without an operator; empty if there is none.
+     *
+     * @throws IllegalArgumentException if no node is about to free space
+     */
+    private String awaitSpace(Optional<PlacementPlan.Replica> lacking, Placement placement, ShardMap now) {
+        String description = describe(lacking, placement, now);
+        if (!description.isEmpty() && !now.reclaimsSpace()) {
+            idleWith = null; // updates the warning
+            throw new IllegalArgumentException(description);
+        }
+        return description.isEmpty() ? "" : "the nodes reclaim disk space for the next move";
     }
 
     /** Moves all replicas off a node so that it can leave without loss. It receives no new replicas meanwhile. */
@@ -359,8 +423,8 @@ public final class Balancer implements Membership.CopyKeeper {
 
     private synchronized boolean haveCopies(String without) throws IOException {
         Placement placement = groups.placement();
-        List<Member> nodes = first().member().members();
-        PlacementPlan plan = plan(placement, nodes, shards(nodes));
+        ShardMap now = observer.observe();
+        PlacementPlan plan = observer.plan(placement, now, leaving);
         for (int i = 0; i < placement.getGroupsCount(); i++) {
             PlacementPlan.Group group = plan.groups().get(i);
             if (group.lost() && group.concerns(without)) {
@@ -368,6 +432,8 @@ public final class Balancer implements Membership.CopyKeeper {
                         + ", because they have no leader; 'kv cluster status' says who is missing");
             }
         }
-        return Bootstrap.waiting(placement).isEmpty() && plan.isDone();
+        return Bootstrap.waiting(placement).isEmpty()
+                && plan.isDone()
+                && awaitSpace(plan.shortageToDrain(without), placement, now).isEmpty();
     }
 }

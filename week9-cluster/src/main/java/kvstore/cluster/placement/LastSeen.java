@@ -37,8 +37,13 @@ final class LastSeen {
 
     /** Returns whether the ID has been unavailable for a long time, or is unknown. */
     boolean isAway(String one) {
+        return !seenNanos.containsKey(one) || isAway(one, downTimeout);
+    }
+
+    /** Returns whether the ID has been unavailable for longer than the given time. False if it is unknown. */
+    boolean isAway(String one, Duration time) {
         Long seen = seenNanos.get(one);
-        return seen == null || nanoTime.getAsLong() - seen > downTimeout.toNanos();
+        return seen != null && Duration.ofNanos(nanoTime.getAsLong() - seen).compareTo(time) > 0;
     }
 
     /** Resets all timestamps, because this node has not been observing for a while. */

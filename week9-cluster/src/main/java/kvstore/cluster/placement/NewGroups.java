@@ -13,14 +13,24 @@ import kvstore.hashing.ReplicaPlacement;
 import kvstore.net.Slots;
 
 /** Creates the initial shards and their placement. */
-final class NewGroups {
+public final class NewGroups {
     /** Enough shards to spread over several nodes, and few enough for two processors. */
-    private static final int COUNT = 8;
+    public static final int DEFAULT_COUNT = 8;
+
+    /** All shards start on the voters, and each replica has its own threads, sockets and log. */
+    private static final int MAX_COUNT = 32;
 
     /** The number of shards that start at the same placement version. */
     private static final int AT_ONCE = 2;
 
     private NewGroups() {}
+
+    /** Throws {@link IllegalArgumentException} unless a cluster can have this many shards. */
+    public static void checkCount(int count) {
+        if (count < 2 || count > MAX_COUNT) {
+            throw new IllegalArgumentException("a cluster has 2 to " + MAX_COUNT + " shards, not " + count);
+        }
+    }
 
     /**
      * Returns the shards, which start incrementally. Only a quorum of the voters is sure to have the data, so each
@@ -29,9 +39,10 @@ final class NewGroups {
      *
      * @param holders the same nodes as {@code voters}
      * @param copies the replication factor
+     * @param count the number of shards, whose sizes differ by at most one slot
      */
-    static List<PlacedGroup> on(List<Member> voters, List<ReplicaHost> holders, int copies) {
-        List<List<String>> placed = Collections.nCopies(COUNT, List.of());
+    static List<PlacedGroup> on(List<Member> voters, List<ReplicaHost> holders, int copies, int count) {
+        List<List<String>> placed = Collections.nCopies(count, List.of());
         for (Optional<List<List<String>>> next = ReplicaPlacement.next(placed, holders, copies);
                 next.isPresent();
                 next = ReplicaPlacement.next(placed, holders, copies)) {
@@ -40,9 +51,9 @@ final class NewGroups {
         int mayMissIt = (voters.size() - 1) / 2;
         int begin = Math.max(copies, 2 * mayMissIt + 1);
         List<PlacedGroup> made = new ArrayList<>();
-        for (int i = 0; i < COUNT; i++) {
-            int from = i * Slots.COUNT / COUNT;
-            int to = (i + 1) * Slots.COUNT / COUNT;
+        for (int i = 0; i < count; i++) {
+            int from = i * Slots.COUNT / count;
+            int to = (i + 1) * Slots.COUNT / count;
             made.add(PlacedGroup.newBuilder()
                     .setGroup(UUID.randomUUID().toString())
                     .setFirstSlot(from)

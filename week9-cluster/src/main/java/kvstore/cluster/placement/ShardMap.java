@@ -22,10 +22,10 @@ import kvstore.cluster.v1.Placement;
  * The actual locations of the replicas, as reported by the nodes.
  *
  * @param groups each group's status from its leader or, if it has none, from its most up-to-date member
- * @param zones the zone of each node that responded
- * @param copies for each of those nodes, the groups whose data it has
+ * @param nodes the status of each node that responded
  */
-record ShardMap(Map<String, GroupStatus> groups, Map<String, String> zones, Map<String, Set<String>> copies) {
+record ShardMap(Map<String, GroupStatus> groups, Map<String, NodeStatus> nodes) {
+    private static final long MEGABYTE = 1 << 20;
     private static final Comparator<GroupStatus> KNOWS_LESS = Comparator.comparing(ShardMap::leads)
             .thenComparing(GroupStatus::getTerm)
             .thenComparing(GroupStatus::getCommitted);
@@ -37,16 +37,14 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, String> zones, Map<
 
     static ShardMap of(Collection<NodeStatus> statuses) {
         Map<String, GroupStatus> groups = new HashMap<>();
-        Map<String, String> zones = new HashMap<>();
-        Map<String, Set<String>> copies = new HashMap<>();
+        Map<String, NodeStatus> nodes = new HashMap<>();
         for (NodeStatus status : statuses) {
-            zones.put(status.getNode(), status.getZone());
-            copies.put(status.getNode(), NodeStatuses.copiesOf(status));
+            nodes.put(status.getNode(), status);
             status.getGroupsList()
                     .forEach(group -> groups.merge(
                             group.getGroup(), group, (one, other) -> KNOWS_LESS.compare(one, other) < 0 ? other : one));
         }
-        return new ShardMap(groups, zones, copies);
+        return new ShardMap(groups, nodes);
     }
 
     private static boolean leads(GroupStatus group) {
@@ -66,7 +64,55 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, String> zones, Map<
     }
 
     private boolean isWithout(String node, PlacedGroup group) {
-        return copies.containsKey(node) && !copies.get(node).contains(group.getGroup());
+        NodeStatus status = nodes.get(node);
+        return status != null && !NodeStatuses.copiesOf(status).contains(group.getGroup());
+    }
+
+    /** Returns the nodes that have too little free space to become members of a shard. */
+    Set<String> fullFor(PlacedGroup group) {
+        return nodes.keySet().stream()
+                .filter(node -> status(group).getMembersList().stream()
+                        .noneMatch(member -> member.getId().equals(node)))
+                .filter(node -> missingBytes(group, node) > 0)
+                .collect(Collectors.toSet());
+    }
+
+    /**
+     * Returns how much space a node lacks for a replica. A move starts only if the node stays above its limit
+     * disk-warn, but continues as long as the replica fits, so that small fluctuations do not cancel it.
+     */
+    private long missingBytes(PlacedGroup group, String node) {
+        NodeStatus target = nodes.getOrDefault(node, NodeStatus.getDefaultInstance());
+        long receivedBytes = target.getGroupsList().stream()
+                .filter(replica -> replica.getGroup().equals(group.getGroup()))
+                .mapToLong(GroupStatus::getDiskBytes)
+                .sum();
+        long reservedBytes = group.getNodesList().contains(node) ? 0 : target.getDiskWarnBytes();
+        return target.getDiskSizeBytes() == 0
+                ? 0
+                : status(group).getDiskBytes() - receivedBytes + reservedBytes - target.getDiskFreeBytes();
+    }
+
+    /** Describes the space that a node lacks for a replica, and the remedies. */
+    String describeShortage(PlacedGroup group, String node) {
+        return "no suitable node has enough free space above disk-warn for a replica of " + name(group) + "; free up "
+                + megabytes(missingBytes(group, node)) + " MB on node " + NodeIds.nameOf(node) + ", or add a node";
+    }
+
+    static long megabytes(long bytes) {
+        return (bytes + MEGABYTE - 1) / MEGABYTE;
+    }
+
+    /** Returns whether a node has not finished joining, in which case it reports no role. */
+    boolean hasJoiningNode() {
+        return nodes.values().stream()
+                .flatMap(node -> node.getGroupsList().stream().limit(1))
+                .anyMatch(first -> first.getRole() == GroupStatus.Role.UNKNOWN);
+    }
+
+    /** Returns whether a lack of space may be temporary. */
+    boolean reclaimsSpace() {
+        return nodes.values().stream().anyMatch(NodeStatus::getReclaimsSpace);
     }
 
     /** Returns whether a shard has a leader and so accepts writes. */

@@ -41,6 +41,7 @@ final class AppendGuard {
 
     private final RaftServer server;
     private final ClusterTiming timing;
+    private final DemotedVoter demotion;
     private final Semaphore turn = new Semaphore(1);
 
     /** The number of vote requests in progress. Ratis inspects the log first and changes the term only afterwards. */
@@ -49,15 +50,17 @@ final class AppendGuard {
     AppendGuard(RaftServer server, ClusterTiming timing) {
         this.server = server;
         this.timing = timing;
+        this.demotion = new DemotedVoter(server);
     }
 
     /** Passes an AppendEntries request to Ratis. Completes with a response that is safe to send. */
     CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto message) throws IOException {
         AppendEntriesRequestProto request = message.hasPreviousLog() ? message : committingOnlyWhatItHas(message);
+        RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
         if (request.getEntriesCount() == 0) {
+            demotion.update(server.getDivision(group)); // a snapshot may have changed the configuration
             return server.appendEntriesAsync(request);
         }
-        RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
         if (request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
             LearnerTimer.end(server.getDivision(group));
         }
@@ -122,7 +125,7 @@ final class AppendGuard {
         int counted = request.getPreVote() ? 0 : 1;
         votes.addAndGet(counted);
         try {
-            return server.requestVote(request);
+            return demotion.spare(request.getServerRequest(), server.requestVote(request));
         } finally {
             votes.addAndGet(-counted);
         }
@@ -152,6 +155,7 @@ final class AppendGuard {
     private AppendEntriesReplyProto checked(AppendEntriesReplyProto reply, RaftGroupId group, long term) {
         try {
             RaftServer.Division member = server.getDivision(group);
+            demotion.update(member);
             if (reply.getResult() != AppendResult.SUCCESS) {
                 return reply;
             }

@@ -23,8 +23,9 @@ class DiskUseTest {
         disk.link(node.resolve("table"), node.resolve("shard/table"));
         DiskUse use = new DiskUse(node, disk);
 
-        Eventually.isTrue(() -> use.bytes() > 0); // a slow first measurement is reported as 0
+        Eventually.isTrue(() -> use.usage().bytes() > 0); // a slow first measurement is reported as 0
 
-        assertThat(use.bytes()).isEqualTo(200);
+        assertThat(use.usage().bytes()).isEqualTo(200);
+        assertThat(use.usage().byName()).containsEntry("shard", 100L).containsEntry("table", 100L);
     }
 }

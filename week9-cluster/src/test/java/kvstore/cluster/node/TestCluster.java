@@ -5,6 +5,7 @@ import static kvstore.cluster.contacts.TimingOption.MAX_SHARD_START_INTERVAL;
 import static kvstore.cluster.contacts.TimingOption.MIN_LEADER_TENURE;
 import static kvstore.cluster.contacts.TimingOption.TRANSFER_RETRY_DELAY;
 
+import com.google.protobuf.ByteString;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import java.util.stream.Collectors;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.members.BindAddress;
+import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -59,6 +61,8 @@ public final class TestCluster implements Closeable {
     private final ClusterTiming timing;
     private final Map<String, Member> members = new TreeMap<>();
     private final Map<String, ClusterNode> running = new TreeMap<>();
+
+    private final Map<String, String> zones = new TreeMap<>();
 
     private TestCluster(Path directory, ClusterTiming timing) {
         this.timing = timing;
@@ -99,6 +103,16 @@ public final class TestCluster implements Closeable {
 
     public static TestCluster started(int size, Path directory, ClusterTiming timing) throws Exception {
         TestCluster cluster = of(size, directory, timing);
+        cluster.startAll();
+        return cluster;
+    }
+
+    /** Starts one node in each of the given zones. */
+    static TestCluster startedIn(List<String> zones, Path directory) throws Exception {
+        TestCluster cluster = of(zones.size(), directory, FAST);
+        for (int i = 0; i < zones.size(); i++) {
+            cluster.zones.put("n" + (i + 1), zones.get(i));
+        }
         cluster.startAll();
         return cluster;
     }
@@ -161,7 +175,9 @@ public final class TestCluster implements Closeable {
                 name,
                 ClusterNode.start(
                         directoryOf(name),
-                        NodeOptions.of(options().withDisk(disk)).withTiming(timing)));
+                        NodeOptions.of(options().withDisk(disk))
+                                .withTiming(timing)
+                                .withZone(zones.getOrDefault(name, ""))));
     }
 
     /** Restarts a node with a timing that differs from the other nodes'. */
@@ -199,8 +215,14 @@ public final class TestCluster implements Closeable {
 
     /** Adds a node and waits until it has joined. */
     public ClusterNode add(String name) throws Exception {
+        return add(name, "");
+    }
+
+    ClusterNode add(String name, String zone) throws Exception {
+        zones.put(name, zone);
         Member member = newMember(name);
-        ClusterNode added = ClusterNode.join(directoryOf(name), member, address(leader()), "", nodeOptions());
+        ClusterNode added = ClusterNode.join(
+                directoryOf(name), member, address(leader()), "", nodeOptions().withZone(zone));
         members.put(name, member);
         running.put(name, added);
         return added;
@@ -232,6 +254,24 @@ public final class TestCluster implements Closeable {
         try (NodeClient any = new NodeClient(address(running.keySet().iterator().next()))) {
             any.moveLeader(name);
         }
+    }
+
+    /** Changes a cluster setting; an empty value restores its default. */
+    void set(String name, String value) throws Exception {
+        ByteString wanted = ByteString.copyFromUtf8(value);
+        Eventually.isTrue(() -> {
+            try (NodeClient leader = new NodeClient(address(leader()))) {
+                return leader.changeSetting(ChangeSettingRequest.newBuilder()
+                                .setName(name)
+                                .setExpected(leader.settings().getSettingsOrDefault(name, ByteString.EMPTY))
+                                .setValue(wanted)
+                                .build())
+                        .getSettingsOrDefault(name, ByteString.EMPTY)
+                        .equals(wanted);
+            } catch (IOException noLeaderNow) {
+                return false;
+            }
+        });
     }
 
     /** Returns the learners known to the given node. */

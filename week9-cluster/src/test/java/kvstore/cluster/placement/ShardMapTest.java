@@ -3,6 +3,7 @@ package kvstore.cluster.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.stream.Stream;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -39,6 +40,42 @@ class ShardMapTest {
     void aVoterThatHasGotNothingYetIsWaitedFor() {
         assertThat(unfinishedWith(node("n3-c").addGroups(COPY.toBuilder().setWithoutLog(true))))
                 .isNotEmpty();
+    }
+
+    @Test
+    void nodeIsFullIfTheReplicaWouldTakeItPastItsLimit() {
+        PlacedGroup shard = PLACEMENT.getGroups(0);
+        ShardMap map = withReplicaOf100Megabytes(withFree("n4-d", 150), withFree("n5-e", 120), node("n6-f"));
+
+        assertThat(map.fullFor(shard)).containsExactly("n5-e");
+        assertThat(map.describeShortage(shard, "n5-e")).contains("slots 0 to 99", "free up 30 MB on node n5");
+    }
+
+    @Test
+    void moveInProgressContinuesWhileTheRestOfTheReplicaFits() {
+        PlacedGroup moving = PLACEMENT.getGroups(0).toBuilder().addNodes("n4-d").build();
+        GroupStatus half =
+                GroupStatus.newBuilder().setGroup("g").setDiskBytes(50 << 20).build();
+
+        assertThat(withReplicaOf100Megabytes(withFree("n4-d", 50).addGroups(half))
+                        .fullFor(moving))
+                .isEmpty();
+        assertThat(withReplicaOf100Megabytes(withFree("n4-d", 49).addGroups(half))
+                        .fullFor(moving))
+                .containsExactly("n4-d");
+    }
+
+    private static ShardMap withReplicaOf100Megabytes(NodeStatus.Builder... others) {
+        NodeStatus.Builder leader = withFree("n1-a", 0)
+                .addGroups(COPY.toBuilder().setRole(GroupStatus.Role.LEADER).setDiskBytes(100 << 20));
+        return ShardMap.of(Stream.concat(Stream.of(leader), Stream.of(others))
+                .map(NodeStatus.Builder::build)
+                .toList());
+    }
+
+    /** Returns a node whose limit disk-warn is 50 MB. */
+    private static NodeStatus.Builder withFree(String id, long megabytes) {
+        return node(id).setDiskSizeBytes(1 << 30).setDiskWarnBytes(50 << 20).setDiskFreeBytes(megabytes << 20);
     }
 
     private static String unfinishedWith(NodeStatus.Builder third) {

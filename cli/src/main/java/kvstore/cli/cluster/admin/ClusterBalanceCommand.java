@@ -1,7 +1,11 @@
 package kvstore.cli.cluster.admin;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.Map;
 import kvstore.cli.cluster.ClusterNodes;
+import kvstore.cli.cluster.ClusterState;
+import kvstore.cli.cluster.FaultTolerance;
 import kvstore.cli.cluster.RebalanceDriver;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
@@ -9,9 +13,14 @@ import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.cluster.placement.NewGroups;
+import kvstore.cluster.placement.PlacementSettings;
 import kvstore.cluster.v1.BalanceReply;
+import kvstore.production.settings.SettingsClient;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code kv cluster balance}. */
 @Command(
@@ -23,12 +32,21 @@ import picocli.CommandLine.Mixin;
             "each shard ('group' in the output) has 3 replicas and its own leader. Sharding",
             "cannot be undone, and a batch or transaction is then limited to one shard.",
             "",
+            "For 5 replicas, run 'kv cluster set replicas 5', before or after sharding.",
+            "",
             "Clients are not interrupted. After Ctrl-C, run the command again to resume. The",
             "cluster rebalances automatically when you add nodes later.",
             "",
             "Example: kv cluster start 5 && kv cluster balance"
         })
 final class ClusterBalanceCommand extends Subcommand {
+    @Option(
+            names = "--shards",
+            paramLabel = "N",
+            description = "The number of shards, from 2 to 32; it cannot change later. Default: 8.")
+    @Nullable
+    Integer shards;
+
     @Mixin
     Confirmation confirmation = new Confirmation();
 
@@ -39,8 +57,15 @@ final class ClusterBalanceCommand extends Subcommand {
     @Override
     @SuppressWarnings("try") // the exit hook is never referenced
     public Integer call() throws IOException, InterruptedException {
+        if (shards != null) {
+            NewGroups.checkCount(shards);
+        }
         ClusterNodes nodes = ClusterCommand.nodes(context);
-        if (nodes.state().canBeDivided()
+        ClusterState state = nodes.state();
+        if (state.canBeDivided()) {
+            announceTolerance(nodes, state);
+        }
+        if (state.canBeDivided()
                 && !confirmation.isGiven(
                         context,
                         "The data will be split into shards. A batch or transaction can then use keys of only one shard,"
@@ -51,11 +76,22 @@ final class ClusterBalanceCommand extends Subcommand {
         try (Shown shown = new Shown(context);
                 ShutdownHook ignored = ShutdownHook.closes(
                         shown::interrupted, context.environment().err())) {
-            even = RebalanceDriver.of(nodes).finish(shown::at);
+            even = (shards == null ? RebalanceDriver.of(nodes) : RebalanceDriver.of(nodes, shards)).finish(shown::at);
         }
         context.printDone("The cluster is balanced: " + even.getGroups() + " shards, with " + even.getCopies()
                 + (even.getCopies() == 1 ? " replica each" : " replicas each"));
         return ExitStatus.DONE;
+    }
+
+    private void announceTolerance(ClusterNodes nodes, ClusterState state) throws IOException, InterruptedException {
+        Map<String, ByteString> settings =
+                state.supportsSettings() ? nodes.ask(node -> new SettingsClient(node).all()) : Map.of();
+        int replicas = PlacementSettings.in(settings).replicas();
+        FaultTolerance now = FaultTolerance.of(state);
+        FaultTolerance after = FaultTolerance.afterSharding(state, replicas);
+        context.note("With a replication factor of " + replicas + ", the sharded cluster will tolerate "
+                + after.describe() + " (now: " + now.describe() + ")"
+                + (after.nodes() < now.nodes() ? "; 'kv cluster set replicas 5' keeps the present tolerance" : ""));
     }
 
     /** Shows rebalancing progress: a bar on a terminal, otherwise one line for each new step. */

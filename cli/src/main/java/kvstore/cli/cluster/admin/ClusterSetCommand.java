@@ -15,6 +15,7 @@ import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.TimeSpan;
+import kvstore.cluster.placement.PlacementSettings;
 import kvstore.etcd.mvcc.RequestLimits;
 import kvstore.etcd.server.HistoryRetention;
 import kvstore.production.limits.DiskLimit;
@@ -33,12 +34,17 @@ import picocli.CommandLine.Parameters;
             "disk-refuse, a leader transfers leadership to a node with enough space; if too",
             "few nodes have enough, deletes are the only writes accepted.",
             "",
+            "replicas is the replication factor of the shards, 3 or 5. The replicas of a",
+            "node that is down for rebuild-after are rebuilt elsewhere, unless it is 'off'.",
+            "",
             "The etcd API compacts history that is older than etcd-history; 'off' keeps it.",
             "etcd-request-size and etcd-txn-ops raise its limits for one request.",
             "",
             "Example: kv cluster set disk-refuse 3%%"
         })
 final class ClusterSetCommand extends Subcommand {
+    private static final String REPLICAS = "replicas";
+    private static final String REBUILD_AFTER = "rebuild-after";
     private static final String ETCD_HISTORY = "etcd-history";
     private static final String ETCD_REQUEST_SIZE = "etcd-request-size";
     private static final String ETCD_TXN_OPS = "etcd-txn-ops";
@@ -47,7 +53,8 @@ final class ClusterSetCommand extends Subcommand {
             index = "0",
             arity = "0..1",
             paramLabel = "LIMIT",
-            description = "disk-warn, disk-refuse, etcd-history, etcd-request-size or etcd-txn-ops.")
+            description =
+                    "disk-warn, disk-refuse, replicas, rebuild-after, etcd-history, etcd-request-size or etcd-txn-ops.")
     String name = "";
 
     @Parameters(
@@ -70,6 +77,8 @@ final class ClusterSetCommand extends Subcommand {
             return ClusterCommand.nodes(context).ask(node -> show(new SettingsClient(node)));
         }
         return switch (name) {
+            case REPLICAS -> set(PlacementSettings.REPLICAS, replicas(), false);
+            case REBUILD_AFTER -> set(PlacementSettings.REBUILD_AFTER, rebuildAfter(), false);
             case ETCD_HISTORY -> set(HistoryRetention.SETTING, retention(), false);
             case ETCD_REQUEST_SIZE -> set(RequestLimits.BYTES_SETTING, requestLimit(RequestLimits::bytes), true);
             case ETCD_TXN_OPS -> set(RequestLimits.OPERATIONS_SETTING, requestLimit(RequestLimits::operations), true);
@@ -86,6 +95,9 @@ final class ClusterSetCommand extends Subcommand {
                 throw new IllegalArgumentException(name + " needs the etcd API in its newest format; run 'kv etcd "
                         + (settings.hasEtcd() ? "upgrade" : "enable") + "' first");
             }
+            if (!wanted.isEmpty() && (name.equals(REPLICAS) || name.equals(REBUILD_AFTER))) {
+                node.requirePlacementSupport(name);
+            }
             if (!wanted.isEmpty() && !confirmation.isGivenFor(context, settings)) {
                 return ExitStatus.USAGE;
             }
@@ -94,10 +106,29 @@ final class ClusterSetCommand extends Subcommand {
         });
     }
 
-    private ByteString retention() {
+    private ByteString replicas() {
+        if (!value.equals(DiskLimit.DEFAULT) && !PlacementSettings.isReplicationFactor(value)) {
+            throw new IllegalArgumentException(name + " is 3, 5 or 'default', not '" + Escaping.visible(value) + "'");
+        }
+        return value.equals(DiskLimit.DEFAULT) ? ByteString.EMPTY : ByteString.copyFromUtf8(value);
+    }
+
+    private ByteString rebuildAfter() {
         return value.equals(DiskLimit.DEFAULT)
                 ? ByteString.EMPTY
-                : HistoryRetention.toSetting(value.equals("off") ? Duration.ZERO : TimeSpan.parse(ETCD_HISTORY, value));
+                : ByteString.copyFromUtf8(Long.toString(time().toMillis()));
+    }
+
+    private ByteString retention() {
+        return value.equals(DiskLimit.DEFAULT) ? ByteString.EMPTY : HistoryRetention.toSetting(time());
+    }
+
+    private Duration time() {
+        return value.equals("off") ? Duration.ZERO : TimeSpan.parse(name, value);
+    }
+
+    private static String describe(Duration time) {
+        return time.isZero() ? "off" : TimeSpan.format(time);
     }
 
     private ByteString requestLimit(ToIntFunction<RequestLimits> limit) {
@@ -123,9 +154,11 @@ final class ClusterSetCommand extends Subcommand {
         for (DiskLimit limit : DiskLimit.values()) {
             limits.put(limit.word(), limit.describe(all));
         }
+        PlacementSettings placement = PlacementSettings.in(all);
+        limits.put(REPLICAS, Integer.toString(placement.replicas()));
+        limits.put(REBUILD_AFTER, describe(placement.rebuildAfter()));
         if (!name.isEmpty() || settings.hasEtcd()) {
-            Duration retention = HistoryRetention.in(all);
-            limits.put(ETCD_HISTORY, retention.isZero() ? "off" : TimeSpan.format(retention));
+            limits.put(ETCD_HISTORY, describe(HistoryRetention.in(all)));
             RequestLimits requests = RequestLimits.in(all);
             limits.put(ETCD_REQUEST_SIZE, ByteSize.exact(requests.bytes()));
             limits.put(ETCD_TXN_OPS, Integer.toString(requests.operations()));

@@ -1,0 +1,136 @@
+package kvstore.cluster.placement;
+
+import static kvstore.cluster.contacts.TimingOption.DOWN_TIMEOUT;
+
+import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.group.Members;
+import kvstore.cluster.state.Bootstrap;
+import kvstore.cluster.v1.Member;
+import kvstore.cluster.v1.NodeStatus;
+import kvstore.cluster.v1.PlacedGroup;
+import kvstore.cluster.v1.Placement;
+import kvstore.hashing.ReplicaHost;
+
+/**
+ * Queries the status of all nodes, and derives the input of the planners from it. Remembers the zone and release of an
+ * unreachable node, and since when it has been unreachable.
+ *
+ * <p>Not thread-safe.
+ */
+final class ClusterObserver {
+    private final GroupMember first;
+
+    /** Each member's last reported status. */
+    private final Map<String, NodeStatus> known = new HashMap<>();
+
+    /** When each node last responded and each shard last had a leader, since this node became the leader. */
+    private final LastSeen seen;
+
+    /** @param first this node's member of the cluster's first group */
+    ClusterObserver(GroupMember first) {
+        this.first = first;
+        this.seen = new LastSeen(first.timing().get(DOWN_TIMEOUT), System::nanoTime);
+    }
+
+    /** Queries all nodes. Blocks for a few seconds if one does not respond. */
+    ShardMap observe() {
+        List<Member> nodes = first.members();
+        ShardMap now = ShardMap.of(nodes, first.contacts());
+        List<String> ids = nodes.stream().map(Member::getId).toList();
+        known.putAll(now.nodes());
+        known.keySet().retainAll(ids);
+        List<PlacedGroup> all = first.placement().getGroupsList();
+        List<PlacedGroup> waiting = Bootstrap.waiting(first.placement());
+        seen.look(
+                Stream.concat(ids.stream(), all.stream().map(PlacedGroup::getGroup))
+                        .toList(),
+                Stream.concat(
+                                now.nodes().keySet().stream(),
+                                all.stream()
+                                        .filter(group -> now.hasLeader(group) || waiting.contains(group))
+                                        .map(PlacedGroup::getGroup))
+                        .toList());
+        return now;
+    }
+
+    /** Restarts the measurement of downtimes. Call while this node does not observe regularly. */
+    void forgetDowntimes() {
+        seen.forget();
+    }
+
+    /** Returns whether the zone of every member is known, except for the given ones. */
+    boolean knowsZones(Set<String> except) {
+        return first.members().stream()
+                .map(Member::getId)
+                .allMatch(node -> known.containsKey(node) || except.contains(node));
+    }
+
+    /** @param leaving the nodes that are being drained */
+    PlacementPlan plan(Placement placement, ShardMap now, Set<String> leaving) {
+        List<Member> nodes = first.members();
+        return new PlacementPlan(
+                placement.getGroupsList().stream()
+                        .map(group -> new PlacementPlan.Group(
+                                group.getNodesList(),
+                                now.nodesOf(group),
+                                now.hasLeader(group),
+                                !now.hasLeader(group) && seen.isAway(group.getGroup()),
+                                now.fullFor(group)))
+                        .toList(),
+                hosts(nodes).stream()
+                        .filter(host -> !leaving.contains(host.name()))
+                        .toList(),
+                now.nodes().keySet(),
+                nodes.stream().map(Member::getId).filter(seen::isAway).collect(Collectors.toSet()),
+                dead(now),
+                PlacementSettings.in(first.settings()).replicas());
+    }
+
+    /**
+     * Returns a plan that changes nothing while a node runs an older release, which would stop after its demotion.
+     *
+     * @param ready the nodes that are reachable and up to date, except the leader
+     */
+    VoterPlan voterPlan(Members members, ShardMap now, Collection<String> ready) {
+        boolean supported =
+                known.values().stream().allMatch(node -> node.getPlacementVersion() >= PlacementSettings.VERSION);
+        return new VoterPlan(
+                members,
+                new Zones(hosts(members.all())),
+                maxVoters(),
+                ready.stream()
+                        .filter(node -> supported && known.containsKey(node))
+                        .collect(Collectors.toSet()),
+                dead(now).stream().filter(known::containsKey).collect(Collectors.toSet()));
+    }
+
+    /** Returns the limit on the voters of the first group, as far as the zones are known. */
+    int maxVoters() {
+        return VoterPlan.maxVoters(known.keySet(), new Zones(hosts(first.members())));
+    }
+
+    List<ReplicaHost> hosts(List<Member> nodes) {
+        return nodes.stream()
+                .map(node -> new ReplicaHost(
+                        node.getId(),
+                        known.getOrDefault(node.getId(), NodeStatus.getDefaultInstance())
+                                .getZone()))
+                .toList();
+    }
+
+    private Set<String> dead(ShardMap now) {
+        Duration delay = PlacementSettings.in(first.settings()).rebuildAfter();
+        return first.members().stream()
+                .map(Member::getId)
+                .filter(node -> !delay.isZero() && !now.nodes().containsKey(node) && seen.isAway(node, delay))
+                .collect(Collectors.toSet());
+    }
+}

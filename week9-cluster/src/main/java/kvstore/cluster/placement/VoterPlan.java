@@ -1,0 +1,71 @@
+package kvstore.cluster.placement;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import kvstore.cluster.group.Members;
+import kvstore.cluster.v1.Member;
+
+/**
+ * Chooses the voters of the cluster's first group, one swap of a voter and a learner at a time.
+ *
+ * <ol>
+ *   <li>A learner takes the vote of a dead voter, unless that would reduce the zone diversity.
+ *   <li>A learner takes the vote of a reachable voter if that improves the zone diversity.
+ *   <li>If five voters cannot survive the loss of a zone, but three can, the group has three.
+ * </ol>
+ *
+ * @param maxVoters the result of {@link #maxVoters(Collection, Zones)}
+ * @param ready the nodes that are reachable and up to date, except the leader, which keeps its vote
+ * @param dead the nodes that have been unreachable for longer than {@link PlacementSettings#rebuildAfter}
+ */
+record VoterPlan(Members members, Zones zones, int maxVoters, Set<String> ready, Set<String> dead) {
+    private static final int MIN_ZONES = 3;
+
+    /** Returns the limit on the voters among these nodes. With three zones, five voters need two in two of them. */
+    static int maxVoters(Collection<String> nodes, Zones zones) {
+        Collection<Long> sizes = zones.sizes(nodes);
+        boolean lopsided = sizes.size() == MIN_ZONES
+                && sizes.stream().filter(size -> size > 1).count() == 1;
+        return lopsided ? MIN_ZONES : Members.MAX_VOTERS;
+    }
+
+    /** Returns the membership after the next step; empty if the voters cannot be improved now. */
+    Optional<Members> next() {
+        List<Member> voters = members.voters();
+        Comparator<Members> best = Comparator.comparingLong((Members next) -> count(next.voters(), dead))
+                .thenComparingLong(this::sharedPairs);
+        if (voters.size() > maxVoters && count(voters, ready) == voters.size() - 1) {
+            return voters.stream()
+                    .filter(voter -> ready.contains(voter.getId()))
+                    .map(members::withoutVote)
+                    .min(best);
+        }
+        return voters.stream()
+                .filter(voter -> ready.contains(voter.getId()) || dead.contains(voter.getId()))
+                .flatMap(this::swaps)
+                .filter(next -> sharedPairs(next) <= sharedPairs(members) && best.compare(next, members) < 0)
+                .min(best);
+    }
+
+    private Stream<Members> swaps(Member voter) {
+        return members.learners().stream()
+                .filter(learner -> ready.contains(learner.getId()))
+                .map(learner -> members.withoutVote(voter).withVote(learner));
+    }
+
+    private long sharedPairs(Members next) {
+        return zones.sharedPairs(ids(next.voters()));
+    }
+
+    private static long count(List<Member> nodes, Set<String> among) {
+        return ids(nodes).stream().filter(among::contains).count();
+    }
+
+    private static List<String> ids(List<Member> nodes) {
+        return nodes.stream().map(Member::getId).toList();
+    }
+}

@@ -1,0 +1,58 @@
+package kvstore.cluster.ratis;
+
+import java.io.IOException;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.LeaderElectionManagementRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+import org.apache.ratis.util.ProtoUtils;
+
+/**
+ * Keeps a voter running after its demotion to a learner. Ratis leaves it in the follower role until it restarts, and
+ * shuts it down as a removed member as soon as it starts an election.
+ *
+ * <p>Thread-safe.
+ */
+final class DemotedVoter {
+    private final RaftServer server;
+
+    // Guarded by this.
+    private boolean paused;
+
+    DemotedVoter(RaftServer server) {
+        this.server = server;
+    }
+
+    /** Pauses this member's elections while it is demoted. Call after each AppendEntries request. */
+    synchronized void update(RaftServer.Division member) throws IOException {
+        RaftPeerId self = server.getId();
+        boolean demoted = !member.getInfo().isListener() && isLearner(self, member);
+        if (demoted != paused && member.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING) {
+            RaftGroupId group = member.getMemberId().getGroupId();
+            Requests.check(server.leaderElectionManagement(
+                    demoted
+                            ? LeaderElectionManagementRequest.newPause(ClientId.randomId(), self, group, 0)
+                            : LeaderElectionManagementRequest.newResume(ClientId.randomId(), self, group, 0)));
+            paused = demoted;
+        }
+    }
+
+    /** Removes the order to shut down from the response to a candidate that has not learned of its demotion yet. */
+    RequestVoteReplyProto spare(RaftRpcRequestProto candidate, RequestVoteReplyProto reply) throws IOException {
+        RaftServer.Division member = server.getDivision(ProtoUtils.toRaftGroupId(candidate.getRaftGroupId()));
+        return reply.getShouldShutdown() && isLearner(RaftPeerId.valueOf(candidate.getRequestorId()), member)
+                ? reply.toBuilder().setShouldShutdown(false).build()
+                : reply;
+    }
+
+    /** During a membership change, the new configuration decides. */
+    private static boolean isLearner(RaftPeerId id, RaftServer.Division member) {
+        return member.getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER).stream()
+                .anyMatch(learner -> learner.getId().equals(id));
+    }
+}
