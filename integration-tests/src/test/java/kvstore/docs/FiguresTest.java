@@ -57,6 +57,10 @@ class FiguresTest {
                         "docs/formats/cluster.md",
                         "records or %s with each",
                         mebi(constant(groupStore, "EXPIRED_BYTES_AT_ONCE")) + " MiB"),
+                new Statement(
+                        "docs/cluster.md",
+                        "another number, from 2 to %s;",
+                        Long.toString(constant("kvstore.cluster.placement.NewGroups", "MAX_COUNT"))),
                 new Statement("docs/engines.md", "a few memtables of %s,", mebi(memtable) + " MB"),
                 new Statement("docs/engines.md", "about one key for each %s of the tables", kibi(chunk) + " KiB"),
                 new Statement("docs/engines.md", "a cache of %s ", mebi(cache) + " MB"),
