@@ -160,7 +160,7 @@ final class ClusterProblems {
                 .orElse("");
     }
 
-    /** Suggests promoting a learner. That is not automatic, because the unreachable voter may return. */
+    /** Suggests promoting a learner, which the cluster does only after a delay, and if the zones allow it. */
     private String learnerFor(NodeState away) {
         String id = away.self().getId();
         return state.nodes().stream()

@@ -12,7 +12,8 @@ import kvstore.cluster.v1.Member;
  *
  * <p>The number of voters is kept odd, up to {@value #MAX_VOTERS}: a fourth voter would make every write wait for one
  * more node, and the group would still tolerate only one failure. A new node therefore starts as a learner. It is
- * promoted together with the next node that joins, or when another node leaves.
+ * promoted together with the next node that joins, or when another node leaves. In the cluster's first group, the
+ * balancer may then swap voters and learners to spread the votes over the zones.
  *
  * @param voters the members that count towards the quorum
  * @param learners the learners, which replicate the data but do not vote

@@ -51,7 +51,7 @@ public final class Balancer implements Membership.CopyKeeper {
     private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long PAUSE_MILLIS = 500;
 
-    /** How often a balanced cluster with an unreachable node is observed per down timeout; otherwise it is once. */
+    /** A balanced cluster is observed once per down timeout, or this many times while a node is unreachable. */
     private static final int OBSERVATIONS_WHILE_DOWN = 6;
 
     /**
@@ -95,7 +95,7 @@ public final class Balancer implements Membership.CopyKeeper {
         this.groups = groups;
         this.forwarder = forwarder;
         this.timing = groups.first().member().timing();
-        this.observer = new ClusterObserver(groups.first().member());
+        this.observer = new ClusterObserver(groups.first());
     }
 
     private HostedGroup first() {
@@ -216,7 +216,8 @@ public final class Balancer implements Membership.CopyKeeper {
             lookedNanos = System.nanoTime();
             idleWith = null;
             ShardMap now = observer.observe(); // also on a follower, so that it knows the zone of a failed leader
-            int reachable = trigger.members().all().size() - trigger.unreachable().size();
+            int reachable =
+                    trigger.members().all().size() - trigger.unreachable().size();
             boolean busy =
                     leads ? step(now) || now.nodes().size() < reachable : !observer.knowsZones(trigger.unreachable());
             idleWith = busy ? null : trigger;

@@ -3,6 +3,7 @@ package kvstore.cluster.placement;
 import static kvstore.cluster.contacts.TimingOption.DOWN_TIMEOUT;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -12,6 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
+import kvstore.cluster.hosting.HostedGroup;
+import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -27,6 +30,7 @@ import kvstore.hashing.ReplicaHost;
  */
 final class ClusterObserver {
     private final GroupMember first;
+    private final Neighbours neighbours;
 
     /** Each member's last reported status. */
     private final Map<String, NodeStatus> known = new HashMap<>();
@@ -34,9 +38,10 @@ final class ClusterObserver {
     /** When each node last responded and each shard last had a leader, since this node became the leader. */
     private final LastSeen seen;
 
-    /** @param first this node's member of the cluster's first group */
-    ClusterObserver(GroupMember first) {
-        this.first = first;
+    /** @param group this node's replica of the cluster's first group */
+    ClusterObserver(HostedGroup group) {
+        this.first = group.member();
+        this.neighbours = group.neighbours();
         this.seen = new LastSeen(first.timing().get(DOWN_TIMEOUT), System::nanoTime);
     }
 
@@ -126,11 +131,15 @@ final class ClusterObserver {
                 .toList();
     }
 
+    /** The probes date a failure from before this node became the leader, unless it has never heard from the node. */
     private Set<String> dead(ShardMap now) {
         Duration delay = PlacementSettings.in(first.settings()).rebuildAfter();
+        Map<String, Instant> silent = neighbours.silentFor(delay.toMillis());
         return first.members().stream()
                 .map(Member::getId)
-                .filter(node -> !delay.isZero() && !now.nodes().containsKey(node) && seen.isAway(node, delay))
+                .filter(node -> !delay.isZero() && !now.nodes().containsKey(node))
+                .filter(node -> seen.isAway(node, delay)
+                        || silent.getOrDefault(node, Instant.MIN).isAfter(Instant.MIN))
                 .collect(Collectors.toSet());
     }
 }

@@ -1,6 +1,6 @@
 /**
  * Placement of replicas and leaders. {@link kvstore.cluster.placement.Balancer} shards the data and moves one replica
- * at a time; {@link kvstore.cluster.placement.LeadershipTransfer} moves leadership off a node.
+ * or vote at a time; {@link kvstore.cluster.placement.LeadershipTransfer} moves leadership off a node.
  *
  * <p><b>Threads.</b> May be called from any thread. The leader of the first group makes the decisions.
  *
