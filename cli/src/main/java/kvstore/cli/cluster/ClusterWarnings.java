@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 
@@ -71,9 +72,8 @@ final class ClusterWarnings {
     private static Optional<String> ofSpaceToShard(ClusterState state) {
         String full = state.nodes().stream()
                 .flatMap(node -> node.status().stream())
-                .filter(node -> node.getDiskSizeBytes() > 0 && node.getDiskBytes() > node.getDiskFreeBytes())
-                .map(node -> ByteSize.rounded(node.getDiskBytes() - node.getDiskFreeBytes()) + " on "
-                        + NodeName.of(node.getNode()))
+                .filter(node -> Balancer.missingToShard(node) > 0)
+                .map(node -> ByteSize.rounded(Balancer.missingToShard(node)) + " on " + NodeName.of(node.getNode()))
                 .collect(Collectors.joining(", "));
         return full.isEmpty()
                 ? Optional.empty()

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Backups of a sharded cluster whose keys, in all shards, are overwritten with increasing round numbers. */
 @Timeout(600)
+@LongTest
 class ShardedBackupIT {
     private static final int KEYS = 40;
 
@@ -83,7 +84,6 @@ class ShardedBackupIT {
     }
 
     @Test
-    @LongTest
     void backupDuringShardingHasNoWriteWithoutTheEarlierOnes() throws Exception {
         Future<?> writer = keepWriting(this::writeInOrder);
         Future<?> sharding = threads.submit(() -> {
@@ -106,7 +106,6 @@ class ShardedBackupIT {
     }
 
     @Test
-    @LongTest
     void failedTransferRepeatsTheCheckpointsOfAllShards() throws Exception {
         cluster.balance();
         int failingFile = 20; // a checkpoint has a handful of files, so some shards have arrived by then

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import kvstore.cluster.crossshard.Parts.Part;
 import kvstore.cluster.group.GroupMember;
@@ -98,25 +98,30 @@ final class Coordinator {
             return CompletableFuture.failedFuture(deposedWhileWaiting);
         }
         List<CompletableFuture<ShardResult>> results = prepare(attempt, parts, contended, shards);
-        return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
-                .handle((all, failure) -> {
-                    if (failure != null) {
-                        return abort(attempt, parts, shards)
-                                .thenCompose(aborted -> CompletableFuture.<Outcome>failedFuture(notPrepared(failure)));
-                    }
-                    if (results.stream().anyMatch(result -> result.join().getBusy())) {
-                        List<String> prepared = IntStream.range(0, results.size())
-                                .filter(i -> !results.get(i).join().getBusy())
-                                .mapToObj(i -> parts.participants().get(i).group())
-                                .toList();
-                        return resolver.abort(attempt, prepared, shards).thenApply(aborted -> Outcome.LOCKED);
-                    }
-                    List<Vote> votes = results.stream()
-                            .map(result -> result.join().getVote())
-                            .toList();
-                    return decide(attempt, parts, votes, shards);
-                })
-                .thenCompose(Function.identity());
+        return Waits.settled(results).thenCompose(all -> conclude(attempt, parts, results, shards));
+    }
+
+    /** Decides if every participant has voted, and otherwise aborts. */
+    private CompletableFuture<Outcome> conclude(
+            Attempt attempt, Parts parts, List<CompletableFuture<ShardResult>> responses, Shards shards) {
+        List<ShardResult> results;
+        try {
+            results = responses.stream().map(CompletableFuture::join).toList();
+        } catch (CompletionException failure) {
+            return abort(attempt, parts, shards)
+                    .thenCompose(aborted -> CompletableFuture.failedFuture(notPrepared(failure)));
+        }
+        List<String> voters = IntStream.range(0, results.size())
+                .filter(i -> !results.get(i).getBusy())
+                .mapToObj(i -> parts.participants().get(i).group())
+                .toList();
+        return voters.size() < results.size()
+                ? resolver.abort(attempt, voters, shards).thenApply(aborted -> Outcome.LOCKED)
+                : decide(
+                        attempt,
+                        parts,
+                        results.stream().map(ShardResult::getVote).toList(),
+                        shards);
     }
 
     /**

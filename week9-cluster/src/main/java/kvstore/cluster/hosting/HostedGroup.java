@@ -36,6 +36,9 @@ import org.slf4j.LoggerFactory;
 
 /** One replica on this node, with its Raft member, request service and periodic tasks. */
 public final class HostedGroup implements Closeable {
+    /** The subdirectory of the replica's store. */
+    public static final String STORE = "data";
+
     private static final Logger LOG = LoggerFactory.getLogger(HostedGroup.class);
 
     private final Path directory;
@@ -99,7 +102,7 @@ public final class HostedGroup implements Closeable {
                 disk,
                 () -> Optional.ofNullable(started.get()).flatMap(RatisMember::leaderId));
         StoreMachine machine =
-                new StoreMachine(new StateDirectories(directory.resolve("data"), disk), options, snapshots);
+                new StoreMachine(new StateDirectories(directory.resolve(STORE), disk), options, snapshots);
         RatisMember<LogEntry, GroupStore.Applied> log = RatisMember.start(
                 directory,
                 machine.directory(),

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import kvstore.cluster.hosting.HostedGroup;
 import kvstore.io.BackgroundThreads;
 import kvstore.io.Disk;
 import kvstore.io.FileIdentity;
@@ -27,7 +28,8 @@ final class DiskUse {
     /**
      * Sizes in bytes, each of which counts the hard links to a file once.
      *
-     * @param byName the size of each file and subdirectory of the node's directory
+     * @param byName the size of each file and subdirectory of the node's directory. That of a replica omits the
+     *     Raft log, which a move does not transfer
      */
     record Usage(long bytes, Map<String, Long> byName) {}
 
@@ -78,7 +80,10 @@ final class DiskUse {
                     .map(FileIdentity::file)
                     .filter(key -> !key.equals("")) // on Windows, all files have this key
                     .orElse(place);
-            files.computeIfAbsent(directory.relativize(place).getName(0).toString(), name -> new HashMap<>())
+            Path relative = directory.relativize(place);
+            boolean isLog = relative.getNameCount() > 2
+                    && !relative.getName(1).toString().equals(HostedGroup.STORE);
+            files.computeIfAbsent(isLog ? "" : relative.getName(0).toString(), name -> new HashMap<>())
                     .put(file, disk.size(place));
         } catch (IOException gone) {
             // The file was deleted concurrently, and occupies no space.

@@ -165,11 +165,18 @@ public final class Balancer implements Membership.CopyKeeper {
             throw new IllegalArgumentException(
                     "node " + name + " runs an older version, which does not support sharding; upgrade it first");
         }
-        long missingBytes = node.getDiskBytes() - node.getDiskFreeBytes();
-        if (node.getDiskSizeBytes() > 0 && missingBytes > 0) {
+        long missingBytes = missingToShard(node);
+        if (missingBytes > 0) {
             throw new IllegalArgumentException("sharding needs space for a second copy of the data; free up "
                     + ShardMap.megabytes(missingBytes) + " MB on node " + name + ", or enlarge its disk");
         }
+    }
+
+    /** Returns how much space a node lacks for a second copy of its data above disk-warn; 0 if none, or if unknown. */
+    public static long missingToShard(NodeStatus node) {
+        return node.getDiskSizeBytes() == 0
+                ? 0
+                : Math.max(0, node.getDiskBytes() + node.getDiskWarnBytes() - node.getDiskFreeBytes());
     }
 
     /** Flushes a node in advance. The split flushes the memtables while writes block, and this leaves it less to do. */

@@ -197,7 +197,17 @@ record PlacementPlan(
 
     /** Returns the rebalancing step that follows a placement. */
     Optional<List<List<String>>> even(List<List<String>> placed) {
-        return ReplicaPlacement.next(placed, holders, copies, this::accepts);
+        return ReplicaPlacement.next(
+                placed.stream().map(this::reachableFirst).toList(), holders, copies, this::accepts);
+    }
+
+    /** A shard with too many replicas keeps its first ones, which must not be those that are down. */
+    private List<String> reachableFirst(List<String> nodes) {
+        return nodes.size() <= copies
+                ? nodes
+                : nodes.stream()
+                        .sorted(Comparator.comparing(node -> !answering.contains(node)))
+                        .toList();
     }
 
     /** Returns a replica that does not fit on its node, if only a lack of space prevents the next step. */

@@ -4,12 +4,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import kvstore.io.AppendFile;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 
 class DiskUseTest {
+    @Test
+    void sizeOfAReplicaOmitsItsRaftLog() throws Exception {
+        SimulatedDisk disk = new SimulatedDisk();
+        for (Path file : List.of(Path.of("/node/shard/data/table"), Path.of("/node/shard/raft/segment"))) {
+            disk.createDirectories(Objects.requireNonNull(file.getParent()));
+            try (AppendFile written = disk.create(file)) {
+                written.append(new byte[100], 0, 100);
+            }
+        }
+        DiskUse use = new DiskUse(Path.of("/node"), disk);
+
+        Eventually.isTrue(() -> use.usage().bytes() == 200);
+
+        assertThat(use.usage().byName()).containsEntry("shard", 100L);
+    }
+
     @Test
     void hardLinksToAFileCountOnce() throws Exception {
         SimulatedDisk disk = new SimulatedDisk();

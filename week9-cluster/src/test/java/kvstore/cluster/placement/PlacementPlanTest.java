@@ -26,6 +26,13 @@ class PlacementPlanTest {
         assertThat(plan.repair()).contains(List.of(List.of("n1", "n2", "n3")));
     }
 
+    @Test
+    void lowerReplicationFactorDropsTheUnreachableReplicaFirst() {
+        PlacementPlan plan = plan("n1 n2 n3 n4", "n2", settled("n1 n2 n3 n4"));
+
+        assertThat(plan.even()).contains(List.of(List.of("n1", "n3", "n4")));
+    }
+
     /** The placement names a node that left before the replica could be moved there. */
     @Test
     void aPlacementThatNamesANodeThatHasLeftHoldsNothingUp() {

@@ -1,7 +1,5 @@
 package kvstore.bench.clusters;
 
-import kvstore.cli.cluster.RebalanceDriver;
-import kvstore.cluster.scatter.SlotMap;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -20,7 +18,9 @@ import kvstore.bench.workload.Transfers;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodeProcesses;
+import kvstore.cli.cluster.RebalanceDriver;
 import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.scatter.SlotMap;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
 import kvstore.net.Address;
@@ -116,7 +116,8 @@ final class OurCluster implements Cluster {
         cluster.start(cluster.nodes());
         var unused = RebalanceDriver.of(cluster).finish(progress -> {});
         connect();
-        return new SlotMap(cluster.node("leader").status().orElseThrow().getPlacement().getGroupsList());
+        return new SlotMap(
+                cluster.node("leader").status().orElseThrow().getPlacement().getGroupsList());
     }
 
     /** Opens and closes a snapshot of all shards. */

@@ -1,22 +1,22 @@
 package kvstore.bench.clusters;
 
-import java.util.ArrayList;
 import com.google.protobuf.ByteString;
-import java.util.concurrent.ExecutionException;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.nio.file.Path;
-import kvstore.cluster.scatter.SlotMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
-import kvstore.bench.report.Sample;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.RatioTable;
+import kvstore.bench.report.Sample;
 import kvstore.bench.workload.Transfers;
+import kvstore.cluster.scatter.SlotMap;
 
 /**
  * {@code benchmarks/run shards [ROUNDS] [SECONDS]}: measures what transactions and snapshots across shards cost on four
@@ -66,8 +66,8 @@ public final class ShardsMain {
     }
 
     private void measureTransfers(SlotMap shards, int rounds, RatioTable table) throws IOException {
-        BiPredicate<byte[], byte[]> oneShard = (from, to) ->
-                shards.groupOf(ByteString.copyFrom(from)).equals(shards.groupOf(ByteString.copyFrom(to)));
+        BiPredicate<byte[], byte[]> oneShard =
+                (from, to) -> shards.groupOf(ByteString.copyFrom(from)).equals(shards.groupOf(ByteString.copyFrom(to)));
         Transfers transfers = Transfers.among(ACCOUNTS, cluster.bank());
         for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
             double within = transfers.perSecond(IN_FLIGHT, seconds, oneShard);
@@ -100,7 +100,8 @@ public final class ShardsMain {
         List<Double> millis = new ArrayList<>();
         long start = System.nanoTime();
         for (int second = 0; second < seconds; second++) {
-            TimeUnit.NANOSECONDS.sleep(start + TimeUnit.MILLISECONDS.toNanos(100 + 1_000L * second) - System.nanoTime());
+            TimeUnit.NANOSECONDS.sleep(
+                    start + TimeUnit.MILLISECONDS.toNanos(100 + 1_000L * second) - System.nanoTime());
             long begun = System.nanoTime();
             cluster.snapshot();
             millis.add((System.nanoTime() - begun) / 1e6);
