@@ -1,5 +1,6 @@
 package kvstore.net;
 
+import java.time.Duration;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -143,11 +144,14 @@ class VanishedServerTest {
                         "127.0.0.1",
                         0);
                 KvClient client = KvClient.connect(forwarded.address())) {
+            long start = System.nanoTime();
             for (int put = 0; put < 2_000; put++) {
                 client.put(KEY, KEY);
+                // After its backoff, the client probes every ten seconds, however many requests it sends.
+                int probes = (int) Duration.ofNanos(System.nanoTime() - start).toSeconds() / 10;
                 assertThat(attempts)
                         .as("attempts to reach it, after %d puts", put)
-                        .hasValueLessThan(5);
+                        .hasValueLessThan(5 + probes);
             }
         }
     }
