@@ -89,7 +89,7 @@ class FiguresTest {
                 new Statement(
                         "docs/cluster.md",
                         "waits up to %s second for a lock",
-                        Long.toString(constant(crossShard + "ShardReplica", "LOCK_WAIT_MILLIS") / 1000)),
+                        Long.toString(constant(crossShard + "LockWaits", "MAX_MILLIS") / 1000)),
                 new Statement(
                         "docs/cluster.md",
                         "has at most %s,000 conditions",

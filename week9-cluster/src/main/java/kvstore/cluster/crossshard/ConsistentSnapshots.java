@@ -41,10 +41,10 @@ public final class ConsistentSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(ConsistentSnapshots.class);
 
     private static final int OPTIMISTIC_ATTEMPTS = 2;
-    private static final int MAX_ATTEMPTS = 8;
+    private static final int MAX_ATTEMPTS = 6;
 
     /** The limit of the first hold, which doubles with each retry. Validation normally ends it much sooner. */
-    private static final int FIRST_HOLD_MILLIS = 100;
+    private static final int FIRST_HOLD_MILLIS = 400;
 
     private final Shards shards;
     private final Waits waits;

@@ -50,12 +50,14 @@ final class Coordinator {
 
     private final GroupMember member;
     private final Waits waits;
+    private final LockWaits locks;
     private final WriteHolds holds;
     private final Resolver resolver;
 
-    Coordinator(GroupMember member, Waits waits, WriteHolds holds, Resolver resolver) {
+    Coordinator(GroupMember member, Waits waits, LockWaits locks, WriteHolds holds, Resolver resolver) {
         this.member = member;
         this.waits = waits;
+        this.locks = locks;
         this.holds = holds;
         this.resolver = resolver;
     }
@@ -74,26 +76,27 @@ final class Coordinator {
                 || parts.participants().stream().anyMatch(part -> part.group().equals(shards.firstGroup()))) {
             return CompletableFuture.failedFuture(GroupStore.moved());
         }
-        return attemptUntil(waits.nowMillis() + ShardReplica.LOCK_WAIT_MILLIS, MIN_BACKOFF_MILLIS, parts, shards);
+        return attemptUntil(locks.deadline(), MIN_BACKOFF_MILLIS, waits.random(), parts, shards);
     }
 
-    /** Backs off randomly after a lock conflict, because two attempts can abort each other. */
-    private CompletableFuture<Outcome> attemptUntil(long deadline, int backoffMillis, Parts parts, Shards shards) {
+    /** Retries after an attempt has yielded to another, with a random backoff. */
+    private CompletableFuture<Outcome> attemptUntil(
+            long deadline, int backoffMillis, long priority, Parts parts, Shards shards) {
         CompletableFuture<Outcome> attempt = waits.until(() -> !holds.isHeld(), deadline)
                 .thenCompose(free -> free
-                        ? attempt(parts, backoffMillis > MIN_BACKOFF_MILLIS, shards)
+                        ? attempt(priority, parts, backoffMillis > MIN_BACKOFF_MILLIS, shards)
                         : CompletableFuture.completedFuture(Outcome.LOCKED));
         return attempt.thenCompose(outcome -> outcome.kind() != Outcome.Kind.LOCKED || waits.nowMillis() >= deadline
                 ? attempt
                 : waits.pause(1 + waits.random() % backoffMillis)
                         .thenCompose(over -> attemptUntil(
-                                deadline, Math.min(MAX_BACKOFF_MILLIS, 2 * backoffMillis), parts, shards)));
+                                deadline, Math.min(MAX_BACKOFF_MILLIS, 2 * backoffMillis), priority, parts, shards)));
     }
 
-    private CompletableFuture<Outcome> attempt(Parts parts, boolean contended, Shards shards) {
+    private CompletableFuture<Outcome> attempt(long priority, Parts parts, boolean contended, Shards shards) {
         Attempt attempt;
         try {
-            attempt = resolver.begin();
+            attempt = resolver.begin(priority);
         } catch (NotProposedException deposedWhileWaiting) {
             return CompletableFuture.failedFuture(deposedWhileWaiting);
         }
@@ -125,8 +128,8 @@ final class Coordinator {
     }
 
     /**
-     * Sends the prepares. Under contention, the first participant acts as a gate for the others. Otherwise each of the
-     * competing attempts would lock some shards and lose others, and none would commit.
+     * Sends the prepares. Under contention, the first participant acts as a gate for the others, so that an attempt
+     * that has to yield does not lock the keys that the winner is waiting for.
      */
     private static List<CompletableFuture<ShardResult>> prepare(
             Attempt attempt, Parts parts, boolean contended, Shards shards) {
@@ -159,7 +162,8 @@ final class Coordinator {
                 .setDecision(decision)
                 .setRefusedCondition(refusal.getRefusedCondition())
                 .addAllPositions(parts.home().positions());
-        return member.write(Steps.of(Step.newBuilder().setDecide(decide), parts.remainder(votes)))
+        Write step = Steps.of(Step.newBuilder().setDecide(decide), parts.remainder(votes));
+        return locks.propose(step, attempt, () -> true, locks.deadline())
                 .whenComplete((outcome, failure) -> {
                     if (failure != null) {
                         resolver.endInDoubt(attempt);

@@ -70,7 +70,7 @@ final class Resolver {
      *
      * @throws NotProposedException unless this replica leads; an attempt belongs to the leader of its term
      */
-    Attempt begin() throws NotProposedException {
+    Attempt begin(long priority) throws NotProposedException {
         long term = member.term();
         if (!member.leads()) {
             throw new NotProposedException("this node no longer leads");
@@ -78,6 +78,7 @@ final class Resolver {
         Attempt attempt = Attempt.newBuilder()
                 .setHome(member.group())
                 .setTerm(term)
+                .setPriority(priority)
                 .setNumber(attempts.incrementAndGet())
                 .build();
         running.add(attempt);

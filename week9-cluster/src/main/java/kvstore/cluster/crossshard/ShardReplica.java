@@ -39,13 +39,10 @@ public final class ShardReplica {
     /** How often {@link #resolve} should run. */
     public static final long RESOLVE_INTERVAL_MILLIS = 250;
 
-    /** How long a request waits for locks before its client has to retry. */
-    static final long LOCK_WAIT_MILLIS = 1_000;
-
     static final ShardResult BUSY = ShardResult.newBuilder().setBusy(true).build();
 
     private final GroupMember member;
-    private final Waits waits;
+    private final LockWaits locks;
     private final Function<Write, @Nullable Failure> admission;
     private final WriteHolds holds;
     private final Resolver resolver;
@@ -54,11 +51,12 @@ public final class ShardReplica {
     /** @param admission returns why a part must not be prepared now, such as a full disk, or {@code null} */
     public ShardReplica(GroupMember member, Timer timer, Function<Write, @Nullable Failure> admission) {
         this.member = member;
-        this.waits = new Waits(timer);
+        Waits waits = new Waits(timer);
+        this.locks = new LockWaits(member, waits);
         this.admission = admission;
         this.holds = new WriteHolds(member, waits);
         this.resolver = new Resolver(member, waits);
-        this.coordinator = new Coordinator(member, waits, holds, resolver);
+        this.coordinator = new Coordinator(member, waits, locks, holds, resolver);
     }
 
     /** Returns the error for a request that has waited too long for a lock. */
@@ -80,32 +78,19 @@ public final class ShardReplica {
     }
 
     private CompletableFuture<Void> awaitUnlocked(KeyRange range) {
-        return awaitResolved(member.locks().writersOf(range), waits.nowMillis() + LOCK_WAIT_MILLIS)
+        return locks.awaitResolved(member.locks().writersOf(range), locks.deadline())
                 .thenCompose(resolved ->
                         resolved ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(locked()));
     }
 
-    private CompletableFuture<Boolean> awaitResolved(List<Attempt> attempts, long deadlineMillis) {
-        return waits.until(
-                () -> attempts.stream().allMatch(attempt -> member.locks().prepared(attempt) == null), deadlineMillis);
-    }
-
     /** As {@link GroupMember#write(List)}, but proposes a write again when the lock that stopped it is released. */
     public List<CompletableFuture<Outcome>> write(List<Write> writes) {
-        long deadline = waits.nowMillis() + LOCK_WAIT_MILLIS;
+        long deadline = locks.deadline();
         List<CompletableFuture<Outcome>> outcomes = new ArrayList<>(member.write(writes));
         for (int i = 0; i < writes.size(); i++) {
-            outcomes.set(i, retryIfLocked(writes.get(i), outcomes.get(i), deadline));
+            outcomes.set(i, locks.retryIfLocked(writes.get(i), outcomes.get(i), deadline));
         }
         return outcomes;
-    }
-
-    private CompletableFuture<Outcome> retryIfLocked(Write write, CompletableFuture<Outcome> proposed, long deadline) {
-        return proposed.thenCompose(outcome -> outcome.kind() != Outcome.Kind.LOCKED || waits.nowMillis() >= deadline
-                ? proposed
-                : awaitResolved(member.locks().blockersOf(write), deadline)
-                        .thenCompose(
-                                resolved -> resolved ? retryIfLocked(write, member.write(write), deadline) : proposed));
     }
 
     /**
@@ -168,7 +153,8 @@ public final class ShardReplica {
         // A prepare that waited for the hold would keep the locks in other held shards from draining.
         return holds.isHeld()
                 ? CompletableFuture.completedFuture(BUSY)
-                : member.write(write).thenApply(outcome -> vote(step.getPrepare(), outcome));
+                : locks.propose(write, step.getPrepare(), () -> !holds.isHeld(), locks.deadline())
+                        .thenApply(outcome -> vote(step.getPrepare(), outcome));
     }
 
     private ShardResult vote(Attempt attempt, Outcome outcome) {
@@ -194,7 +180,7 @@ public final class ShardReplica {
         if (hold.getMillis() == 0) {
             return CompletableFuture.completedFuture(readPoint());
         }
-        if (resolver.oldestLockMillis() > LOCK_WAIT_MILLIS) {
+        if (resolver.oldestLockMillis() > LockWaits.MAX_MILLIS) {
             return CompletableFuture.completedFuture(BUSY); // the hold would pause the writers in vain
         }
         return holds.acquire(hold, () -> member.isIdle() && member.locks().isEmpty() && !resolver.hasRunning())

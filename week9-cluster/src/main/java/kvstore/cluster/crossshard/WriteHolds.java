@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class WriteHolds {
 
     /** After a pause, writers have the shard for this many times as long. */
-    private static final int QUIET_FACTOR = 20;
+    private static final int QUIET_FACTOR = 10;
     /** Bounds the wait of a snapshot after an exceptionally long pause. */
     private static final long MAX_QUIET_MILLIS = 3_000;
 

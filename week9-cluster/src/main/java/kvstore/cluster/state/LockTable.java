@@ -47,10 +47,10 @@ public final class LockTable {
             .thenComparing(Attempt::getHome);
 
     /**
-     * Bounds the heap of the prepared parts, and the batch of a log entry that resolves all of them. A single part may
-     * exceed it.
+     * Bounds the heap of the prepared parts, and the batch of a log entry that resolves all of them. The last part may
+     * exceed it, so that a large one does not starve.
      */
-    private static final long MAX_PREPARED_BYTES = 64 << 20;
+    private static final long MAX_PREPARED_BYTES = 32 << 20;
 
     /** A touch rewrites its value, which may have this size. */
     private static final long TOUCH_BYTES = 1 << 20;
@@ -189,9 +189,8 @@ public final class LockTable {
     }
 
     /** Returns whether another part may be prepared. The parts that the current log entry has resolved still count. */
-    boolean hasSpaceFor(Write part) {
-        return locks.isEmpty()
-                || locks.values().stream().mapToLong(Held::bytes).sum() + bytes(part) <= MAX_PREPARED_BYTES;
+    boolean hasSpace() {
+        return locks.values().stream().mapToLong(Held::bytes).sum() < MAX_PREPARED_BYTES;
     }
 
     void unlock(Attempt attempt) {

@@ -47,12 +47,12 @@ final class StepApplier {
         };
     }
 
-    /** Never waits for a lock, so transactions cannot deadlock. */
+    /** Refuses if a lock is in the way, because the log cannot wait. The leader may propose the step again. */
     private Outcome prepare(Attempt attempt, Write requested, long index) throws IOException {
         if (locks.prepared(attempt) != null) {
             return DONE; // a duplicate
         }
-        if (locks.blocksApply(requested) || !locks.hasSpaceFor(requested)) {
+        if (locks.blocksApply(requested) || !locks.hasSpace()) {
             return Outcome.LOCKED;
         }
         Write.Builder part = requested.toBuilder();

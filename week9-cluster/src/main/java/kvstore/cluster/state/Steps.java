@@ -41,7 +41,8 @@ public final class Steps {
         return Step.parseFrom(write.getChanges(0).getValue());
     }
 
-    static Write part(Write write) {
+    /** Returns the write without its step. */
+    public static Write part(Write write) {
         return write.toBuilder().removeChanges(0).build();
     }
 

@@ -195,10 +195,14 @@ class CrossShardIT {
     }
 
     @Test
-    void concurrentBatchesOfTheSameKeysAllCommit() throws IOException {
+    void concurrentBatchesOfTheSameKeysAllCommitWhateverTheirHomeShards() throws IOException {
         List<CompletableFuture<?>> writes = new ArrayList<>();
-        for (int i = 0; i < 16; i++) {
-            writes.add(client.writeAsync(batch("contended", i)));
+        for (int first = 0; first < KEYS; first++) {
+            WriteBatch batch = new WriteBatch();
+            for (int i = 0; i < KEYS; i++) {
+                batch.put(bytes("contended" + (first + i) % KEYS), bytes("" + first));
+            }
+            writes.add(client.writeAsync(batch));
         }
 
         writes.forEach(CompletableFuture::join);
