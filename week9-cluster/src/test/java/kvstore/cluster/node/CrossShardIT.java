@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -280,14 +279,14 @@ class CrossShardIT {
 
     /** Sends one request, and repeats it while the cluster is unavailable. */
     private static Reply ask(Request request) throws Exception {
-        AtomicReference<Reply> reply = new AtomicReference<>(Reply.getDefaultInstance());
+        List<Reply> replies = new ArrayList<>();
         try (StoreConnection node = StoreConnection.open(cluster.address("n1"))) {
             Eventually.isTrue(() -> {
-                reply.set(node.ask(request).get());
-                return reply.get().getFailure().getReason() != Reason.UNAVAILABLE;
+                replies.add(0, node.ask(request).get());
+                return replies.get(0).getFailure().getReason() != Reason.UNAVAILABLE;
             });
         }
-        return reply.get();
+        return replies.get(0);
     }
 
     private static Map<String, ByteString> settings() throws IOException {

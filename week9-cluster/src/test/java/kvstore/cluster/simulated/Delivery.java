@@ -39,7 +39,7 @@ record Delivery(
     interface Plan {
         Plan RELIABLE = (call, shard) -> PROMPT;
 
-        /** @param shard the shard that receives the call */
+        /** Returns how a call to a shard is delivered. */
         Delivery of(Call call, int shard);
     }
 
