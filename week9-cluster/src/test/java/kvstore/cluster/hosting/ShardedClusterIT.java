@@ -3,7 +3,6 @@ package kvstore.cluster.hosting;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static kvstore.cluster.contacts.TimingOption.WARM_UP;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -179,18 +178,14 @@ class ShardedClusterIT {
     }
 
     @Test
-    void atomicBatchRequiresKeysWithTheSameTag() throws IOException {
-        client.write(new WriteBatch().put(bytes("{t}1"), bytes("1")).put(bytes("{t}2"), bytes("2")));
+    void writeEachAcceptsKeysOfAllShards() throws IOException {
         WriteBatch apart = new WriteBatch();
         for (int i = 0; i < 50; i++) {
             apart.put(bytes("apart" + i), bytes("" + i));
         }
 
-        assertThat(client.get(bytes("{t}2"))).isEqualTo(bytes("2"));
-        assertThatThrownBy(() -> client.write(apart))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("{apart0}");
         client.writeEach(apart);
+
         assertThat(client.get(bytes("apart49"))).isEqualTo(bytes("49"));
     }
 

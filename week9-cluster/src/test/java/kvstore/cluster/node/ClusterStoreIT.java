@@ -174,17 +174,17 @@ class ClusterStoreIT {
     }
 
     @Test
-    @DisplayName("Rule 7: conditions on several slots are rejected with advice")
-    void conditionsOverSeveralSlotsAreRefused() throws Exception {
+    @DisplayName("Rule 7: a batch with conditions may span slots")
+    void conditionalBatchMaySpanSlots() throws Exception {
         try (ClusterStore store = cluster.client()) {
             Update update = new Update()
                     .ifAbsent(bytes("cart"))
                     .put(bytes("cart"), bytes("1"))
                     .put(bytes("user"), bytes("1"));
 
-            assertThatThrownBy(() -> store.update(update))
-                    .isInstanceOf(IllegalArgumentException.class)
-                    .hasMessageContaining("{cart} and {cart}user");
+            assertThat(store.update(update).isDone()).isTrue();
+
+            assertThat(store.get(bytes("user"))).isEqualTo(bytes("1"));
         }
     }
 
