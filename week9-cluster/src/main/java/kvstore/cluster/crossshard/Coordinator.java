@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import kvstore.cluster.crossshard.Parts.Part;
 import kvstore.cluster.group.GroupMember;
@@ -21,6 +21,7 @@ import kvstore.cluster.v1.Vote;
 import kvstore.consensus.NotProposedException;
 import kvstore.net.CrossSlotException;
 import kvstore.net.RefusedException;
+import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
@@ -44,6 +45,7 @@ final class Coordinator {
 
     private static final int MIN_BACKOFF_MILLIS = 2;
     private static final int MAX_BACKOFF_MILLIS = 64;
+    private static final long CONTENTION_MILLIS = 5_000;
 
     private static final CompletableFuture<ShardResult> OPEN =
             CompletableFuture.completedFuture(ShardResult.getDefaultInstance());
@@ -53,6 +55,9 @@ final class Coordinator {
     private final LockWaits locks;
     private final WriteHolds holds;
     private final Resolver resolver;
+
+    /** Set by every conflict. It outlasts the request, so that the client's retry counts as contended too. */
+    private volatile long contendedUntilMillis = Long.MIN_VALUE;
 
     Coordinator(GroupMember member, Waits waits, LockWaits locks, WriteHolds holds, Resolver resolver) {
         this.member = member;
@@ -83,9 +88,13 @@ final class Coordinator {
     private CompletableFuture<Outcome> attemptUntil(
             long deadline, int backoffMillis, long priority, Parts parts, Shards shards) {
         CompletableFuture<Outcome> attempt = waits.until(() -> !holds.isHeld(), deadline)
-                .thenCompose(free -> free
-                        ? attempt(priority, parts, backoffMillis > MIN_BACKOFF_MILLIS, shards)
-                        : CompletableFuture.completedFuture(Outcome.LOCKED));
+                .thenCompose(free ->
+                        free ? attempt(priority, parts, shards) : CompletableFuture.completedFuture(Outcome.LOCKED));
+        Callbacks.whenDone(attempt, (outcome, failure) -> {
+            if (failure == null && outcome.kind() == Outcome.Kind.LOCKED) {
+                contendedUntilMillis = waits.nowMillis() + CONTENTION_MILLIS;
+            }
+        });
         return attempt.thenCompose(outcome -> outcome.kind() != Outcome.Kind.LOCKED || waits.nowMillis() >= deadline
                 ? attempt
                 : waits.pause(1 + waits.random() % backoffMillis)
@@ -93,46 +102,65 @@ final class Coordinator {
                                 deadline, Math.min(MAX_BACKOFF_MILLIS, 2 * backoffMillis), priority, parts, shards)));
     }
 
-    private CompletableFuture<Outcome> attempt(long priority, Parts parts, boolean contended, Shards shards) {
+    private CompletableFuture<Outcome> attempt(long priority, Parts parts, Shards shards) {
         Attempt attempt;
         try {
             attempt = resolver.begin(priority);
         } catch (NotProposedException deposedWhileWaiting) {
             return CompletableFuture.failedFuture(deposedWhileWaiting);
         }
-        List<CompletableFuture<ShardResult>> results = prepare(attempt, parts, contended, shards);
-        return Waits.settled(results).thenCompose(all -> conclude(attempt, parts, results, shards));
+        List<CompletableFuture<ShardResult>> responses = prepare(attempt, parts, shards);
+        return allVote(responses)
+                .thenCompose(voted -> voted
+                        ? decide(
+                                attempt,
+                                parts,
+                                responses.stream()
+                                        .map(response -> response.join().getVote())
+                                        .toList(),
+                                shards)
+                        : withdraw(attempt, parts, responses, shards));
     }
 
-    /** Decides if every participant has voted, and otherwise aborts. */
-    private CompletableFuture<Outcome> conclude(
-            Attempt attempt, Parts parts, List<CompletableFuture<ShardResult>> responses, Shards shards) {
-        List<ShardResult> results;
-        try {
-            results = responses.stream().map(CompletableFuture::join).toList();
-        } catch (CompletionException failure) {
-            return abort(attempt, parts, shards)
-                    .thenCompose(aborted -> CompletableFuture.failedFuture(notPrepared(failure)));
+    /** Completes with true once every participant has voted, or with false as soon as one has not. */
+    private static CompletableFuture<Boolean> allVote(List<CompletableFuture<ShardResult>> responses) {
+        CompletableFuture<Boolean> voted = new CompletableFuture<>();
+        AtomicInteger missing = new AtomicInteger(responses.size());
+        for (CompletableFuture<ShardResult> response : responses) {
+            Callbacks.whenDone(response, (result, failure) -> {
+                if (failure != null || result.getBusy()) {
+                    voted.complete(false);
+                } else if (missing.decrementAndGet() == 0) {
+                    voted.complete(true);
+                }
+            });
         }
-        List<String> voters = IntStream.range(0, results.size())
-                .filter(i -> !results.get(i).getBusy())
-                .mapToObj(i -> parts.participants().get(i).group())
-                .toList();
-        return voters.size() < results.size()
-                ? resolver.abort(attempt, voters, shards).thenApply(aborted -> Outcome.LOCKED)
-                : decide(
-                        attempt,
-                        parts,
-                        results.stream().map(ShardResult::getVote).toList(),
-                        shards);
+        return responses.isEmpty() ? CompletableFuture.completedFuture(true) : voted;
+    }
+
+    /** Unlocks each part as soon as its participant has responded, because another attempt may be waiting for it. */
+    private CompletableFuture<Outcome> withdraw(
+            Attempt attempt, Parts parts, List<CompletableFuture<ShardResult>> responses, Shards shards) {
+        List<CompletableFuture<Void>> aborts = new ArrayList<>(List.of(resolver.abort(attempt, List.of(), shards)));
+        for (int i = 0; i < responses.size(); i++) {
+            List<String> participant = List.of(parts.participants().get(i).group());
+            aborts.add(responses
+                    .get(i)
+                    .handle((result, failure) -> failure == null && result.getBusy() ? List.<String>of() : participant)
+                    .thenCompose(locked -> resolver.abort(attempt, locked, shards)));
+        }
+        return Waits.settled(aborts)
+                .thenCompose(aborted -> CompletableFuture.allOf(responses.toArray(CompletableFuture<?>[]::new)))
+                .thenApply(responded -> Outcome.LOCKED)
+                .exceptionallyCompose(failure -> CompletableFuture.failedFuture(notPrepared(failure)));
     }
 
     /**
      * Sends the prepares. Under contention, the first participant acts as a gate for the others, so that an attempt
      * that has to yield does not lock the keys that the winner is waiting for.
      */
-    private static List<CompletableFuture<ShardResult>> prepare(
-            Attempt attempt, Parts parts, boolean contended, Shards shards) {
+    private List<CompletableFuture<ShardResult>> prepare(Attempt attempt, Parts parts, Shards shards) {
+        boolean contended = waits.nowMillis() < contendedUntilMillis;
         List<CompletableFuture<ShardResult>> results = new ArrayList<>();
         for (Part part : parts.participants()) {
             ShardCall prepare = ShardCall.newBuilder()
