@@ -89,11 +89,11 @@ class BankTransfersIT {
         long failedOver = System.nanoTime();
         awaitNoLocks(survivors, groups);
 
-        System.out.printf(
-                "the failover took %d ms and left %d locks, and none remained %d ms later%n",
+        System.out.println(String.format(
+                "the failover took %d ms and left %d locks, and none remained %d ms later",
                 Duration.ofNanos(failedOver - killed).toMillis(),
                 locks(elected),
-                Duration.ofNanos(System.nanoTime() - failedOver).toMillis());
+                Duration.ofNanos(System.nanoTime() - failedOver).toMillis()));
         bank.suspendTransfers(false);
         awaitService(bank);
         cluster.restart(victim);

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import kvstore.cluster.state.GroupStore;
+import kvstore.cluster.state.LockTable;
 import kvstore.cluster.state.Steps;
 import kvstore.cluster.v1.Attempt;
 import kvstore.cluster.v1.Decision;
@@ -47,7 +48,10 @@ public final class UnresolvedTransactions {
     void select(String group, GroupStore store, long lastIndex) {
         replicas.put(
                 group,
-                new Replica(lastIndex, store.locks().prepared(), store.locks().decisions()));
+                new Replica(
+                        lastIndex,
+                        LockTable.of(store).prepared(),
+                        LockTable.of(store).decisions()));
     }
 
     /** Returns the transactions that may be half applied after the recovery. */
@@ -97,7 +101,7 @@ public final class UnresolvedTransactions {
     /** Applies the committed parts to a temporary copy of a group's selected replica, as its next log entry. */
     void complete(String group, GroupStore store) throws IOException {
         LogEntry.Builder entry = LogEntry.newBuilder();
-        for (Prepared part : store.locks().prepared()) {
+        for (Prepared part : LockTable.of(store).prepared()) {
             if (isCommitted(group, part)) {
                 Resolve.Builder commit =
                         Resolve.newBuilder().setAttempt(part.getAttempt()).setCommitIndex(part.getIndex());

@@ -105,12 +105,12 @@ public final class GroupMember implements Closeable {
 
     /** Returns the unresolved transactions of the locally applied state. */
     public LockTable locks() {
-        return machine.store().locks();
+        return LockTable.of(machine.store());
     }
 
     /** Returns the keys that the locally applied log has changed recently. */
     public KeyHistory history() {
-        return machine.store().history();
+        return KeyHistory.of(machine.store());
     }
 
     /** Allocates a client ID through the log. */

@@ -387,11 +387,11 @@ public final class GroupStore implements Closeable {
                 Reason.UNAVAILABLE, "the keys are being sharded across the nodes; try again in a moment");
     }
 
-    public LockTable locks() {
+    LockTable locks() {
         return locks;
     }
 
-    public KeyHistory history() {
+    KeyHistory history() {
         return history;
     }
 

@@ -43,6 +43,11 @@ public final class KeyHistory {
         this.end = index;
     }
 
+    /** Returns a store's history, as {@link LockTable#of} returns its locks. */
+    public static KeyHistory of(GroupStore store) {
+        return store.history();
+    }
+
     /**
      * Records a log entry. Call after its batch has been written, and before its locks are released.
      *

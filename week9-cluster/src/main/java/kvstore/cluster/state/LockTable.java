@@ -67,6 +67,11 @@ public final class LockTable {
         this.batch = batch;
     }
 
+    /** Returns a store's table. It is not a method of the store, because that class is part of the supported API. */
+    public static LockTable of(GroupStore store) {
+        return store.locks();
+    }
+
     /** @param batch receives the changes of the records; the caller writes it */
     static LockTable load(Reader store, WriteBatch batch) throws IOException {
         LockTable table = new LockTable(batch);

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import kvstore.StoreOptions;
 import kvstore.cluster.simulated.Coverage.Situation;
 import kvstore.cluster.state.GroupStore;
+import kvstore.cluster.state.LockTable;
 import kvstore.cluster.v1.Decision;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Prepared;
@@ -70,7 +71,7 @@ final class SimulatedShard implements Closeable {
         AtomicInteger installs = new AtomicInteger(node.copies());
         node.member().whenAdvanced(() -> {
             if (installs.getAndSet(node.copies()) < node.copies()
-                    && !node.store().locks().isEmpty()) {
+                    && !LockTable.of(node.store()).isEmpty()) {
                 coverage.count(Situation.SNAPSHOT_INSTALL_WITH_LOCKS);
             }
             compareLocks(node);
@@ -80,8 +81,9 @@ final class SimulatedShard implements Closeable {
 
     /** Compares the replicas at every log index, because no lock is left at the end of a run. */
     private void compareLocks(SimulatedNode node) {
-        Locks locks =
-                new Locks(node.store().locks().prepared(), node.store().locks().decisions());
+        Locks locks = new Locks(
+                LockTable.of(node.store()).prepared(),
+                LockTable.of(node.store()).decisions());
         Locks first = locksByIndex.putIfAbsent(node.member().applied(), locks);
         if (first != null && !first.equals(locks)) {
             throw new AssertionError("the same log has made different locks: " + first + " and " + locks);
