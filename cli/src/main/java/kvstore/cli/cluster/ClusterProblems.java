@@ -71,7 +71,7 @@ final class ClusterProblems {
         }
         if (!found.leaderless.isEmpty()) {
             problems.add(found.leaderless.size() + " of " + state.groupCount()
-                    + " shards have no leader, so requests for their keys are blocked: "
+                    + " Raft groups have no leader, so requests for their keys are blocked: "
                     + found.leaderless.values().iterator().next());
         }
         problems.addAll(new GroupRisks(state).problems());
@@ -165,12 +165,15 @@ final class ClusterProblems {
         String id = away.self().getId();
         return state.nodes().stream()
                 .flatMap(node -> node.groups().stream().limit(1))
-                .filter(group -> group.getSparesCount() > 0
-                        && !group.getSparesList().contains(id)
+                .filter(group -> !group.getSparesList().contains(id)
                         && group.getMembersList().stream()
                                 .anyMatch(member -> member.getId().equals(id)))
+                .flatMap(group -> group.getSparesList().stream())
+                .filter(learner -> state.nodes().stream()
+                        .noneMatch(node -> node.self().getId().equals(learner)
+                                && node.status().isEmpty()))
                 .findFirst()
-                .map(group -> "; if it does not come back, promote the learner " + NodeName.of(group.getSpares(0))
+                .map(learner -> "; if it does not come back, promote the learner " + NodeName.of(learner)
                         + " with 'kv cluster remove " + away.name() + "'")
                 .orElse("");
     }

@@ -54,7 +54,7 @@ final class ClusterWarnings {
         long groups = state.groups().stream()
                 .filter(group -> dependsOn(zone, group, state))
                 .count();
-        String dependants = state.isDivided() ? groups + " of " + state.groupCount() + " shards" : "the cluster";
+        String dependants = state.isDivided() ? groups + " of " + state.groupCount() + " Raft groups" : "the cluster";
         return groups == 0
                 ? Optional.empty()
                 : Optional.of(dependants + " would lose quorum if zone " + zone + " failed; unless replicas are"

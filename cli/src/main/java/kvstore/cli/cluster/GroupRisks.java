@@ -113,7 +113,7 @@ final class GroupRisks {
         if (groups.size() <= 2) {
             return String.join(" and ", names);
         }
-        String some = groups.size() + " of " + state.groupCount() + " shards";
+        String some = groups.size() + " of " + state.groupCount() + " Raft groups";
         return groups.size() == state.groupCount() ? some : some + " (" + String.join(", ", names) + ")";
     }
 

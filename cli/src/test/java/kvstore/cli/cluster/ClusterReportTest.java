@@ -145,7 +145,8 @@ class ClusterReportTest {
                 answering(2, group("first", Role.FOLLOWER, 9), leaderless("b")));
 
         assertThat(problems)
-                .containsExactly("2 of 3 shards have no leader, so requests for their keys are blocked: " + WAITING);
+                .containsExactly(
+                        "2 of 3 Raft groups have no leader, so requests for their keys are blocked: " + WAITING);
     }
 
     @Test
@@ -186,6 +187,16 @@ class ClusterReportTest {
                                 + " check again in a minute with 'kv cluster" + " status'",
                         "n2 is running, but did not respond within 15 s; check its log.txt and retry in a minute;"
                                 + " only if this persists, run 'kv cluster kill n2' and 'kv cluster restart n2'");
+    }
+
+    @Test
+    void doesNotAdvisePromotingAnUnreachableLearner() {
+        List<String> problems = problems(
+                answering(1, group("a", Role.LEADER, 1).addSpares("n4-000004")),
+                NodeState.remote(member(2), Optional.empty()),
+                NodeState.remote(member(4), Optional.empty()));
+
+        assertThat(problems).isNotEmpty().noneMatch(problem -> problem.contains("promote"));
     }
 
     @Test

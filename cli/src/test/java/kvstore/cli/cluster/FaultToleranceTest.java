@@ -67,7 +67,7 @@ class FaultToleranceTest {
         assertThat(warnings(state("a1 b1 b2 c1", "", "a1 b1 c1, a1 b1 b2")))
                 .singleElement()
                 .asString()
-                .startsWith("1 of 2 shards would lose quorum if zone b failed");
+                .startsWith("1 of 2 Raft groups would lose quorum if zone b failed");
         assertThat(warnings(state("a1 a2 b1 c1", "", "a1 b1 c1"))).isEmpty();
         assertThat(warnings(state("a1 a2 b1 b2", "", "a1 a2 b1"))).isEmpty();
     }

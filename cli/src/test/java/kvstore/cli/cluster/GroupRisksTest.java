@@ -70,7 +70,7 @@ class GroupRisksTest {
                         + " n4 is missing; replace or remove it if it does not come back");
         assertThat(risks("N1 N2 N3 n4", "n1 n2 n4", "n1 n2 n4", "n1 n3 n4", "n1 n2 n3")
                         .problems())
-                .containsExactly("3 of 4 shards (the cluster metadata, slots 100 to 199, slots 200 to 299)"
+                .containsExactly("3 of 4 Raft groups (the cluster metadata, slots 100 to 199, slots 200 to 299)"
                         + " would lose quorum if one more node failed: n4 is missing;"
                         + " replace or remove it if it does not come back");
     }
