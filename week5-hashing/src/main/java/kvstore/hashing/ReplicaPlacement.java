@@ -141,7 +141,11 @@ public final class ReplicaPlacement {
     private List<String> repaired(int group) {
         List<String> nodes = new ArrayList<>(groups.get(group));
         boolean canSpare = nodes.size() >= copies;
-        excess(group).stream()
+        List<String> excess = excess(group);
+        if (nodes.size() > copies) {
+            Collections.reverse(excess); // the caller lists the least useful replicas last
+        }
+        excess.stream()
                 .filter(node -> canSpare || !zones.containsKey(node))
                 .min(Comparator.comparing(zones::containsKey)) // prefer a replica on a removed node
                 .ifPresent(nodes::remove);

@@ -3,11 +3,13 @@ package kvstore.cluster.members;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupConfiguration;
@@ -107,6 +109,7 @@ public final class Voters {
     }
 
     private void changeAlone(Step steps) throws IOException {
+        Members before = members();
         boolean promoted = false;
         try {
             member.writeNothing(); // a group that was never written to has no state to transfer
@@ -121,7 +124,7 @@ public final class Voters {
             throw e;
         } finally {
             if (promoted) {
-                renewLeader();
+                renewLeader(before);
             }
         }
     }
@@ -157,10 +160,12 @@ public final class Voters {
      * Forces a leader change. Ratis treats learners as full members only under a leader later than the one that added
      * them: if another node failed to join, this leader would stop replicating to them. A node added as a voter is a
      * full member at once.
+     *
+     * @param before its voters are preferred, because a new node does not know the zones of unreachable nodes
      */
-    private void renewLeader() {
+    private void renewLeader(Members before) {
         try {
-            Optional<Member> next = successor();
+            Optional<Member> next = successors().min(Comparator.comparing(voter -> !before.isVoter(voter.getId())));
             if (next.isPresent()) {
                 member.handOver(next.get().getId());
             } else {
@@ -173,9 +178,11 @@ public final class Voters {
 
     /** Returns another voter that could take over leadership immediately. */
     public Optional<Member> successor() throws IOException {
+        return successors().findFirst();
+    }
+
+    private Stream<Member> successors() throws IOException {
         Set<String> present = present();
-        return members().voters().stream()
-                .filter(voter -> present.contains(voter.getId()))
-                .findFirst();
+        return members().voters().stream().filter(voter -> present.contains(voter.getId()));
     }
 }

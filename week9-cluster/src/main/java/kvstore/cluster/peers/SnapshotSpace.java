@@ -15,7 +15,7 @@ import kvstore.io.DiskSpace;
  *
  * <p>Not thread-safe.
  */
-final class SnapshotSpace {
+public final class SnapshotSpace {
     /** A twentieth of the disk stays free for the node's logs and flushes, up to this size. */
     private static final long MAX_RESERVE_BYTES = 256L << 20;
 
@@ -35,6 +35,11 @@ final class SnapshotSpace {
         this.disk = disk;
     }
 
+    /** Returns the space that a snapshot transfer leaves free on a disk of this size. */
+    public static long reserveBytes(long diskSizeBytes) {
+        return Math.min(diskSizeBytes / RESERVE_DIVISOR, MAX_RESERVE_BYTES);
+    }
+
     /**
      * Accounts for a chunk. Call before writing it.
      *
@@ -45,7 +50,7 @@ final class SnapshotSpace {
         int chunkBytes = chunk.getContent().size();
         Optional<DiskSpace> space = disk.space(target);
         if (space.isPresent()) {
-            long reserveBytes = Math.min(space.get().sizeBytes() / RESERVE_DIVISOR, MAX_RESERVE_BYTES);
+            long reserveBytes = reserveBytes(space.get().sizeBytes());
             long neededBytes = Math.max(totalBytes, receivedBytes + chunkBytes) + reserveBytes;
             long freeBytes = space.get().freeBytes() + receivedBytes; // once the partial snapshot is deleted
             if (freeBytes < neededBytes) {

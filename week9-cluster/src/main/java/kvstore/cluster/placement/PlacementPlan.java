@@ -201,7 +201,7 @@ record PlacementPlan(
                 placed.stream().map(this::reachableFirst).toList(), holders, copies, this::accepts);
     }
 
-    /** A shard with too many replicas keeps its first ones, which must not be those that are down. */
+    /** A shard with too many replicas drops its last ones first. Dropping reachable ones could cost its quorum. */
     private List<String> reachableFirst(List<String> nodes) {
         return nodes.size() <= copies
                 ? nodes

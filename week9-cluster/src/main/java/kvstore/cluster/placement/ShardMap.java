@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.peers.NodeStatuses;
+import kvstore.cluster.peers.SnapshotSpace;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
@@ -79,7 +80,7 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, NodeStatus> nodes) 
 
     /**
      * Returns how much space a node lacks for a replica. A move starts only if the node stays above its limit
-     * disk-warn, but continues as long as the replica fits, so that small fluctuations do not cancel it.
+     * disk-warn, but continues as long as the node accepts the snapshot, so that small fluctuations do not cancel it.
      */
     private long missingBytes(PlacedGroup group, String node) {
         NodeStatus target = nodes.getOrDefault(node, NodeStatus.getDefaultInstance());
@@ -87,7 +88,9 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, NodeStatus> nodes) 
                 .filter(replica -> replica.getGroup().equals(group.getGroup()))
                 .mapToLong(GroupStatus::getDiskBytes)
                 .sum();
-        long reservedBytes = group.getNodesList().contains(node) ? 0 : target.getDiskWarnBytes();
+        long reservedBytes = Math.max(
+                SnapshotSpace.reserveBytes(target.getDiskSizeBytes()),
+                group.getNodesList().contains(node) ? 0 : target.getDiskWarnBytes());
         return target.getDiskSizeBytes() == 0
                 ? 0
                 : status(group).getDiskBytes() - receivedBytes + reservedBytes - target.getDiskFreeBytes();

@@ -14,7 +14,8 @@ import kvstore.cluster.v1.Member;
  *
  * <ol>
  *   <li>A learner takes the vote of a dead voter, unless that would reduce the zone diversity.
- *   <li>A learner takes the vote of a reachable voter if that improves the zone diversity.
+ *   <li>Otherwise, a dead voter among four is demoted, so that the other three tolerate a further failure.
+ *   <li>While all voters are reachable, a learner takes a vote if that improves the zone diversity.
  *   <li>If five voters cannot survive the loss of a zone, but three can, the group has three.
  * </ol>
  *
@@ -38,17 +39,28 @@ record VoterPlan(Members members, Zones zones, int maxVoters, Set<String> ready,
         List<Member> voters = members.voters();
         Comparator<Members> best = Comparator.comparingLong((Members next) -> count(next.voters(), dead))
                 .thenComparingLong(this::sharedPairs);
-        if (voters.size() > maxVoters && count(voters, ready) == voters.size() - 1) {
+        long missing = voters.size() - 1 - count(voters, ready);
+        if (voters.size() > maxVoters && missing == 0) {
             return voters.stream()
                     .filter(voter -> ready.contains(voter.getId()))
                     .map(members::withoutVote)
                     .min(best);
         }
         return voters.stream()
-                .filter(voter -> ready.contains(voter.getId()) || dead.contains(voter.getId()))
+                .filter(voter -> (missing == 0 ? ready : dead).contains(voter.getId()))
                 .flatMap(this::swaps)
                 .filter(next -> sharedPairs(next) <= sharedPairs(members) && best.compare(next, members) < 0)
-                .min(best);
+                .min(best)
+                .or(() -> voters.size() == Members.MAX_VOTERS - 1 && missing == 1
+                        ? withoutDeadVoter()
+                        : Optional.empty());
+    }
+
+    private Optional<Members> withoutDeadVoter() {
+        return members.voters().stream()
+                .filter(voter -> dead.contains(voter.getId()))
+                .findFirst()
+                .map(members::withoutVote);
     }
 
     private Stream<Members> swaps(Member voter) {

@@ -76,6 +76,20 @@ class VoterZonesIT {
         }
     }
 
+    @Test
+    @LongTest
+    void fourVotersSurviveASecondFailureOnceTheFirstNodeIsDead() throws Exception {
+        try (TestCluster cluster = TestCluster.startedIn(List.of("a", "b", "c", "d"), directory)) {
+            cluster.set(PlacementSettings.REBUILD_AFTER, "2000");
+            cluster.stop("n2");
+            awaitOneLearnerOf(cluster, "n2");
+
+            cluster.stop("n1");
+
+            assertServes(cluster, "n4");
+        }
+    }
+
     /** Waits until n3 and n4 know that one of the named nodes is the only learner, and returns its name. */
     private static String awaitOneLearnerOf(TestCluster cluster, String... names) throws Exception {
         Eventually.isTrue(() -> List.of("n3", "n4").stream()

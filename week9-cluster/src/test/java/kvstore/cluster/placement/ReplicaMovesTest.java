@@ -114,6 +114,13 @@ class ReplicaMovesTest {
         assertThat(plan(nodes, "", 3, shard("a1 a2 b1 c1", "")).next()).contains(placement("a1 b1 c1"));
     }
 
+    @Test
+    void shrinkingShardKeepsItsQuorumWhileAZoneIsDown() {
+        String nodes = "a1 a2 b1 b2 c1";
+
+        assertThat(plan(nodes, "b1 b2", 3, shard(nodes, "")).next()).contains(placement("a1 a2 c1 b1"));
+    }
+
     private static Group shard(String nodes, String full) {
         return new Group(names(nodes), Set.copyOf(names(nodes)), true, false, Set.copyOf(names(full)));
     }

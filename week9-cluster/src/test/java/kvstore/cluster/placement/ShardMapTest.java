@@ -52,15 +52,22 @@ class ShardMapTest {
     }
 
     @Test
+    void moveDoesNotStartIfItsTargetWouldRejectTheSnapshot() {
+        ShardMap map = withReplicaOf100Megabytes(withFree("n4-d", 110).setDiskWarnBytes(1 << 20));
+
+        assertThat(map.fullFor(PLACEMENT.getGroups(0))).containsExactly("n4-d");
+    }
+
+    @Test
     void moveInProgressContinuesWhileTheRestOfTheReplicaFits() {
         PlacedGroup moving = PLACEMENT.getGroups(0).toBuilder().addNodes("n4-d").build();
         GroupStatus half =
                 GroupStatus.newBuilder().setGroup("g").setDiskBytes(50 << 20).build();
 
-        assertThat(withReplicaOf100Megabytes(withFree("n4-d", 50).addGroups(half))
+        assertThat(withReplicaOf100Megabytes(withFree("n4-d", 70).addGroups(half))
                         .fullFor(moving))
                 .isEmpty();
-        assertThat(withReplicaOf100Megabytes(withFree("n4-d", 49).addGroups(half))
+        assertThat(withReplicaOf100Megabytes(withFree("n4-d", 69).addGroups(half))
                         .fullFor(moving))
                 .containsExactly("n4-d");
     }
@@ -73,9 +80,9 @@ class ShardMapTest {
                 .toList());
     }
 
-    /** Returns a node whose limit disk-warn is 50 MB. */
+    /** Returns a node whose limit disk-warn is 50 MB, and that keeps 20 MB free during a snapshot transfer. */
     private static NodeStatus.Builder withFree(String id, long megabytes) {
-        return node(id).setDiskSizeBytes(1 << 30).setDiskWarnBytes(50 << 20).setDiskFreeBytes(megabytes << 20);
+        return node(id).setDiskSizeBytes(400 << 20).setDiskWarnBytes(50 << 20).setDiskFreeBytes(megabytes << 20);
     }
 
     private static String unfinishedWith(NodeStatus.Builder third) {

@@ -77,6 +77,17 @@ class VoterPlanTest {
     }
 
     @Test
+    void deadVoterAmongFourIsDemoted() {
+        assertThat(next("n1 n2 n3 n4", "", "n2", "")).isEmpty();
+        assertThat(next("n1 n2 n3 n4", "", "n2", "n2")).contains(members("n1 n3 n4", "n2"));
+    }
+
+    @Test
+    void reachableVoterIsNotSwappedDuringAnOutage() {
+        assertThat(next("a1 a2 b1", "c1", "b1", "")).isEmpty();
+    }
+
+    @Test
     void deadNodeKeepsItsVoteIfNoLearnerPreservesTheZones() {
         assertThat(next("a1 b1 c1", "a2", "c1", "c1")).isEmpty();
     }
