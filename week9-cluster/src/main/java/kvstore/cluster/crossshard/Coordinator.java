@@ -1,5 +1,6 @@
 package kvstore.cluster.crossshard;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -23,6 +24,7 @@ import kvstore.net.CrossSlotException;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.v1.Change;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Write;
@@ -46,6 +48,7 @@ final class Coordinator {
     private static final int MIN_BACKOFF_MILLIS = 2;
     private static final int MAX_BACKOFF_MILLIS = 64;
     private static final long CONTENTION_MILLIS = 5_000;
+    private static final long MAX_QUEUE_MILLIS = 3_000;
 
     private static final CompletableFuture<ShardResult> OPEN =
             CompletableFuture.completedFuture(ShardResult.getDefaultInstance());
@@ -55,6 +58,9 @@ final class Coordinator {
     private final LockWaits locks;
     private final WriteHolds holds;
     private final Resolver resolver;
+
+    /** Lets only one of this coordinator's batches at a time compete for the lock on a key. */
+    private final KeyQueue queue = new KeyQueue();
 
     /** Set by every conflict. It outlasts the request, so that the client's retry counts as contended too. */
     private volatile long contendedUntilMillis = Long.MIN_VALUE;
@@ -81,15 +87,25 @@ final class Coordinator {
                 || parts.participants().stream().anyMatch(part -> part.group().equals(shards.firstGroup()))) {
             return CompletableFuture.failedFuture(GroupStore.moved());
         }
-        return attemptUntil(locks.deadline(), MIN_BACKOFF_MILLIS, waits.random(), parts, shards);
+        long arrival = waits.nowMillis();
+        // Conditional writes do not queue: once one commits, the others usually fail, and they can do that in parallel.
+        List<ByteString> keys = write.getConditionsCount() > 0
+                ? List.of()
+                : write.getChangesList().stream().map(Change::getKey).toList();
+        return queue.run(
+                keys,
+                () -> waits.nowMillis() - arrival > MAX_QUEUE_MILLIS
+                        ? CompletableFuture.completedFuture(Outcome.LOCKED)
+                        : attemptUntil(locks.deadline(), MIN_BACKOFF_MILLIS, arrival, parts, shards));
     }
 
     /** Retries after an attempt has yielded to another, with a random backoff. */
     private CompletableFuture<Outcome> attemptUntil(
-            long deadline, int backoffMillis, long priority, Parts parts, Shards shards) {
+            long deadline, int backoffMillis, long arrival, Parts parts, Shards shards) {
         CompletableFuture<Outcome> attempt = waits.until(() -> !holds.isHeld(), deadline)
-                .thenCompose(free ->
-                        free ? attempt(priority, parts, shards) : CompletableFuture.completedFuture(Outcome.LOCKED));
+                .thenCompose(free -> free
+                        ? attempt(locks.priority(arrival), parts, shards)
+                        : CompletableFuture.completedFuture(Outcome.LOCKED));
         Callbacks.whenDone(attempt, (outcome, failure) -> {
             if (failure == null && outcome.kind() == Outcome.Kind.LOCKED) {
                 contendedUntilMillis = waits.nowMillis() + CONTENTION_MILLIS;
@@ -99,7 +115,7 @@ final class Coordinator {
                 ? attempt
                 : waits.pause(1 + waits.random() % backoffMillis)
                         .thenCompose(over -> attemptUntil(
-                                deadline, Math.min(MAX_BACKOFF_MILLIS, 2 * backoffMillis), priority, parts, shards)));
+                                deadline, Math.min(MAX_BACKOFF_MILLIS, 2 * backoffMillis), arrival, parts, shards)));
     }
 
     private CompletableFuture<Outcome> attempt(long priority, Parts parts, Shards shards) {

@@ -1,9 +1,14 @@
 package kvstore.cluster.crossshard;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.state.Footprint;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.state.Steps;
 import kvstore.cluster.v1.Attempt;
@@ -14,15 +19,20 @@ import kvstore.net.v1.Write;
  *
  * <p>A plain request holds no lock, so it may wait for any. Transactions follow the <i>wait-die</i> rule: an attempt
  * waits for attempts of a lower priority, and otherwise aborts. They therefore cannot deadlock, and of several that
- * compete for the same keys, one always proceeds.
+ * compete for the same keys, one always proceeds. No attempt overtakes a waiting one of a higher priority.
  */
 final class LockWaits {
 
     /** How long a request waits for locks before its client has to retry. */
     static final long MAX_MILLIS = 1_000;
 
+    private static final int TIE_BREAKERS = 1 << 24;
+
     private final GroupMember member;
     private final Waits waits;
+
+    /** The attempts that have met a lock here, until their step is applied or abandoned. */
+    private final Map<Attempt, Footprint> waiting = new ConcurrentHashMap<>();
 
     LockWaits(GroupMember member, Waits waits) {
         this.member = member;
@@ -31,6 +41,11 @@ final class LockWaits {
 
     long deadline() {
         return waits.nowMillis() + MAX_MILLIS;
+    }
+
+    /** Returns the priority of a new attempt: the age of its request, which needs no shared clock. */
+    long priority(long arrivalMillis) {
+        return (waits.nowMillis() - arrivalMillis) * TIE_BREAKERS + waits.random() % TIE_BREAKERS;
     }
 
     /** Completes with true once these attempts have no locks, or with false at the deadline. */
@@ -49,23 +64,50 @@ final class LockWaits {
     }
 
     /**
-     * Proposes a prepare or a decision, and again whenever the locks of a lower priority that stopped it are released.
+     * Proposes a prepare or a decision once the locks of a lower priority on its keys are released. The test before the
+     * proposal only saves log entries; the replicas test the locks again when they apply the step.
      *
-     * @param mayRetry tested before each further proposal
+     * @param mayRetry tested after each wait
      */
     CompletableFuture<Outcome> propose(Write step, Attempt attempt, BooleanSupplier mayRetry, long deadline) {
-        CompletableFuture<Outcome> proposed = member.write(step);
-        return proposed.thenCompose(outcome -> {
-            List<Attempt> blockers =
-                    outcome.kind() == Outcome.Kind.LOCKED ? member.locks().blockersOf(Steps.part(step)) : List.of();
-            if (blockers.isEmpty()
-                    || blockers.stream().anyMatch(other -> other.getPriority() >= attempt.getPriority())) {
-                return proposed;
-            }
-            return awaitResolved(blockers, deadline)
-                    .thenCompose(resolved -> resolved && waits.nowMillis() < deadline && mayRetry.getAsBoolean()
-                            ? propose(step, attempt, mayRetry, deadline)
-                            : proposed);
-        });
+        Write part = Steps.part(step);
+        List<Attempt> blockers = blockersOf(part, attempt);
+        if (Stream.concat(blockers.stream(), rivalsOf(part, attempt))
+                .anyMatch(other -> other.getPriority() >= attempt.getPriority())) {
+            return CompletableFuture.completedFuture(Outcome.LOCKED);
+        }
+        Function<Boolean, CompletableFuture<Outcome>> retryIf =
+                useful -> useful && waits.nowMillis() < deadline && mayRetry.getAsBoolean()
+                        ? propose(step, attempt, mayRetry, deadline)
+                        : CompletableFuture.completedFuture(Outcome.LOCKED);
+        if (blockers.isEmpty()) {
+            return member.write(step)
+                    .thenCompose(outcome -> outcome.kind() == Outcome.Kind.LOCKED
+                            ? retryIf.apply(!blockersOf(part, attempt).isEmpty())
+                            : CompletableFuture.completedFuture(outcome));
+        }
+        waiting.put(attempt, Footprint.of(part));
+        return awaitResolved(blockers, deadline)
+                .thenCompose(retryIf)
+                .whenComplete((outcome, failure) -> waiting.remove(attempt));
+    }
+
+    /** Excludes the attempt's own lock, which a duplicate prepare finds. */
+    private List<Attempt> blockersOf(Write part, Attempt attempt) {
+        return member.locks().blockersOf(part).stream()
+                .filter(other -> !other.equals(attempt))
+                .toList();
+    }
+
+    /** Returns the other attempts that wait for keys of a part. */
+    private Stream<Attempt> rivalsOf(Write part, Attempt attempt) {
+        if (waiting.isEmpty()) {
+            return Stream.empty();
+        }
+        Footprint footprint = Footprint.of(part);
+        return waiting.entrySet().stream()
+                .filter(other ->
+                        !other.getKey().equals(attempt) && other.getValue().conflictsWith(footprint))
+                .map(Map.Entry::getKey);
     }
 }

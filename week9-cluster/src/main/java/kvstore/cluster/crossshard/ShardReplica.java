@@ -63,8 +63,8 @@ public final class ShardReplica {
     public static RefusedException locked() {
         return new RefusedException(
                 Reason.UNAVAILABLE,
-                "the keys are locked by a transaction across shards; try again, and if this lasts, check"
-                        + " 'kv cluster status' for a shard without a leader");
+                "the keys are locked by a transaction across shards; try again, and if this lasts, give"
+                        + " contended keys one hash tag, or check 'kv cluster status' for a shard without a leader");
     }
 
     /** Returns whether a prepared transaction may write a key. A get must test this before it reads the key. */

@@ -21,7 +21,7 @@ public final class Footprint {
         this.read = read;
     }
 
-    static Footprint of(Write write) {
+    public static Footprint of(Write write) {
         return new Footprint(
                 write.getChangesList().stream().map(Change::getKey).toList(),
                 write.getConditionsList().stream().map(ReadConditions::range).toList());
@@ -40,7 +40,7 @@ public final class Footprint {
     }
 
     /** Returns whether one of the two writes a key that the other reads or writes. */
-    boolean conflictsWith(Footprint other) {
+    public boolean conflictsWith(Footprint other) {
         return other.written.stream().anyMatch(written::contains)
                 || other.read.stream().anyMatch(this::writes)
                 || read.stream().anyMatch(other::writes);
