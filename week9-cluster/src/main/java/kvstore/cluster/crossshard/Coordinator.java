@@ -88,23 +88,31 @@ final class Coordinator {
             return CompletableFuture.failedFuture(GroupStore.moved());
         }
         long arrival = waits.nowMillis();
-        // Conditional writes do not queue: once one commits, the others usually fail, and they can do that in parallel.
-        List<ByteString> keys = write.getConditionsCount() > 0
-                ? List.of()
-                : write.getChangesList().stream().map(Change::getKey).toList();
         return queue.run(
-                keys,
+                queuedKeys(write, parts),
                 () -> waits.nowMillis() - arrival > MAX_QUEUE_MILLIS
                         ? CompletableFuture.completedFuture(Outcome.LOCKED)
-                        : attemptUntil(locks.deadline(), MIN_BACKOFF_MILLIS, arrival, parts, shards));
+                        : attemptUntil(locks.deadline(), MIN_BACKOFF_MILLIS, parts, shards));
+    }
+
+    /**
+     * Returns the keys that an unconditional batch locks. Conditional writes do not queue: once one commits, the others
+     * usually fail, and they can do that in parallel.
+     */
+    private static List<ByteString> queuedKeys(Write write, Parts parts) {
+        return write.getConditionsCount() > 0
+                ? List.of()
+                : parts.participants().stream()
+                        .flatMap(part -> part.write().getChangesList().stream())
+                        .map(Change::getKey)
+                        .toList();
     }
 
     /** Retries after an attempt has yielded to another, with a random backoff. */
-    private CompletableFuture<Outcome> attemptUntil(
-            long deadline, int backoffMillis, long arrival, Parts parts, Shards shards) {
+    private CompletableFuture<Outcome> attemptUntil(long deadline, int backoffMillis, Parts parts, Shards shards) {
         CompletableFuture<Outcome> attempt = waits.until(() -> !holds.isHeld(), deadline)
                 .thenCompose(free -> free
-                        ? attempt(locks.priority(arrival), parts, shards)
+                        ? attempt(locks.priority(deadline), parts, shards)
                         : CompletableFuture.completedFuture(Outcome.LOCKED));
         Callbacks.whenDone(attempt, (outcome, failure) -> {
             if (failure == null && outcome.kind() == Outcome.Kind.LOCKED) {
@@ -115,7 +123,7 @@ final class Coordinator {
                 ? attempt
                 : waits.pause(1 + waits.random() % backoffMillis)
                         .thenCompose(over -> attemptUntil(
-                                deadline, Math.min(MAX_BACKOFF_MILLIS, 2 * backoffMillis), arrival, parts, shards)));
+                                deadline, Math.min(MAX_BACKOFF_MILLIS, 2 * backoffMillis), parts, shards)));
     }
 
     private CompletableFuture<Outcome> attempt(long priority, Parts parts, Shards shards) {

@@ -43,9 +43,10 @@ final class LockWaits {
         return waits.nowMillis() + MAX_MILLIS;
     }
 
-    /** Returns the priority of a new attempt: the age of its request, which needs no shared clock. */
-    long priority(long arrivalMillis) {
-        return (waits.nowMillis() - arrivalMillis) * TIE_BREAKERS + waits.random() % TIE_BREAKERS;
+    /** Returns the priority of a new attempt: how long its write has competed, which needs no shared clock. */
+    long priority(long deadline) {
+        long ageMillis = deadline() - deadline;
+        return ageMillis * TIE_BREAKERS + waits.random() % TIE_BREAKERS;
     }
 
     /** Completes with true once these attempts have no locks, or with false at the deadline. */

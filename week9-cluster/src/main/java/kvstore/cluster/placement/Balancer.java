@@ -360,7 +360,7 @@ public final class Balancer implements Membership.CopyKeeper {
                 next = plan.even(next.get())) {
             Optional<String> missing = plan.missing(next.get());
             if (waitingFor.isEmpty() && missing.isPresent()) {
-                waitingFor = NodeIds.nameOf(missing.get()) + " is unreachable, but must receive a replica";
+                waitingFor = NodeIds.nameOf(missing.get()) + " is unreachable, but must hold a replica";
             }
             left++;
         }

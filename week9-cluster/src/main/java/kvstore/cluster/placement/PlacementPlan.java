@@ -243,10 +243,15 @@ record PlacementPlan(
         return groups.stream().map(Group::wanted).toList();
     }
 
-    /** Returns an unreachable node to which the next placement assigns a new replica, if there is one. */
+    /** Returns an unreachable node that the next placement needs for a new replica or for a quorum, if there is one. */
     Optional<String> missing(List<List<String>> next) {
-        return added(next)
-                .map(Replica::node)
+        Stream<String> withoutQuorum = IntStream.range(0, groups.size())
+                .filter(group -> groups.get(group).wanted().size()
+                        > Math.max(copies, next.get(group).size()))
+                .mapToObj(next::get)
+                .filter(nodes -> 2 * nodes.stream().filter(answering::contains).count() <= nodes.size())
+                .flatMap(List::stream);
+        return Stream.concat(added(next).map(Replica::node), withoutQuorum)
                 .filter(node -> !answering.contains(node))
                 .findFirst();
     }

@@ -14,7 +14,7 @@ import kvstore.cluster.v1.Member;
  *
  * <ol>
  *   <li>A learner takes the vote of a dead voter, unless that would reduce the zone diversity.
- *   <li>Otherwise, a dead voter among four is demoted, so that the other three tolerate a further failure.
+ *   <li>Otherwise, if only three voters are alive, the dead ones are demoted, so that the three tolerate a further failure.
  *   <li>While all voters are reachable, a learner takes a vote if that improves the zone diversity.
  *   <li>If five voters cannot survive the loss of a zone, but three can, the group has three.
  * </ol>
@@ -25,6 +25,7 @@ import kvstore.cluster.v1.Member;
  */
 record VoterPlan(Members members, Zones zones, int maxVoters, Set<String> ready, Set<String> dead) {
     private static final int MIN_ZONES = 3;
+    private static final int MIN_VOTERS = 3;
 
     /** Returns the limit on the voters among these nodes. With three zones, five voters need two in two of them. */
     static int maxVoters(Collection<String> nodes, Zones zones) {
@@ -51,7 +52,7 @@ record VoterPlan(Members members, Zones zones, int maxVoters, Set<String> ready,
                 .flatMap(this::swaps)
                 .filter(next -> sharedPairs(next) <= sharedPairs(members) && best.compare(next, members) < 0)
                 .min(best)
-                .or(() -> voters.size() == Members.MAX_VOTERS - 1 && missing == 1
+                .or(() -> voters.size() - missing == MIN_VOTERS && count(voters, dead) == missing
                         ? withoutDeadVoter()
                         : Optional.empty());
     }

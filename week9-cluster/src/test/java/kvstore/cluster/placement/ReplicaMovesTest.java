@@ -121,6 +121,14 @@ class ReplicaMovesTest {
         assertThat(plan(nodes, "b1 b2", 3, shard(nodes, "")).next()).contains(placement("a1 a2 c1 b1"));
     }
 
+    @Test
+    void shrinkingWaitsIfTheRemainingReplicasWouldHaveNoQuorum() {
+        String nodes = "a1 a2 a3 b1 c1";
+        PlacementPlan plan = plan(nodes, "b1 c1", 3, shard(nodes, ""));
+
+        assertThat(plan.missing(plan.next().orElseThrow())).contains("b1");
+    }
+
     private static Group shard(String nodes, String full) {
         return new Group(names(nodes), Set.copyOf(names(nodes)), true, false, Set.copyOf(names(full)));
     }

@@ -83,6 +83,13 @@ class VoterPlanTest {
     }
 
     @Test
+    void fiveVotersShrinkOnlyIfTwoAreDead() {
+        assertThat(next("n1 n2 n3 n4 n5", "", "n4", "n4")).isEmpty();
+        assertThat(next("n1 n2 n3 n4 n5", "", "n4 n5", "n4")).isEmpty();
+        assertThat(next("n1 n2 n3 n4 n5", "", "n4 n5", "n4 n5")).contains(members("n1 n2 n3 n5", "n4"));
+    }
+
+    @Test
     void reachableVoterIsNotSwappedDuringAnOutage() {
         assertThat(next("a1 a2 b1", "c1", "b1", "")).isEmpty();
     }
@@ -102,8 +109,8 @@ class VoterPlanTest {
                 .map(node -> new ReplicaHost(node, node.startsWith("n") ? "" : node.substring(0, 1)))
                 .toList());
         Set<String> ready = new HashSet<>(all.subList(1, all.size()));
-        ready.remove(unreachable);
-        return new VoterPlan(members, zones, VoterPlan.maxVoters(all, zones), ready, Set.of(dead));
+        ready.removeAll(Set.of(unreachable.split(" ", -1)));
+        return new VoterPlan(members, zones, VoterPlan.maxVoters(all, zones), ready, Set.of(dead.split(" ", -1)));
     }
 
     private static Members members(String voters, String learners) {
