@@ -14,7 +14,7 @@ import kvstore.cluster.v1.Member;
  *
  * <ol>
  *   <li>A learner takes the vote of a dead voter, unless that would reduce the zone diversity.
- *   <li>Otherwise, if only three voters are alive, the dead ones are demoted, so that the three tolerate a further failure.
+ *   <li>Otherwise, if only three voters are alive, the dead ones are demoted to tolerate a further failure.
  *   <li>While all voters are reachable, a learner takes a vote if that improves the zone diversity.
  *   <li>If five voters cannot survive the loss of a zone, but three can, the group has three.
  * </ol>
