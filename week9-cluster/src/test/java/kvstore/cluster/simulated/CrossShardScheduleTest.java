@@ -220,9 +220,9 @@ class CrossShardScheduleTest {
 
     @Test
     void aSnapshotIsValidatedAlthoughWritesWereHeld() {
-        always(Call.OPEN, 1, Delivery.slowRequest(400));
+        always(Call.OPEN, 1, Delivery.slowRequest(700)); // outlasts the first hold by more than a commit
         run.at(0, client -> client.snapshot(List.of(KeyRange.all())));
-        IntStream.range(0, 12).forEach(i -> put(150 * i, "ab", "x" + i));
+        IntStream.range(0, 16).forEach(i -> put(150 * i, "ab", "x" + i));
 
         run.check();
 
