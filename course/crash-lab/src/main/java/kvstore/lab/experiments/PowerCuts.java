@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
 final class PowerCuts {
     private static final List<Durability> MODES = List.of(Durability.SYNC, Durability.OS, Durability.NONE);
     private static final int ROUNDS = 8;
-    private static final int ROUNDS_WITH_MERGES = 12;
+    /** Few states have a kill right after a manifest edit, and then a power loss during the recovery. */
+    private static final int ROUNDS_WITH_MERGES = 48;
+
     private static final int CUTS_IN_EACH = 60;
     private static final int SECOND_CUTS = 3;
 
