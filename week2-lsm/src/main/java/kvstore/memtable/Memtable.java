@@ -1,9 +1,11 @@
 package kvstore.memtable;
 
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.explain.Trace;
+import kvstore.io.BackgroundThreads;
 import kvstore.sorted.EntryCursor;
 import kvstore.sorted.RangeMask;
 import kvstore.sorted.RangeTombstones;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Memtable implements VersionSink {
     private static final int DEFAULT_SEED = 1990;
+    private static final Executor LANE_THREADS = BackgroundThreads.named("kvstore-lane");
 
     private final IntArena words = new IntArena();
     private final ByteArena values = new ByteArena();
@@ -43,17 +46,17 @@ public final class Memtable implements VersionSink {
 
     /** Creates a memtable that consults a filter before each lookup. The filter must be empty and not shared. */
     public Memtable(MembershipFilter filter) {
-        this(DEFAULT_SEED, filter);
+        this(DEFAULT_SEED, filter, LANE_THREADS);
     }
 
     /** Creates a memtable whose random node heights derive from the given seed. */
     Memtable(long seed) {
-        this(seed, MembershipFilter.NONE);
+        this(seed, MembershipFilter.NONE, LANE_THREADS);
     }
 
-    private Memtable(long seed, MembershipFilter filter) {
+    Memtable(long seed, MembershipFilter filter, Executor laneThreads) {
         this.list = new SkipList(words, seed);
-        this.lane = new ReadLane(list, values);
+        this.lane = new ReadLane(list, values, task -> runRetained(task, laneThreads));
         this.filter = filter;
     }
 
@@ -183,6 +186,22 @@ public final class Memtable implements VersionSink {
             words.recycle();
             values.recycle();
         }
+    }
+
+    /** Runs a task that a read has started, and that may outlive both that read and the flush. */
+    private void runRetained(Runnable task, Executor threads) {
+        if (references.get() == 0) { // never retained, so never recycled
+            threads.execute(task);
+            return;
+        }
+        retain(); // if the task cannot start, the garbage collector frees the memory instead
+        threads.execute(() -> {
+            try {
+                task.run();
+            } finally {
+                release();
+            }
+        });
     }
 
     /** Returns the heap usage of the memtable, which grows in whole chunks. */

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
-import kvstore.io.BackgroundThreads;
 
 /**
  * Chooses the {@link ExpressLane} for reads. While there are writes, reads use the skip list's own lane, which indexes
@@ -26,19 +25,20 @@ final class ReadLane {
     /** Minimum length of the list's own lane. A smaller list fits in the CPU cache anyway. */
     private static final int LEAST_LENGTH = 256;
 
-    private static final Executor THREADS = BackgroundThreads.named("kvstore-lane");
-
     private static final Made NONE = new Made(ExpressLane.EMPTY, ExpressLane.EMPTY, 0);
 
     private final SkipList list;
     private final ByteArena values;
+    private final Executor builder;
     private final AtomicBoolean making = new AtomicBoolean();
     private volatile Made made = NONE;
 
     /** The write count at the last sampled read. */
     private volatile long writesAtLot;
 
-    ReadLane(SkipList list, ByteArena values) {
+    /** @param builder runs a task in the background, and keeps the arenas from being recycled until it ends */
+    ReadLane(SkipList list, ByteArena values, Executor builder) {
+        this.builder = builder;
         this.list = list;
         this.values = values;
     }
@@ -74,7 +74,7 @@ final class ReadLane {
             writesAtLot = writes;
         } else if (last.writes != writes && making.compareAndSet(false, true)) {
             try {
-                THREADS.execute(this::make);
+                builder.execute(this::make);
             } catch (OutOfMemoryError e) { // no thread available; the lane is optional, so the read must not fail
                 making.set(false);
             }

@@ -2,6 +2,7 @@ package kvstore.memtable;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -19,7 +20,7 @@ class ReadLaneTest {
 
     private final SkipList list = new SkipList(new IntArena(), 5);
     private final ByteArena values = new ByteArena();
-    private final ReadLane lane = new ReadLane(list, values);
+    private final ReadLane lane = new ReadLane(list, values, task -> new Thread(task).start());
 
     @BeforeEach
     void fill() {
@@ -46,6 +47,24 @@ class ReadLaneTest {
 
         assertThat(lane.get().length()).isEqualTo(KEYS);
         assertThat(lane.memoryBytes()).isBetween(16L * KEYS, 17L * KEYS);
+    }
+
+    @Test
+    @Timeout(300)
+    void memtableIsNotRecycledWhileItsLaneIsBuilt() {
+        List<Runnable> builds = new ArrayList<>();
+        Memtable memtable = new Memtable(5, MembershipFilter.NONE, builds::add);
+        memtable.retain();
+        for (int i = 0; i < KEYS; i++) {
+            memtable.delete(i + 1, key(i), 0, key(i).length);
+        }
+        while (builds.isEmpty()) {
+            assertThat(memtable.get(key(KEYS), KEYS)).isNull();
+        }
+
+        memtable.release();
+
+        assertThatCode(builds.get(0)::run).doesNotThrowAnyException();
     }
 
     @Test
