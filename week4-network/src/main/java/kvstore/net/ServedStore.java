@@ -10,6 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import kvstore.Entry;
 import kvstore.KeyValueStore;
@@ -52,6 +53,9 @@ import org.jspecify.annotations.Nullable;
 public final class ServedStore implements StoreService, Closeable {
     /** The maximum number of gets from one message that a single task executes sequentially. */
     private static final int READS_AT_ONCE = 32;
+
+    /** Reading the clock stalls the processor, which could otherwise overlap the cache misses of pipelined gets. */
+    private static final int READS_PER_SAMPLE = 8;
 
     private static final int LONG_WORK_AT_ONCE = 16;
 
@@ -140,12 +144,24 @@ public final class ServedStore implements StoreService, Closeable {
 
     @Override
     public @Nullable Found findNow(ByteString key) {
+        return findIfQuick(key, true);
+    }
+
+    @Override
+    public @Nullable Found findNowWithoutVersion(ByteString key) {
+        return findIfQuick(key, false);
+    }
+
+    private @Nullable Found findIfQuick(ByteString key, boolean withVersion) {
         if (!readSpeed.isQuick()) {
             return null;
         }
-        long began = System.nanoTime();
         try {
-            Found found = find(key);
+            if (ThreadLocalRandom.current().nextInt(READS_PER_SAMPLE) != 0) {
+                return find(key, withVersion);
+            }
+            long began = System.nanoTime();
+            Found found = find(key, withVersion);
             readSpeed.done(began);
             return found;
         } catch (IOException | RuntimeException e) {
@@ -220,7 +236,7 @@ public final class ServedStore implements StoreService, Closeable {
     private Reply get(Request request) {
         Get get = request.getGet();
         try {
-            Found found = find(get.getKey());
+            Found found = find(get.getKey(), true);
             return Reply.newBuilder()
                     .setId(request.getId())
                     .setFound(get.getWithoutValue() ? StoreService.withoutValue(found) : found)
@@ -230,8 +246,8 @@ public final class ServedStore implements StoreService, Closeable {
         }
     }
 
-    private Found find(ByteString key) throws IOException {
-        long version = changes.versions().of(key); // must be read before the value
+    private Found find(ByteString key, boolean withVersion) throws IOException {
+        long version = withVersion ? changes.versions().of(key) : 0; // must be read before the value
         return found(store.find(key.toByteArray()), version);
     }
 

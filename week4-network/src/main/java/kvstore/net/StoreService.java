@@ -80,6 +80,11 @@ public interface StoreService {
         return null;
     }
 
+    /** Like {@link #findNow}, but may omit the version, whose lookup costs a cache miss. */
+    default @Nullable Found findNowWithoutVersion(ByteString key) {
+        return findNow(key);
+    }
+
     /** Returns the entry with its value emptied, as {@code Get.without_value} requires. */
     static Found withoutValue(Found entry) {
         return entry.getValue().isEmpty()

@@ -50,17 +50,21 @@ final class BatchReads {
     /** {@code null} if the keys are read separately; otherwise the threads for {@link StoreService#getAtomically}. */
     private final @Nullable Executor snapshotReaders;
 
+    private boolean needsVersions = true;
+
     private BatchReads(@Nullable Executor snapshotReaders) {
         this.snapshotReaders = snapshotReaders;
     }
 
     /**
-     * Reads each key separately, with its version.
+     * Reads each key separately, with its version unless all actions are read-only.
      *
      * @param done called on the thread that reads the last entry, possibly before this method returns
      */
     static void read(StoreService service, List<OnEntries> actions, Consumer<BatchReads> done) {
-        new BatchReads(null).fetch(service, actions, done);
+        BatchReads reads = new BatchReads(null);
+        reads.needsVersions = !actions.stream().allMatch(OnEntries::readOnly);
+        reads.fetch(service, actions, done);
     }
 
     /** Like {@link #read}, but reads all keys at one instant. The versions are valid only for WATCH. */
@@ -130,7 +134,7 @@ final class BatchReads {
             return;
         }
         // The empty key never exists, but clients may request it.
-        Found entry = key.isEmpty() ? Found.getDefaultInstance() : isAtomic() ? null : service.findNow(key);
+        Found entry = key.isEmpty() ? Found.getDefaultInstance() : isAtomic() ? null : findNow(service, key);
         if (entry == null) {
             found.put(key, Found.getDefaultInstance());
             slow.add(Request.newBuilder()
@@ -142,6 +146,10 @@ final class BatchReads {
         } else {
             found.put(key, value ? entry : StoreService.withoutValue(entry));
         }
+    }
+
+    private @Nullable Found findNow(StoreService service, ByteString key) {
+        return needsVersions ? service.findNow(key) : service.findNowWithoutVersion(key);
     }
 
     private void askForSlow(StoreService service, Consumer<BatchReads> done) {

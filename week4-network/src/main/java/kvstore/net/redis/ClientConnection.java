@@ -38,6 +38,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
     /** The maximum number of commands in a batch. */
     private static final int MAX_TOGETHER = 256;
 
+    private static final int TYPICAL_REPLY_BYTES = 128;
     private static final int FULL_BUFFER_BYTES = 256 << 10;
 
     /** Smaller changes in memory use are not reported to {@link ClientMemory}. */
@@ -346,7 +347,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
      */
     private void sendAnswers() {
         while (!answers.isEmpty() && channel.isWritable()) {
-            ByteBuf out = channel.alloc().buffer();
+            ByteBuf out = channel.alloc().buffer(TYPICAL_REPLY_BYTES * answers.size());
             writer.to(out);
             try {
                 while (!answers.isEmpty() && out.readableBytes() < FULL_BUFFER_BYTES) {
