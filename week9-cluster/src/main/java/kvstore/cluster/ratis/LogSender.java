@@ -4,6 +4,7 @@ import static kvstore.cluster.contacts.TimingOption.APPEND_TIMEOUT;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -57,6 +58,7 @@ final class LogSender extends LogAppenderBase {
 
     private final Transport transport;
     private final PreferredFollowers order;
+    private final WritePace pace = new WritePace(Duration.ofMillis(COMMIT_NOTICE_MILLIS), System::nanoTime);
     private final AtomicLong calls = new AtomicLong();
 
     /** Wake-up signal. Unlike Ratis' own, it is not lost if it fires just before the sender waits. */
@@ -144,8 +146,10 @@ final class LogSender extends LogAppenderBase {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
             return;
         }
+        pace.observe(hasAppendEntries());
         awaitNews();
-        if (hasAppendEntries() && mayWait() && !isAnnouncementDue()) {
+        pace.observe(hasAppendEntries());
+        if (hasAppendEntries() && !pace.isSparse() && mayWait() && !isAnnouncementDue()) {
             TimeUnit.MILLISECONDS.sleep(GATHERING_MILLIS);
         }
     }
@@ -184,9 +188,13 @@ final class LogSender extends LogAppenderBase {
         return getServer().getRaftConf().getPeer(getFollowerId()) != null;
     }
 
-    /** True once for each announcement, so that a follower that cannot advance is not flooded with heartbeats. */
+    /**
+     * True once for each announcement, so that a follower that cannot advance is not flooded with heartbeats. While
+     * writes are sparse, every commit is announced.
+     */
     private boolean isAnnouncementDue() {
-        return order.isAnnouncementDue(sentCommitIndex);
+        return order.isAnnouncementDue(sentCommitIndex)
+                || (pace.isSparse() && sentCommitIndex < getRaftLog().getLastCommittedIndex());
     }
 
     private boolean isBehindOnCommits() {
