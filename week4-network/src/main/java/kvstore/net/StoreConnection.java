@@ -82,10 +82,11 @@ public final class StoreConnection implements Closeable, ReadConnection {
     // Set by the loop when the handshake completes.
     private volatile String cluster = "";
 
-    private StoreConnection(Address address, Login login, Duration timeout, ClientInterceptor... interceptors) {
+    private StoreConnection(
+            Address address, Login login, Duration timeout, EventLoop loop, ClientInterceptor... interceptors) {
         this.address = address;
         this.timeout = timeout;
-        this.loop = NetworkThread.ofClients();
+        this.loop = loop;
         this.channel = Channels.toStore(address, login, loop, interceptors);
         Executor inLoop = work -> {
             if (loop.inEventLoop()) {
@@ -123,7 +124,17 @@ public final class StoreConnection implements Closeable, ReadConnection {
 
     /** Like {@link #open(String)}, with a login and interceptors. */
     public static StoreConnection open(String address, Login login, ClientInterceptor... interceptors) {
-        return new StoreConnection(Address.parse(address), login, TIMEOUT, interceptors);
+        return new StoreConnection(Address.parse(address), login, TIMEOUT, NetworkThread.ofClients(), interceptors);
+    }
+
+    /** Like {@link #open(String, Login, ClientInterceptor...)}, for a server that forwards its clients' requests. */
+    public static StoreConnection openForForwarding(String address, Login login, ClientInterceptor interceptor) {
+        return new StoreConnection(
+                Address.parse(address),
+                login,
+                TIMEOUT,
+                NetworkThread.ofForwarding().next(),
+                interceptor);
     }
 
     public static StoreConnection open(Address address, Duration timeout) {
@@ -131,7 +142,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
     }
 
     public static StoreConnection open(Address address, Login login, Duration timeout) {
-        return new StoreConnection(address, login, timeout);
+        return new StoreConnection(address, login, timeout, NetworkThread.ofClients());
     }
 
     /**

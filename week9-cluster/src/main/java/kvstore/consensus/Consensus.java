@@ -52,6 +52,15 @@ public interface Consensus<E, R> extends Closeable {
     CompletableFuture<Long> readIndex();
 
     /**
+     * Returns the read index for a read on a follower, whose request may count as its confirmation of this leader.
+     *
+     * @param followerTerm the follower's term at some time after the read arrived
+     */
+    default CompletableFuture<Long> readIndex(String follower, long followerTerm) {
+        return readIndex();
+    }
+
+    /**
      * Returns whether this member is the leader, knows all committed entries, and may propose. It may already have been
      * replaced.
      */

@@ -3,6 +3,7 @@ package kvstore.etcd.mvcc;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.UnsafeByteOperations;
+import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -140,19 +141,27 @@ public final class MvccKeys {
 
     /** Returns the change that created a version. */
     KeyChange change(KeyVersion version) throws IOException {
+        return parseChange(storedChange(version));
+    }
+
+    private byte[] storedChange(KeyVersion version) throws IOException {
         byte[] stored = records.get(StoredKeys.change(version));
         if (stored == null) {
             throw new IOException("the etcd key space lacks change " + version.getPosition() + " of revision "
                     + version.getModRevision() + "; run 'kv cluster check', and replace this node");
         }
-        return parseChange(stored);
+        return stored;
     }
 
     /** Parses a change without copying its key and value. */
     static KeyChange parseChange(byte[] stored) throws IOException {
+        return KeyChange.parseFrom(aliasing(stored));
+    }
+
+    private static CodedInputStream aliasing(byte[] stored) {
         CodedInputStream input = UnsafeByteOperations.unsafeWrap(stored).newCodedInput();
         input.enableAliasing(true);
-        return KeyChange.parseFrom(input);
+        return input;
     }
 
     /**
@@ -200,9 +209,18 @@ public final class MvccKeys {
         return isLive(head) ? Optional.of(keyValue(key, head, value(head))) : Optional.empty();
     }
 
-    /** Reads the value of a live version. */
+    /** Reads the value of a live version, without parsing the rest of its change. */
     ByteString value(KeyVersion version) throws IOException {
-        return version.getValueBytes() == 0 ? ByteString.EMPTY : change(version).getValue();
+        if (version.getValueBytes() > 0) {
+            CodedInputStream change = aliasing(storedChange(version));
+            for (int tag = change.readTag(); tag != 0; tag = change.readTag()) {
+                if (WireFormat.getTagFieldNumber(tag) == KeyChange.VALUE_FIELD_NUMBER) {
+                    return change.readBytes();
+                }
+                change.skipField(tag);
+            }
+        }
+        return ByteString.EMPTY;
     }
 
     /** Builds a key-value pair for a response, and charges it to the budget. */

@@ -40,6 +40,7 @@ import kvstore.etcd.v3.TxnResponse;
 import kvstore.etcd.watch.Replica;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Workers;
+import kvstore.net.store.LatencyAverage;
 import kvstore.net.v1.Failure.Reason;
 
 /**
@@ -68,6 +69,7 @@ final class Backend implements Replica, Closeable {
 
     private final ExecutorService scans = Workers.few("kv-etcd-scan");
     private final ExecutorService bulk = Workers.few("kv-etcd-bulk");
+    private final InlineReads latestGets = new InlineReads(new LatencyAverage(), gets);
 
     /** @param hasCaughtUp whether this replica has every write that was committed before the node started */
     Backend(ExtensionHost host, BooleanSupplier hasCaughtUp) {
@@ -142,7 +144,17 @@ final class Backend implements Replica, Closeable {
     }
 
     CompletableFuture<RangeResponse> range(RangeRequest request, Budget budget) {
-        Executor threads = request.getRangeEnd().isEmpty() ? gets : scans;
+        return range(request, request.getRangeEnd().isEmpty() ? gets : scans, budget);
+    }
+
+    /** Serves a {@code Range} call. A get of the latest revision reads few records, so it may use the call's thread. */
+    CompletableFuture<RangeResponse> range(RangeRequest request, Call<?> call) {
+        return request.getRangeEnd().isEmpty() && request.getRevision() <= 0
+                ? range(request, latestGets.preferring(call.networkThread()), call.budget())
+                : range(request, call.budget());
+    }
+
+    private CompletableFuture<RangeResponse> range(RangeRequest request, Executor threads, Budget budget) {
         return read(!request.getSerializable(), threads, budget, keys -> RangeQuery.run(keys, request, counts));
     }
 

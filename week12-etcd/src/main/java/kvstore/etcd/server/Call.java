@@ -6,6 +6,7 @@ import io.grpc.ServerCall;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -88,6 +89,11 @@ final class Call<R extends Message> implements Responder<R> {
             throw EtcdError.CANCELED.exception();
         }
         return connection;
+    }
+
+    /** Returns the call's thread. Unlike {@link #execute}, it also runs tasks after the call has ended. */
+    Executor networkThread() {
+        return connection.eventLoop();
     }
 
     Caller caller() {

@@ -20,7 +20,7 @@ final class KvService {
         methods.unary(KVGrpc.getRangeMethod(), (request, call) -> {
             RequestValidator.check(request);
             call.checkRead(new KeySpan(request.getKey(), request.getRangeEnd()));
-            return backend.range(request, call.budget());
+            return backend.range(request, call);
         });
         methods.unary(KVGrpc.getPutMethod(), (request, call) -> {
             call.permissions().checkWrite(KeySpan.only(request.getKey()));

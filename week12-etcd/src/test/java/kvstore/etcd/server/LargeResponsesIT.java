@@ -175,7 +175,7 @@ class LargeResponsesIT {
     private static long bytesAllocatedByNetworkThreads() {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
         return Stream.of(threads.dumpAllThreads(false, false, 0))
-                .filter(thread -> thread.getThreadName().matches("kv-etcd[-\\d]*"))
+                .filter(thread -> thread.getThreadName().matches("kv-forward[-\\d]*"))
                 .mapToLong(thread -> threads.getThreadAllocatedBytes(thread.getThreadId()))
                 .sum();
     }

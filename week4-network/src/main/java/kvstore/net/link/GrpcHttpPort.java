@@ -46,7 +46,6 @@ public final class GrpcHttpPort implements Closeable {
     private final Encryption encryption;
     private final ClientLimit limit;
     private final Consumer<Channel> http;
-    private final EventLoopGroup loops;
     private final Server server;
     private final HealthStatusManager health = new HealthStatusManager();
 
@@ -56,7 +55,7 @@ public final class GrpcHttpPort implements Closeable {
     /**
      * What a port serves.
      *
-     * @param name the name for threads and log messages
+     * @param name the name for log messages
      * @param openMethods the name prefixes of the gRPC methods that need no credentials, whose requests must be small
      * @param http adds the handlers to an HTTP/1 connection
      */
@@ -73,8 +72,7 @@ public final class GrpcHttpPort implements Closeable {
         this.encryption = encryption;
         this.limit = new ClientLimit(MAX_CLIENTS, protocol.name);
         this.http = protocol.http;
-        this.loops =
-                NetworkThread.group(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), "kv-" + protocol.name);
+        EventLoopGroup loops = NetworkThread.ofForwarding();
         // gRPC's handshake timeout and pings would close HTTP/1 connections.
         // HttpDetector and TCP keepalive replace them.
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
@@ -100,7 +98,6 @@ public final class GrpcHttpPort implements Closeable {
         try {
             server.start();
         } catch (IOException e) {
-            stopThreads();
             throw new Address(host, port).cannotListen(e);
         }
     }
@@ -154,10 +151,7 @@ public final class GrpcHttpPort implements Closeable {
         if (!Workers.awaitEnd(server::awaitTermination, SECONDS_TO_DRAIN)) {
             server.shutdownNow();
         }
-        stopThreads();
-    }
-
-    private void stopThreads() {
-        Workers.awaitEnd(loops.shutdownGracefully(0, 1, TimeUnit.SECONDS)::await, SECONDS_TO_DRAIN);
+        connections.values().forEach(Listeners::abort);
+        Workers.awaitEnd(server::awaitTermination, SECONDS_TO_DRAIN);
     }
 }

@@ -45,6 +45,15 @@ public final class NetworkThread extends FastThreadLocalThread {
     }
 
     /**
+     * Returns the daemon event loops on which this process forwards requests to other nodes. A port that uses them too
+     * saves two thread handoffs whenever its connection and the forwarding one share a loop, as they always do on
+     * fewer than four processors. They must not be shut down.
+     */
+    public static EventLoopGroup ofForwarding() {
+        return Forwarding.GROUP;
+    }
+
+    /**
      * Guards a blocking call against running on a network thread.
      *
      * @throws IllegalStateException in a network thread
@@ -55,6 +64,12 @@ public final class NetworkThread extends FastThreadLocalThread {
                     "this call waits for the network, and was made by the thread that serves it: use the"
                             + " asynchronous methods there, or continue in another thread, as with thenApplyAsync");
         }
+    }
+
+    /** Started on first use. */
+    private static final class Forwarding {
+        private static final EventLoopGroup GROUP =
+                group(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), "kv-forward");
     }
 
     /** Started when the first client connects. */

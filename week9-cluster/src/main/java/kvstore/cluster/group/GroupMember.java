@@ -227,6 +227,11 @@ public final class GroupMember implements Closeable {
         return log.readIndex().thenCompose(machine::reach);
     }
 
+    /** As {@link #fresh}, for a read on a follower; see {@link Consensus#readIndex(String, long)}. */
+    public CompletableFuture<Void> freshFor(String follower, long followerTerm) {
+        return log.readIndex(follower, followerTerm).thenCompose(machine::reach);
+    }
+
     /** Reads a key from the locally applied state. */
     public Found get(ByteString key) throws IOException {
         long clock = ttlClockMillis();

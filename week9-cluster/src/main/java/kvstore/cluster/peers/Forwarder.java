@@ -123,7 +123,7 @@ public final class Forwarder implements Closeable {
             boolean cut = partitions.has(at);
             StoreConnection connection = known;
             if (connection == null || (connection.isClosed() && !cut)) {
-                connection = StoreConnection.open(at, login, toOwnCluster);
+                connection = StoreConnection.openForForwarding(at, login, toOwnCluster);
                 connection.noticeSilence();
             }
             if (cut) {

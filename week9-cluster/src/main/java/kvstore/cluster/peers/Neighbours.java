@@ -72,6 +72,11 @@ public final class Neighbours implements TermProbe, Closeable {
         ask(freshness.ask());
     }
 
+    /** Returns this node's ID. */
+    public String selfId() {
+        return selfId;
+    }
+
     public StalenessBound freshness() {
         return freshness;
     }

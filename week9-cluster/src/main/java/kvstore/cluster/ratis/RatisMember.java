@@ -181,6 +181,11 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         return reads.next();
     }
 
+    @Override
+    public CompletableFuture<Long> readIndex(String follower, long followerTerm) {
+        return reads.nextFor(follower, followerTerm);
+    }
+
     /** Sets how the peers are probed to confirm this member's leadership for reads. */
     public void confirmBy(TermProbe others) {
         reads.ask(others);

@@ -56,6 +56,21 @@ final class ReadIndex implements Closeable {
         return confirmations.join();
     }
 
+    /**
+     * Returns the read index for a read on a follower. The follower has reported its term after the read arrived, as it
+     * would in a round. If it forms a quorum with this member, as in a group of three, no round is needed.
+     */
+    CompletableFuture<Long> nextFor(String follower, long followerTerm) {
+        // The term is read twice, so that the role, the quorum and the commit index all belong to it.
+        if (!closed && member.term() == followerTerm && member.leads() && member.isMajority(Set.of(follower))) {
+            long committed = member.committed();
+            if (member.term() == followerTerm) {
+                return CompletableFuture.completedFuture(committed);
+            }
+        }
+        return next();
+    }
+
     private CompletableFuture<Long> confirm() {
         // Read the term before the role: a member that steps down changes its role first and then its term.
         long term = member.term();

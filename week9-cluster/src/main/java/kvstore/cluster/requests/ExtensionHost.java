@@ -38,6 +38,7 @@ import kvstore.net.v1.Write;
  */
 public final class ExtensionHost {
     private final GroupMember member;
+    private final String selfId;
     private final GroupService service;
     private final Forwarder forwarder;
     private final DiskSpaceGuard disks;
@@ -46,8 +47,9 @@ public final class ExtensionHost {
     /** The log index of the latest command that was acknowledged through this node. */
     private final AtomicLong acknowledged = new AtomicLong(-1);
 
-    ExtensionHost(GroupMember member, GroupService service, Forwarder forwarder, DiskSpaceGuard disks) {
+    ExtensionHost(GroupMember member, String selfId, GroupService service, Forwarder forwarder, DiskSpaceGuard disks) {
         this.member = member;
+        this.selfId = selfId;
         this.service = service;
         this.forwarder = forwarder;
         this.disks = disks;
@@ -56,7 +58,12 @@ public final class ExtensionHost {
 
     /** Times out, because a request to a paused leader would otherwise block the requests to its successor. */
     private CompletableFuture<Reply> requestReadIndex() {
-        return send(Request.newBuilder().setSync(Sync.getDefaultInstance()))
+        Sync.Builder sync = Sync.newBuilder();
+        if (member.isAlive()
+                && !member.votingRight().isSuspended()) { // a clone's term says nothing about the original's
+            sync.setFollower(selfId).setTerm(member.term());
+        }
+        return send(Request.newBuilder().setSync(sync))
                 .orTimeout(timing().responseTimeout().toNanos(), TimeUnit.NANOSECONDS)
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new RefusedException(
                         Reason.UNAVAILABLE, "no read index from the leader: " + Reasons.of(failure))));

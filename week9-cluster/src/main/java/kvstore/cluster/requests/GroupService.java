@@ -42,6 +42,7 @@ import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.net.v1.Sync;
 import kvstore.net.v1.WatchRequest;
 import kvstore.net.watches.Watches;
 import org.jspecify.annotations.Nullable;
@@ -245,7 +246,10 @@ public final class GroupService implements Closeable {
     /** Needs no fsync, because every acknowledged write is already durable on a quorum. */
     private void sync(Request request, Consumer<Reply> answer) {
         if (member.leads()) {
-            answer(request, member.fresh(), fresh -> synced(request), answer);
+            Sync sync = request.getSync();
+            CompletableFuture<Void> barrier =
+                    sync.getFollower().isEmpty() ? member.fresh() : member.freshFor(sync.getFollower(), sync.getTerm());
+            answer(request, barrier, fresh -> synced(request), answer);
         } else {
             passOn(request, answer);
         }
@@ -390,7 +394,7 @@ public final class GroupService implements Closeable {
 
     /** Returns the interface for the server of the extension. Meant for the cluster's first group. */
     public ExtensionHost extensionHost() {
-        return new ExtensionHost(member, this, forwarder, disks);
+        return new ExtensionHost(member, neighbours.selfId(), this, forwarder, disks);
     }
 
     @Override
