@@ -28,13 +28,11 @@ public final class NodeProcesses {
      * small, or the JVM would grow to the maximum. The node exits when out of memory, because with some threads dead it
      * would appear alive but serve no requests.
      */
-    private static final List<String> MEMORY = List.of("-Xmx512m", "-Xms64m", "-Xmn32m", "-XX:+ExitOnOutOfMemoryError");
+    private static final List<String> MEMORY =
+            List.of("-Xmx512m", "-Xms48m", "-Xmn16m", "-XX:MinHeapFreeRatio=20", "-XX:+ExitOnOutOfMemoryError");
 
-    /**
-     * C2 is disabled on machines with at most this many processors. All local nodes compile at once, so C2 would take
-     * CPU from requests for half a minute, and most local clusters are too short-lived to benefit.
-     */
-    private static final int FEW_PROCESSORS = 4;
+    /** By default, glibc keeps the compilers' freed memory in up to eight arenas per processor. */
+    private static final String MALLOC_ARENAS = "2";
 
     private static final String ERROR = "kv: ";
     private static final int LINES_OF_TROUBLE = 5;
@@ -79,9 +77,6 @@ public final class NodeProcesses {
         program.addAll(List.of("-XX:+UseSerialGC", "-Xlog:disable", "-Xlog:all=error:stderr"));
         program.addAll(MEMORY);
         program.addAll(warmUpOptions());
-        if (Runtime.getRuntime().availableProcessors() <= FEW_PROCESSORS) {
-            program.add("-XX:TieredStopAtLevel=1");
-        }
         if (!archive.isEmpty()) {
             program.addAll(List.of("-Xshare:auto", "-XX:SharedArchiveFile=" + archive));
         }
@@ -121,8 +116,9 @@ public final class NodeProcesses {
         List<String> command = new ArrayList<>(program);
         command.addAll(arguments);
         Files.deleteIfExists(log);
-        return new ProcessBuilder(command)
-                .redirectInput(ProcessBuilder.Redirect.from(ProcessBuilder.Redirect.DISCARD.file()))
+        ProcessBuilder process = new ProcessBuilder(command);
+        process.environment().putIfAbsent("MALLOC_ARENA_MAX", MALLOC_ARENAS);
+        return process.redirectInput(ProcessBuilder.Redirect.from(ProcessBuilder.Redirect.DISCARD.file()))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
