@@ -17,6 +17,7 @@ import kvstore.bench.process.Measurements;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Numbers;
+import kvstore.bench.report.Provenance;
 import kvstore.bench.report.Table;
 import kvstore.bench.store.SubjectProvider;
 import kvstore.bench.store.Subjects;
@@ -78,13 +79,8 @@ public final class DiskMain implements Callable<Integer> {
         long count = (long) (size * machine.memoryBytes() / (Keys.BYTES + VALUE_BYTES));
         Plan plan = new Plan(List.of(), count, VALUE_BYTES, 1, MEMTABLE_BYTES, CACHE_BYTES, SECONDS, 1)
                 .with(Compression.LZ4, 0, 0);
-        System.out.print(String.format(
-                Locale.ROOT,
-                "%,d keys, %.1f GB. %s.%s%n%n",
-                count,
-                plan.payloadBytes() / 1e9,
-                machine.describe(),
-                machine.warning()));
+        String data = String.format(Locale.ROOT, "%,d keys, %.1f GB. ", count, plan.payloadBytes() / 1e9);
+        System.err.println(data);
         Map<String, Double> ours = new LinkedHashMap<>();
         Map<String, Double> theirs = new LinkedHashMap<>();
         for (Part part : parts) {
@@ -112,6 +108,7 @@ public final class DiskMain implements Callable<Integer> {
         });
         MarkdownPage page = new MarkdownPage();
         page.table(table);
+        page.paragraph("One run with " + data + Provenance.of(machine, "benchmarks/run disk"));
         System.out.print(page.end());
         return 0;
     }

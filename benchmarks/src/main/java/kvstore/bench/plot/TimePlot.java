@@ -74,6 +74,26 @@ public record TimePlot(
         return svg.append("</svg>\n").toString();
     }
 
+    /** Renders an SVG document with the titled plots in two columns, without their lanes. */
+    public static String document(List<TimePlot> plots) {
+        int height = BOTTOM + 2 * AXIS_HEIGHT;
+        StringBuilder svg = new StringBuilder(String.format(
+                Locale.ROOT,
+                "<svg xmlns=\"http://www.w3.org/2000/svg\" class=\"time\" viewBox=\"0 0 %d %d\" role=\"img\">%n",
+                2 * WIDTH,
+                (plots.size() + 1) / 2 * height));
+        svg.append(STYLE);
+        for (int i = 0; i < plots.size(); i++) {
+            svg.append(String.format(
+                    Locale.ROOT, "<g transform=\"translate(%d %d)\">%n", i % 2 * WIDTH, i / 2 * height + AXIS_HEIGHT));
+            svg.append(Svg.text(LEFT, 0, "start", plots.get(i).title));
+            plots.get(i).axes(svg);
+            plots.get(i).rates(svg);
+            svg.append("</g>\n");
+        }
+        return svg.append("</svg>\n").toString();
+    }
+
     /** Draws the throughput line. Slices without data leave a gap rather than being interpolated. */
     private void rates(StringBuilder svg) {
         List<String> points = new ArrayList<>();

@@ -1,5 +1,7 @@
 package kvstore.bench.process;
 
+import java.io.Closeable;
+import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.locks.LockSupport;
@@ -12,7 +14,7 @@ import java.util.function.Function;
  * <p>Once shutdown has begun, {@link #make} and {@link #forget} block forever, so that callers do not report the
  * cleanup as a failure.
  */
-final class AtExit {
+public final class AtExit {
     private static final Deque<Runnable> LAST_FIRST = new ArrayDeque<>();
     private static boolean ending;
 
@@ -36,6 +38,22 @@ final class AtExit {
             LAST_FIRST.push(undoing.apply(made));
             return made;
         }
+    }
+
+    /** Returns a handle that closes a resource. If the JVM shuts down first, the resource is closed then. */
+    public static Closeable closing(Closeable resource) {
+        Runnable atShutdown = () -> {
+            try {
+                resource.close();
+            } catch (IOException e) {
+                System.err.println("kv: could not clean up: " + e.getMessage());
+            }
+        };
+        Closeable handle = () -> {
+            forget(atShutdown);
+            resource.close();
+        };
+        return make(() -> handle, made -> atShutdown);
     }
 
     /** Unregisters an action whose cleanup has already been done. */

@@ -5,6 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
+import kvstore.bench.process.MachineInfo;
 
 /** Collects the rounds of two stores, and renders their medians, their spreads and the ratio of the medians. */
 public final class RatioTable {
@@ -22,6 +23,11 @@ public final class RatioTable {
         rows.computeIfAbsent(row, absent -> new LinkedHashMap<>())
                 .computeIfAbsent(column, absent -> new ArrayList<>())
                 .add(value);
+    }
+
+    /** Returns the caption that names the rounds, the machine and the command. */
+    public static String caption(int rounds, MachineInfo machine, String command) {
+        return "Median of " + rounds + " rounds, ± half their range. " + Provenance.of(machine, command);
     }
 
     /** Returns the table in Markdown, followed by a caption. */

@@ -1,5 +1,6 @@
 package kvstore.production.metrics;
 
+import io.prometheus.metrics.instrumentation.jvm.JvmBufferPoolMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmGarbageCollectorMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmMemoryMetrics;
 import io.prometheus.metrics.instrumentation.jvm.JvmThreadsMetrics;
@@ -38,6 +39,7 @@ public final class MetricsPage {
         this.node = node;
         this.requests = requests;
         this.leaders = leaders;
+        JvmBufferPoolMetrics.builder().register(java);
         JvmMemoryMetrics.builder().register(java);
         JvmGarbageCollectorMetrics.builder().register(java);
         JvmThreadsMetrics.builder().register(java);

@@ -34,8 +34,7 @@ public final class ClustersMain {
                 ZooKeeperCluster::new,
                 RedisCluster::new,
                 nodes -> new OurCluster(nodes, OurCluster.Kind.STANDARD),
-                nodes -> new OurCluster(nodes, OurCluster.Kind.ENCRYPTED),
-                nodes -> new OurCluster(nodes, OurCluster.Kind.QUICK));
+                nodes -> new OurCluster(nodes, OurCluster.Kind.ENCRYPTED));
         Map<String, Map<String, List<Double>>> metrics = new LinkedHashMap<>();
         for (int round = 1; round <= rounds; round++) {
             for (Function<Path, Cluster> made : clusters) {
@@ -67,31 +66,29 @@ public final class ClustersMain {
 
                 Three nodes of each as processes of one machine, with their defaults. etcd, ZooKeeper and ours force every write to the disks of a majority before it is
                 acknowledged. Redis forces it on one node, and waits until another one has received it (`WAIT 1`); its reads are not linearizable. Keys have 16 bytes,
-                values 100 random bytes. The first four rows are cold. Then each cluster warms up: for %d seconds with both of Java's compilers, otherwise for %d.
+                values 100 random bytes. The first four rows are cold. Then each cluster warms up: for %d seconds if it runs on Java, otherwise for %d.
 
-                Ours runs with both of Java's compilers, as `kv node` does. The last columns have the same [with certificates](../security.md), and with the quick
-                compiler alone, which `kv cluster start` chooses on up to four processors: it is faster in the first minute, and slower afterwards.
+                Ours has the JVM options of `kv cluster start`. The last column has the same [with certificates](../security.md).
 
                 **The ratios are not like for like.** Our Java client pipelines its requests over one gRPC stream, while etcd gets one unary call per request.
                 That favours ours in every row with several requests in flight.
 
-                | | etcd | ZooKeeper | Redis | ours | ours ÷ etcd | with TLS | quick compiler |
-                |---|---:|---:|---:|---:|---:|---:|---:|
+                | | etcd | ZooKeeper | Redis | ours | ours ÷ etcd | with TLS |
+                |---|---:|---:|---:|---:|---:|---:|
                 """, Measurement.warmUpSeconds(seconds), Measurement.SHORT_WARM_UP_SECONDS));
         metrics.forEach((name, both) -> {
             double etcd = median(both, "etcd");
             double ours = median(both, OurCluster.Kind.STANDARD.column());
             page.append(String.format(
                     Locale.ROOT,
-                    "| %s | %s | %s | %s | %s | %.2f | %s | %s |%n",
+                    "| %s | %s | %s | %s | %s | %.2f | %s |%n",
                     name,
                     shown(etcd),
                     shown(median(both, "ZooKeeper")),
                     shown(median(both, "Redis, WAIT 1")),
                     shown(ours),
                     ours / etcd,
-                    shown(median(both, OurCluster.Kind.ENCRYPTED.column())),
-                    shown(median(both, OurCluster.Kind.QUICK.column()))));
+                    shown(median(both, OurCluster.Kind.ENCRYPTED.column()))));
         });
         page.append(String.format(
                 Locale.ROOT,

@@ -3,89 +3,130 @@ package kvstore.bench.clusters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.process.StoreRound;
-import kvstore.bench.report.Provenance;
 import kvstore.bench.report.RatioTable;
+import kvstore.net.Address;
+import kvstore.net.KvClient;
 
 /**
- * {@code benchmarks/run etcd [ROUNDS] [SECONDS]}: compares three nodes with three of etcd, through etcd's API and with
- * one client. Prints a Markdown table.
+ * {@code benchmarks/run etcd [ROUNDS] [SECONDS]}: compares {@code kv cluster start --etcd-port} with three nodes of etcd,
+ * through the same clients. Prints a Markdown table.
  */
 public final class EtcdApiMain {
-    private static final int NODES = 3;
     private static final int IN_FLIGHT = 64;
+    private static final int RANGES_IN_FLIGHT = 8;
     private static final int WATCHERS = 1_000;
 
-    /** Enough for the JIT compilers of four JVMs on two processors. etcd takes part in the last one. */
-    private static final int WARM_UP_ROUNDS = 6;
+    /** Precedes the first round of each row, for both stores. */
+    private static final Duration WARM_UP = Duration.ofSeconds(5);
 
-    private EtcdApiMain() {}
+    private final List<Store> stores;
+    private final RatioTable table;
+    private final int rounds;
+    private final Duration measurement;
 
-    private interface Workload {
-        double run(EtcdApiClient client, Duration time) throws InterruptedException;
+    /** @param fastestPut a put through the store's fastest Java client */
+    private record Store(
+            String name,
+            JetcdLoad jetcd,
+            EtcdApiClient stubs,
+            Supplier<CompletableFuture<?>> fastestPut,
+            List<ProcessHandle> nodes) {}
+
+    private interface Load {
+        double rate(Store store, Duration time) throws InterruptedException;
     }
 
-    private static Map<String, Workload> workloads() {
-        Map<String, Workload> rows = new LinkedHashMap<>();
-        rows.put("puts/s, 64 in flight", (client, time) -> client.rate(client::put, IN_FLIGHT, 1, time));
-        rows.put(
-                "Kubernetes-style transactions/s, 64 in flight",
-                (client, time) -> client.rate(client::create, IN_FLIGHT, 1, time));
-        rows.put("linearizable gets/s, 64 in flight", (client, time) -> client.rate(client::get, IN_FLIGHT, 1, time));
-        rows.put(
-                "puts/s, 64 in flight, spread over all nodes",
-                (client, time) -> client.rate(client::put, IN_FLIGHT, NODES, time));
-        rows.put(
-                "linearizable gets/s, spread likewise",
-                (client, time) -> client.rate(client::get, IN_FLIGHT, NODES, time));
-        rows.put("puts/s, one at a time", (client, time) -> client.rate(client::put, 1, 1, time));
-        rows.put("linearizable gets/s, one at a time", (client, time) -> client.rate(client::get, 1, 1, time));
-        rows.put("keys/s, list of 100,000 in pages of 500", (client, time) -> client.list());
-        rows.put("events/s, 1,000 watchers of one key", (client, time) -> client.watch(WATCHERS, time));
-        return rows;
+    private EtcdApiMain(Store ours, Store etcd, int rounds, Duration measurement) {
+        this.stores = List.of(ours, etcd);
+        this.table = new RatioTable(ours.name, etcd.name);
+        this.rounds = rounds;
+        this.measurement = measurement;
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 3;
-        Duration time = Duration.ofSeconds(arguments.length > 1 ? Long.parseLong(arguments[1]) : 3);
+        int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 5;
+        Duration time = Duration.ofSeconds(arguments.length > 1 ? Long.parseLong(arguments[1]) : 2);
         Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
         MachineInfo machine = MachineInfo.look(parent);
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "clusters");
-                OurCluster ourNodes = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.STANDARD);
+                LaunchedCluster ourNodes = new LaunchedCluster(scratch.path().resolve("ours"));
                 EtcdCluster etcdNodes = new EtcdCluster(scratch.path().resolve("etcd"))) {
             etcdNodes.start();
-            try (EtcdApiClient ours = new EtcdApiClient(ourNodes.startWithEtcd(NODES));
-                    EtcdApiClient etcd = new EtcdApiClient(etcdNodes.endpoints())) {
-                String etcdName = "etcd " + etcd.version();
-                RatioTable table = new RatioTable(ourNodes.name(), etcdName);
-                ours.load();
-                etcd.load();
-                for (int round = -WARM_UP_ROUNDS; round < rounds; round++) {
-                    for (Map.Entry<String, Workload> row : workloads().entrySet()) {
-                        for (EtcdApiClient client :
-                                round < -1 ? List.of(ours) : StoreRound.order(List.of(ours, etcd), round)) {
-                            String name = client.equals(ours) ? ourNodes.name() : etcdName;
-                            double rate = row.getValue().run(client, time);
-                            System.err.printf(Locale.ROOT, "round %d, %s, %s: %.0f%n", round, name, row.getKey(), rate);
-                            if (round >= 0) {
-                                table.add(row.getKey(), name, rate);
-                            }
-                        }
-                    }
-                }
-                System.out.print(table.markdown(String.format(
-                        Locale.ROOT,
-                        "Median of %d rounds, ± half their range. %s.%s%nMade by %s.",
+            List<Address> ourEndpoints = ourNodes.startWithEtcd();
+            try (JetcdLoad ours = new JetcdLoad(ourEndpoints);
+                    JetcdLoad etcd = new JetcdLoad(etcdNodes.endpoints());
+                    EtcdApiClient ourStubs = new EtcdApiClient(ourEndpoints);
+                    EtcdApiClient etcdStubs = new EtcdApiClient(etcdNodes.endpoints());
+                    KvClient pipelining = KvClient.connect(ourNodes.address())) {
+                EtcdApiMain benchmark = new EtcdApiMain(
+                        new Store("ours", ours, ourStubs, randomPut(pipelining::putAsync), ourNodes.processes()),
+                        new Store(
+                                "etcd " + etcdStubs.version(),
+                                etcd,
+                                etcdStubs,
+                                randomPut(etcdNodes::put),
+                                etcdNodes.processes()),
                         rounds,
-                        machine.describe(),
-                        machine.warning(),
-                        Provenance.by("benchmarks/run etcd " + rounds + " " + time.toSeconds()))));
+                        time);
+                etcd.load();
+                ours.load();
+                benchmark.measureAll();
+                System.out.print(benchmark.table.markdown(
+                        RatioTable.caption(rounds, machine, "benchmarks/run etcd " + rounds + " " + time.toSeconds())));
+            }
+        }
+    }
+
+    private static Supplier<CompletableFuture<?>> randomPut(BiFunction<byte[], byte[], CompletableFuture<?>> put) {
+        return () -> put.apply(
+                JetcdLoad.randomKey().getBytes(), JetcdLoad.randomValue().getBytes());
+    }
+
+    private void measureAll() throws IOException, InterruptedException {
+        measure("puts/s, one at a time", (store, time) -> ClosedLoop.rate(1, time, store.jetcd::put));
+        measure("puts/s, 64 in flight", (store, time) -> ClosedLoop.rate(IN_FLIGHT, time, store.jetcd::put));
+        measure("linearizable gets/s, one at a time", (store, time) -> ClosedLoop.rate(1, time, store.jetcd::get));
+        measure(
+                "linearizable gets/s, 64 in flight",
+                (store, time) -> ClosedLoop.rate(IN_FLIGHT, time, store.jetcd::get));
+        measure(
+                "ranges of 100 keys/s, 8 in flight",
+                (store, time) -> ClosedLoop.rate(RANGES_IN_FLIGHT, time, store.jetcd::range));
+        for (Store store : stores) {
+            table.add(
+                    "resident memory of all nodes after these rows, MB",
+                    store.name,
+                    Measurement.memoryMegabytes(store.nodes));
+        }
+        measure(
+                "events/s, 1,000 watchers of one key",
+                (store, time) -> store.jetcd.watch(JetcdLoad.key("/watched/", 0), WATCHERS, time));
+        measure("the same on ten streams (gRPC stubs)", (store, time) -> store.stubs.watch(WATCHERS, time));
+        measure("keys/s, list in pages of 500 (gRPC stubs)", (store, time) -> store.stubs.list());
+        measure(
+                "Kubernetes-style transactions/s, 64 in flight",
+                (store, time) -> ClosedLoop.rate(IN_FLIGHT, time, store.jetcd::create));
+        measure(
+                "not like for like: puts/s, 64 in flight, our pipelining client against gRPC stubs",
+                (store, time) -> ClosedLoop.rate(IN_FLIGHT, time, store.fastestPut));
+    }
+
+    private void measure(String row, Load load) throws InterruptedException {
+        for (int round = -1; round < rounds; round++) {
+            for (Store store : StoreRound.order(stores, round + 1)) {
+                double rate = load.rate(store, round < 0 ? WARM_UP : measurement);
+                System.err.printf(Locale.ROOT, "%s, round %d, %s: %.0f%n", row, round + 1, store.name, rate);
+                if (round >= 0) {
+                    table.add(row, store.name, rate);
+                }
             }
         }
     }

@@ -14,7 +14,9 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
+import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
+import kvstore.bench.report.Provenance;
 import kvstore.etcd.v3.CompactionRequest;
 import kvstore.etcd.v3.DeleteRangeRequest;
 import kvstore.etcd.v3.PutRequest;
@@ -40,6 +42,7 @@ public final class EtcdSizeMain {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         long keys = (long) (Double.parseDouble(arguments.length > 0 ? arguments[0] : "10") * 1e9 / VALUE_BYTES);
         Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
+        MachineInfo machine = MachineInfo.look(parent);
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "clusters");
                 OurCluster node = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.STANDARD, "-Xmx1g")) {
             List<Address> endpoints = node.startWithEtcd(1);
@@ -58,6 +61,7 @@ public final class EtcdSizeMain {
                     TimeUnit.SECONDS.sleep(1);
                 }
                 var unused = report("waited for the space", started, client.diskBytes());
+                System.out.println("\n" + Provenance.of(machine, "benchmarks/run etcd-size"));
             }
         }
     }
@@ -65,7 +69,7 @@ public final class EtcdSizeMain {
     private static long report(String step, long startedNanos, long diskBytes) {
         System.out.printf(
                 Locale.ROOT,
-                "%s: %.0f s, then %,d MB on disk%n",
+                "- %s: %.0f s, then %,d MB on disk%n",
                 step,
                 (System.nanoTime() - startedNanos) / 1e9,
                 diskBytes / 1_000_000);

@@ -4,12 +4,10 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Function;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.process.StoreRound;
-import kvstore.bench.report.Provenance;
 import kvstore.bench.report.RatioTable;
 import kvstore.ports.TcpProxy;
 
@@ -32,13 +30,8 @@ public final class LatencyMain {
         RatioTable table = new RatioTable(OurCluster.Kind.STANDARD.column(), "etcd");
         distantNodes(parent, rounds, table);
         failover(parent, rounds, table);
-        System.out.print(table.markdown(String.format(
-                Locale.ROOT,
-                "Median of %d rounds, ± half their range. %s.%s%nMade by %s.",
-                rounds,
-                machine.describe(),
-                machine.warning(),
-                Provenance.by("benchmarks/run cluster-latency " + rounds))));
+        System.out.print(
+                table.markdown(RatioTable.caption(rounds, machine, "benchmarks/run cluster-latency " + rounds)));
     }
 
     private static void failover(Path parent, int rounds, RatioTable table) throws IOException, InterruptedException {

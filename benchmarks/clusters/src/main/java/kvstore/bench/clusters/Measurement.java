@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
@@ -15,9 +17,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /** Runs one round of the benchmark on one cluster and collects the metrics in measurement order. */
@@ -75,7 +75,7 @@ final class Measurement {
             metrics.put("linearizable gets a second, " + inFlight + " in flight", perSecond(inFlight, cluster::get));
         }
         measure("scans of 100 entries a second, " + SCANS_IN_FLIGHT + " in flight", this::scansPerSecond);
-        metrics.put("memory of three nodes, MB", memoryMegabytes());
+        metrics.put("memory of three nodes, MB", memoryMegabytes(cluster.processes()));
         measure("longest gap when the leader is killed, s", () -> WriteLatency.failoverMillis(cluster) / 1e3);
     }
 
@@ -122,25 +122,7 @@ final class Measurement {
 
     private double perSecond(int inFlight, long seconds, Function<byte[], CompletableFuture<?>> request)
             throws InterruptedException {
-        Semaphore free = new Semaphore(inFlight);
-        AtomicLong failures = new AtomicLong();
-        long started = System.nanoTime();
-        long requests = 0;
-        while (System.nanoTime() - started < TimeUnit.SECONDS.toNanos(seconds)) {
-            free.acquire();
-            requests++;
-            var unused = request.apply(key()).whenComplete((done, failure) -> {
-                if (failure != null) {
-                    failures.incrementAndGet();
-                }
-                free.release();
-            });
-        }
-        free.acquire(inFlight);
-        if (failures.get() > 0) {
-            throw new IllegalStateException(cluster.name() + " refused " + failures + " of " + requests + " requests");
-        }
-        return requests / ((System.nanoTime() - started) / 1e9);
+        return ClosedLoop.rate(inFlight, Duration.ofSeconds(seconds), () -> request.apply(key()));
     }
 
     private double scansPerSecond() throws IOException, InterruptedException {
@@ -172,9 +154,10 @@ final class Measurement {
         return scans;
     }
 
-    private double memoryMegabytes() throws IOException {
+    /** Returns the total resident memory of the processes. */
+    static double memoryMegabytes(List<ProcessHandle> processes) throws IOException {
         long kilobytes = 0;
-        for (ProcessHandle process : cluster.processes()) {
+        for (ProcessHandle process : processes) {
             kilobytes += Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")).stream()
                     .filter(line -> line.startsWith("VmRSS:"))
                     .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")))

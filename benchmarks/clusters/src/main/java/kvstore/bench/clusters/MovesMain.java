@@ -1,8 +1,6 @@
 package kvstore.bench.clusters;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -23,7 +21,6 @@ import kvstore.net.KvClient;
  * to a page or to standard output.
  */
 public final class MovesMain {
-    private static final int FIRST_PORT = 18_901;
     private static final int PER_SECOND = 400;
 
     private static final int ROUNDS = 3;
@@ -43,15 +40,13 @@ public final class MovesMain {
 
     private record Phase(double seconds, double puts, double gets) {}
 
-    private final Path launcher;
-    private final Path nodes;
+    private final LaunchedCluster cluster;
 
     /** The results per round for each table row. */
     private final Map<String, List<Phase>> phases = new LinkedHashMap<>();
 
-    private MovesMain(Path launcher, Path nodes) {
-        this.launcher = launcher;
-        this.nodes = nodes;
+    private MovesMain(LaunchedCluster cluster) {
+        this.cluster = cluster;
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -60,14 +55,10 @@ public final class MovesMain {
         }
         Path scratch = Path.of(System.getProperty("kvstore.bench.directory"));
         MachineInfo machine = MachineInfo.look(scratch);
-        try (ScratchDirectory directory = ScratchDirectory.in(scratch, "moves")) {
-            Path launcher = Path.of(System.getProperty("kvstore.home"), "kv");
-            MovesMain moves = new MovesMain(launcher, directory.path().resolve("nodes"));
-            try {
-                moves.measure();
-            } finally {
-                moves.kv("stop");
-            }
+        try (ScratchDirectory directory = ScratchDirectory.in(scratch, "moves");
+                LaunchedCluster cluster = new LaunchedCluster(directory.path().resolve("nodes"))) {
+            MovesMain moves = new MovesMain(cluster);
+            moves.measure();
             String page = moves.page(machine);
             if (arguments.length > 0) {
                 ResultsSection.write(Path.of(arguments[0]), page);
@@ -78,21 +69,21 @@ public final class MovesMain {
     }
 
     private void measure() throws IOException, InterruptedException {
-        kv("start", "4", "--port", Integer.toString(FIRST_PORT));
-        try (KvClient client = KvClient.connect("127.0.0.1:" + FIRST_PORT);
+        cluster.start("4");
+        try (KvClient client = KvClient.connect(cluster.address());
                 SteadyLoad load = new SteadyLoad(client, PER_SECOND)) {
             TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
-            during(SHARDING, load, () -> kv("balance"));
-            kv("remove", "4");
+            during(SHARDING, load, () -> cluster.command("balance"));
+            cluster.command("remove", "4");
             TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
             for (int round = 1; round <= ROUNDS; round++) {
                 during(BASELINE, load, () -> TimeUnit.SECONDS.sleep(BASELINE_SECONDS));
                 during("a fourth node joins and receives replicas", load, () -> {
-                    kv("add");
-                    kv("balance");
+                    cluster.command("add");
+                    cluster.command("balance");
                 });
                 during("leadership moves to the new node", load, () -> TimeUnit.SECONDS.sleep(LEADS_MOVE_SECONDS));
-                during("the node is removed", load, () -> kv("remove", "4"));
+                during("the node is removed", load, () -> cluster.command("remove", "4"));
             }
         }
     }
@@ -109,24 +100,6 @@ public final class MovesMain {
         TimeUnit.SECONDS.sleep(2); // waits for the last responses
         phases.computeIfAbsent(name, first -> new ArrayList<>())
                 .add(new Phase((to - from) / 1e9, load.p99Millis(true, from, to), load.p99Millis(false, from, to)));
-    }
-
-    private void kv(String command, String... arguments) {
-        List<String> line = new ArrayList<>(List.of(launcher.toString(), "cluster", command));
-        line.addAll(List.of(arguments));
-        line.addAll(List.of("--data", nodes.toString()));
-        try {
-            Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
-            String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            if (process.waitFor() != 0) {
-                throw new IOException("kv cluster " + command + " has failed: " + said);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
-        }
     }
 
     private String page(MachineInfo machine) {

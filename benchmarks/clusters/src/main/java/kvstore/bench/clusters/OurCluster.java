@@ -45,18 +45,13 @@ final class OurCluster implements Cluster {
 
     /** The node configurations. */
     enum Kind {
-        /** With the C1 and C2 JIT compilers, as {@code kv node} runs. */
-        STANDARD("ours", "-XX:TieredStopAtLevel=4"),
-        ENCRYPTED("with TLS", "-XX:TieredStopAtLevel=4"),
-        /** With C1 only, as {@code kv cluster start} runs on a small machine. */
-        QUICK("quick compiler", "-XX:TieredStopAtLevel=1");
+        STANDARD("ours"),
+        ENCRYPTED("with TLS");
 
         private final String column;
-        private final String javaOptions;
 
-        Kind(String column, String javaOptions) {
+        Kind(String column) {
             this.column = column;
-            this.javaOptions = javaOptions;
         }
 
         String column() {
@@ -72,7 +67,7 @@ final class OurCluster implements Cluster {
     OurCluster(Path directory, Kind kind, String javaOptions) {
         this.kind = kind;
         this.directory = directory;
-        this.program = program(kind.javaOptions + " " + javaOptions);
+        this.program = program(javaOptions);
         this.cluster = new LocalCluster(directory, program);
     }
 
@@ -97,7 +92,7 @@ final class OurCluster implements Cluster {
 
     @Override
     public boolean warmsUpSlowly() {
-        return kind != Kind.QUICK;
+        return true;
     }
 
     @Override
@@ -134,6 +129,10 @@ final class OurCluster implements Cluster {
             new SettingsClient(node).enableEtcd();
             return true;
         });
+        return etcdEndpoints(cluster);
+    }
+
+    static List<Address> etcdEndpoints(LocalCluster cluster) throws IOException, InterruptedException {
         LocalNode leader = cluster.node("leader");
         List<Address> addresses = new ArrayList<>();
         for (LocalNode node : cluster.nodes()) {
@@ -222,6 +221,10 @@ final class OurCluster implements Cluster {
 
     @Override
     public List<ProcessHandle> processes() throws IOException {
+        return processes(cluster);
+    }
+
+    static List<ProcessHandle> processes(LocalCluster cluster) throws IOException {
         List<ProcessHandle> processes = new ArrayList<>();
         for (LocalNode node : cluster.nodes()) {
             if (node.pid().isPresent()) {
@@ -236,7 +239,11 @@ final class OurCluster implements Cluster {
         if (client != null) {
             client.close();
         }
-        for (ProcessHandle node : processes()) {
+        kill(processes());
+    }
+
+    static void kill(List<ProcessHandle> nodes) {
+        for (ProcessHandle node : nodes) {
             node.destroyForcibly();
             node.onExit().join(); // before its directory is deleted
         }

@@ -27,7 +27,7 @@ public final class ShardsMain {
     private static final int NODES = 4;
     private static final int ACCOUNTS = 100_000;
     private static final int IN_FLIGHT = 64;
-    private static final int WARM_UP_ROUNDS = 2;
+    private static final int WARM_UP_ROUNDS = 6;
 
     private static final String MEASURED = "across shards";
     private static final String BASELINE = "baseline";
@@ -49,7 +49,7 @@ public final class ShardsMain {
         Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
         MachineInfo machine = MachineInfo.look(parent);
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "shards");
-                OurCluster cluster = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.QUICK)) {
+                OurCluster cluster = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.STANDARD)) {
             ShardsMain benchmark = new ShardsMain(cluster, seconds);
             RatioTable table = new RatioTable(MEASURED, BASELINE);
             benchmark.measureTransfers(cluster.startSharded(NODES), rounds, table);

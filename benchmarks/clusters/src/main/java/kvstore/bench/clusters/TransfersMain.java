@@ -3,12 +3,10 @@ package kvstore.bench.clusters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.process.StoreRound;
-import kvstore.bench.report.Provenance;
 import kvstore.bench.report.RatioTable;
 import kvstore.bench.workload.Transfers;
 
@@ -54,13 +52,10 @@ public final class TransfersMain {
             for (Transfers transfers : clusters.values()) {
                 transfers.verify();
             }
-            System.out.print(table.markdown(String.format(
-                    Locale.ROOT,
-                    "Median of %d rounds, ± half their range. %s.%s%nMade by %s.",
+            System.out.print(table.markdown(RatioTable.caption(
                     rounds,
-                    machine.describe(),
-                    machine.warning(),
-                    Provenance.by("benchmarks/run cluster-transactions " + rounds + " " + secondsText + " " + keys))));
+                    machine,
+                    "benchmarks/run cluster-transactions " + rounds + " " + secondsText + " " + keys)));
         }
     }
 

@@ -3,14 +3,12 @@ package kvstore.bench.peers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import kvstore.bench.process.ChildJvm;
 import kvstore.bench.process.LargePages;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.Measurements;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.process.StoreRound;
-import kvstore.bench.report.Provenance;
 import kvstore.bench.report.RatioTable;
 
 /**
@@ -31,13 +29,8 @@ public final class TransactionsMain {
         String keys = arguments.length > 2 ? arguments[2] : "100000";
         Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
         MachineInfo machine = MachineInfo.look(parent);
-        String caption = String.format(
-                Locale.ROOT,
-                "Median of %d rounds, ± half their range. %s.%s%nMade by %s.",
-                rounds,
-                machine.describe(),
-                machine.warning(),
-                Provenance.by("benchmarks/run transactions " + rounds + " " + seconds + " " + keys));
+        String caption = RatioTable.caption(
+                rounds, machine, "benchmarks/run transactions " + rounds + " " + seconds + " " + keys);
         for (TransactionsWorker.Suite suite : TransactionsWorker.Suite.values()) {
             RatioTable table = new RatioTable(OURS, PEER);
             for (int round = 0; round < rounds; round++) {
