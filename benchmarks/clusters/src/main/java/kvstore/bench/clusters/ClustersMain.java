@@ -92,8 +92,8 @@ public final class ClustersMain {
         });
         page.append(String.format(
                 Locale.ROOT,
-                "%nMedian of %d rounds; %d s per measurement. %s.%nMade by %s.%n",
-                rounds,
+                "%n%s; %d s per measurement. %s.%nMade by %s.%n",
+                rounds == 1 ? "One round" : "Median of " + rounds + " rounds",
                 seconds,
                 machine.describe(),
                 Provenance.by("benchmarks/run clusters " + rounds + " " + seconds + " docs/benchmarks/clusters.md")));

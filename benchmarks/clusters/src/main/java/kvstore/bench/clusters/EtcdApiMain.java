@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import kvstore.bench.process.MachineInfo;
@@ -26,6 +27,9 @@ public final class EtcdApiMain {
 
     /** Precedes the first round of each row, for both stores. */
     private static final Duration WARM_UP = Duration.ofSeconds(5);
+
+    /** Keeps most of one store's background work out of the other's turn. */
+    private static final long PAUSE_MILLIS = 500;
 
     private final List<Store> stores;
     private final RatioTable table;
@@ -122,6 +126,7 @@ public final class EtcdApiMain {
     private void measure(String row, Load load) throws InterruptedException {
         for (int round = -1; round < rounds; round++) {
             for (Store store : StoreRound.order(stores, round + 1)) {
+                TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 double rate = load.rate(store, round < 0 ? WARM_UP : measurement);
                 System.err.printf(Locale.ROOT, "%s, round %d, %s: %.0f%n", row, round + 1, store.name, rate);
                 if (round >= 0) {

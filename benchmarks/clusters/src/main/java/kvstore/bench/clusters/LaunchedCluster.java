@@ -46,9 +46,9 @@ final class LaunchedCluster implements Closeable {
     /** Runs {@code ./kv}, and throws with its output if it fails. */
     static void kv(String... arguments) throws IOException, InterruptedException {
         String launcher = Path.of(System.getProperty("kvstore.home"), "kv").toString();
-        Process process = new ProcessBuilder(joined(List.of(launcher), arguments))
-                .redirectErrorStream(true)
-                .start();
+        ProcessBuilder command = new ProcessBuilder(joined(List.of(launcher), arguments));
+        command.environment().remove("KV_JAVA_OPTS"); // the results must be those of the defaults
+        Process process = command.redirectErrorStream(true).start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (process.waitFor() != 0) {
             throw new IOException("kv " + String.join(" ", arguments) + " failed: " + output);

@@ -4,6 +4,7 @@ import io.etcd.jetcd.ByteSequence;
 import io.etcd.jetcd.KV;
 import io.etcd.jetcd.KeyValue;
 import io.etcd.jetcd.Lease;
+import io.etcd.jetcd.options.GetOption;
 import io.etcd.jetcd.options.PutOption;
 import io.etcd.jetcd.options.WatchOption;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import kvstore.bench.workload.Keys;
 import kvstore.net.KvClient;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** The requests of the soak test. They keep the live data constant, and any failure or wrong result throws. Thread-safe. */
 final class MixedLoad {
     private static final int LEASE_SECONDS = 5;
+    private static final String LEASED = "/leased/";
     private static final int COUNTERS = 1_000;
 
     private final JetcdLoad etcd;
@@ -81,7 +84,7 @@ final class MixedLoad {
         Lease leases = etcd.client().getLeaseClient();
         long id = leases.grant(LEASE_SECONDS).join().getID();
         keys().put(
-                        JetcdLoad.key("/leased/", id),
+                        JetcdLoad.key(LEASED, id),
                         JetcdLoad.randomValue(),
                         PutOption.builder().withLeaseId(id).build())
                 .join();
@@ -119,10 +122,16 @@ final class MixedLoad {
         return etcd.client().getKVClient();
     }
 
-    /** Checks that no event and no increment was lost or duplicated. Call after the last operation. */
+    /** Checks that no event or increment was lost or duplicated, and that leases expire. Call after the last operation. */
     void verify() throws IOException, InterruptedException {
         ClosedLoop.await(events, Math.toIntExact(puts.sum()));
         JetcdLoad.require(events.availablePermits() == 0, "the watch received more events than there were puts");
+        TimeUnit.SECONDS.sleep(2L * LEASE_SECONDS);
+        GetOption count = GetOption.builder().isPrefix(true).withCountOnly(true).build();
+        long leased = keys().get(ByteSequence.from(LEASED, StandardCharsets.UTF_8), count)
+                .join()
+                .getCount();
+        JetcdLoad.require(leased == 0, leased + " keys have outlived their leases");
         long sum = 0;
         for (int i = 0; i < COUNTERS; i++) {
             sum += count(own.get(Keys.inOrder(i)));

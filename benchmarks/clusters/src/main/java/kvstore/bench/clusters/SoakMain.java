@@ -25,7 +25,7 @@ import org.HdrHistogram.Recorder;
 
 /**
  * {@code benchmarks/run soak [MINUTES] [SVG]}: runs a {@link MixedLoad} and backups on three nodes. Prints a Markdown
- * table, plots the samples, and fails if the use of any resource keeps growing.
+ * table, plots the samples, and exits with status 3 if the use of any resource keeps growing.
  */
 public final class SoakMain {
     private static final int THREADS = 16;
@@ -37,10 +37,11 @@ public final class SoakMain {
     private final LaunchedCluster cluster;
     private final MixedLoad load;
     private final Recorder latencies = new Recorder(3);
-    private final Trends trends = new Trends(INTERVAL);
+    private final Trends trends;
     private final CountDownLatch finished = new CountDownLatch(1);
 
-    private SoakMain(LaunchedCluster cluster, MixedLoad load) {
+    private SoakMain(LaunchedCluster cluster, MixedLoad load, Trends trends) {
+        this.trends = trends;
         this.cluster = cluster;
         this.load = load;
     }
@@ -54,20 +55,21 @@ public final class SoakMain {
         Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
         Path plot = arguments.length > 1 ? Path.of(arguments[1]) : parent.resolve("soak.svg");
         MachineInfo machine = MachineInfo.look(parent);
-        Trends trends;
+        Trends trends = new Trends(INTERVAL);
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "soak");
                 LaunchedCluster cluster = new LaunchedCluster(scratch.path().resolve("nodes"));
                 JetcdLoad etcd = new JetcdLoad(cluster.startWithEtcd("--http-port=" + FIRST_HTTP_PORT));
                 KvClient own = KvClient.connect(cluster.address())) {
-            trends = new SoakMain(cluster, new MixedLoad(etcd, own))
+            new SoakMain(cluster, new MixedLoad(etcd, own), trends)
                     .run(minutes, scratch.path().resolve("backups"));
+        } finally {
+            Files.writeString(plot, trends.svg());
+            System.err.println("the plots are in " + plot);
         }
         System.out.print(trends.markdown(Provenance.of(machine, "benchmarks/run soak " + minutes)));
-        Files.writeString(plot, trends.svg());
-        System.err.println("the plots are in " + plot);
         if (!trends.growing().isEmpty()) {
-            System.err.println("benchmarks/run: still growing: " + String.join("; ", trends.growing()));
-            System.exit(1);
+            System.out.println("\n**Still growing: " + String.join("; ", trends.growing()) + ".**");
+            System.exit(3);
         }
     }
 
@@ -75,7 +77,7 @@ public final class SoakMain {
         void run() throws IOException, InterruptedException;
     }
 
-    private Trends run(int minutes, Path backups) throws IOException, InterruptedException {
+    private void run(int minutes, Path backups) throws IOException, InterruptedException {
         List<Callable<Boolean>> tasks = new ArrayList<>();
         IntStream.range(0, THREADS)
                 .forEach(thread -> tasks.add(every(Duration.ZERO, () -> {
@@ -95,7 +97,6 @@ public final class SoakMain {
         }));
         var unused = Threads.together(tasks);
         load.verify();
-        return trends;
     }
 
     /** Returns a task that repeats a step at a fixed rate. Its failure ends all tasks. */
