@@ -13,6 +13,7 @@ import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -147,8 +148,10 @@ final class EtcdWorkload implements Outages.Clients, AutoCloseable {
             String value = client + "." + i;
             int kind = random.nextInt(4);
             try {
-                if (kind < 2) {
-                    known = read(client, kv(node));
+                if (kind == 0) {
+                    known.put(name, get(client, kv(node), name));
+                } else if (kind == 1) {
+                    known.putAll(read(client, kv(node)));
                 } else {
                     write(client, kv(node), name, value, kind == 2 ? known.get(name) : null);
                 }
@@ -173,6 +176,17 @@ final class EtcdWorkload implements Outages.Clients, AutoCloseable {
                         pair.getValue().toStringUtf8()));
         calls.add(new Event(client, "range", Event.Kind.READ, seen, called, System.nanoTime()));
         return seen;
+    }
+
+    private @Nullable String get(int client, KVGrpc.KVBlockingStub node, String name) {
+        long called = System.nanoTime();
+        RangeResponse found =
+                node.range(RangeRequest.newBuilder().setKey(key(name)).build());
+        String value =
+                found.getKvsCount() == 0 ? null : found.getKvs(0).getValue().toStringUtf8();
+        calls.add(new Event(
+                client, "get", Event.Kind.READ, Collections.singletonMap(name, value), called, System.nanoTime()));
+        return value;
     }
 
     /** @param expected the value to compare with; {@code null} for an unconditional put */

@@ -133,7 +133,7 @@ final class NodesOfTest implements AutoCloseable {
             throw new IOException("kv --version has failed");
         }
         Path run = ROOT.resolve("cli/target/run");
-        List<String> program = ShortLivedJvm.command("-Xmx256m", "-Dkv.log.ratis=true");
+        List<String> program = ShortLivedJvm.command("-Xmx256m", "-Dkv.log.ratis=true", "-Dkv.etcd.alwaysInline=true");
         try (DirectoryStream<Path> archives = Files.newDirectoryStream(run, "*.jsa")) {
             archives.forEach(archive -> program.add("-XX:SharedArchiveFile=" + archive));
         }

@@ -26,7 +26,8 @@ public final class NodeProcesses {
     /**
      * Heap options. A sharded node that is flooded with large values needs about half of this heap. The initial heap is
      * small, or the JVM would grow to the maximum. The node exits when out of memory, because with some threads dead it
-     * would appear alive but serve no requests.
+     * would appear alive but serve no requests. Little free heap keeps several nodes small, at the cost of more full
+     * collections.
      */
     private static final List<String> MEMORY =
             List.of("-Xmx512m", "-Xms48m", "-Xmn16m", "-XX:MinHeapFreeRatio=20", "-XX:+ExitOnOutOfMemoryError");

@@ -8,7 +8,6 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import kvstore.etcd.mvcc.Budget;
@@ -116,11 +115,7 @@ final class Call<R extends Message> implements Responder<R> {
 
     @Override
     public void execute(Runnable task) {
-        try {
-            connection.eventLoop().execute(() -> run(task));
-        } catch (RejectedExecutionException stopped) {
-            memory.close(); // the server has stopped, and has closed the connection
-        }
+        networkThread().execute(() -> run(task));
     }
 
     /** Runs a task unless the call has ended, and fails the call if the task throws. */

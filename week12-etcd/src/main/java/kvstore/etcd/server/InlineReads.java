@@ -6,11 +6,14 @@ import kvstore.net.store.LatencyAverage;
 
 /**
  * Runs point reads on a network thread while they are fast, because two thread handoffs cost more than a read from
- * memory. Reads move to a pool while they wait for the disk.
+ * memory. After a slow read, later ones run on a pool until they are fast again.
  *
  * <p>Thread-safe.
  */
 final class InlineReads {
+    /** For history tests, whose short-lived nodes rarely become fast enough. */
+    private static final boolean ALWAYS = Boolean.getBoolean("kv.etcd.alwaysInline");
+
     private final LatencyAverage latency;
     private final Executor pool;
 
@@ -22,7 +25,7 @@ final class InlineReads {
     /** Returns an executor that decides when a read is due, so that reads queued behind a slow one move to the pool. */
     Executor preferring(Executor networkThread) {
         return read -> networkThread.execute(() -> {
-            if (latency.isQuick()) {
+            if (ALWAYS || latency.isQuick()) {
                 measure(read);
                 return;
             }

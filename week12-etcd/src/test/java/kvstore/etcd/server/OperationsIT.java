@@ -250,6 +250,18 @@ class OperationsIT {
     }
 
     @Test
+    void leaderAndOneFollowerOfFiveVotersServeNoLinearizableRead() throws Exception {
+        try (EtcdCluster cluster = EtcdCluster.enabled(5, directory)) {
+            EtcdCluster.Running follower = cluster.follower();
+            follower.client().call(put("a", "1"), get("a"));
+
+            cluster.partition(List.of(cluster.leader(), follower));
+
+            assertThat(follower.node().control().extension().readBarrier()).failsWithin(Duration.ofSeconds(2));
+        }
+    }
+
+    @Test
     void streamThatRequiresALeaderEndsOnAPartitionedNode() throws Exception {
         try (EtcdCluster cluster = new EtcdCluster(directory, Encryption.NONE, TestCluster.FAST)
                         .create(3)

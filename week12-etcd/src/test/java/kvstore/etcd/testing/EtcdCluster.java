@@ -183,9 +183,14 @@ public final class EtcdCluster implements Closeable {
 
     /** Partitions a node from all others, or heals that. */
     public void isolate(Running node, boolean isolated) throws IOException {
+        partition(isolated ? List.of(node) : List.of());
+    }
+
+    /** Partitions some nodes from the others, and heals any earlier partition. */
+    public void partition(List<Running> side) throws IOException {
         for (Running one : nodes()) {
             List<String> others = nodes().stream()
-                    .filter(other -> isolated && one.equals(node) != other.equals(node))
+                    .filter(other -> side.contains(one) != side.contains(other))
                     .map(other -> other.node.status().getNode())
                     .toList();
             try (NodeClient admin = new NodeClient(one.node.address(), Login.of(encryption))) {

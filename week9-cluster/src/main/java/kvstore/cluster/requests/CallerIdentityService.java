@@ -19,6 +19,7 @@ import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.net.v1.Sync;
 import kvstore.net.v1.WatchRequest;
 
 /**
@@ -82,10 +83,14 @@ public final class CallerIdentityService implements StoreService {
     }
 
     private Request withinRights(Request request) {
-        boolean isPassedOn = request.getForwarded() || !request.getGroup().isEmpty();
-        return !isPassedOn || isNode()
-                ? request
-                : request.toBuilder().clearForwarded().clearGroup().build();
+        boolean mayHaveNodeFields = request.getForwarded()
+                || request.hasSync()
+                || !request.getGroup().isEmpty();
+        if (!mayHaveNodeFields || isNode()) {
+            return request;
+        }
+        Request.Builder ofClient = request.toBuilder().clearForwarded().clearGroup();
+        return (request.hasSync() ? ofClient.setSync(Sync.getDefaultInstance()) : ofClient).build();
     }
 
     /** Stamps a write with its caller. An older node forwards writes without one, so it counts as the caller itself. */
