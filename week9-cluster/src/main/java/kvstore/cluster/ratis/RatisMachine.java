@@ -70,6 +70,7 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     private final Semaphore oneCopy = new Semaphore(1);
 
     private volatile boolean logFailed;
+    private volatile Runnable beforeLogCloses = () -> {};
 
     private final ApplyFailure applyFailure = new ApplyFailure();
 
@@ -325,9 +326,15 @@ final class RatisMachine<E, R> extends BaseStateMachine {
         use(machine.adopt());
     }
 
+    /** Sets an action for every shutdown, including those that Ratis starts. It closes this object before the log. */
+    void beforeLogCloses(Runnable action) {
+        beforeLogCloses = action;
+    }
+
     @Override
     public void close() throws IOException {
         try (machine) {
+            beforeLogCloses.run();
             getLifeCycle().checkStateAndClose();
         } finally {
             oneCopy.release(); // a waiting fetch then finds the state machine closed

@@ -113,6 +113,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
             start(server);
             Requests requests = new Requests(group, server.getId());
             RaftServer.Division division = server.getDivision(group);
+            machine.beforeLogCloses(CacheEviction.stopperOf(division.getRaftLog()));
             LogRetention retention = new LogRetention(files, division, machine, options, receiver);
             RatisMember<E, R> member =
                     new RatisMember<>(server, division, requests, machine, watermark, retention, timing);
