@@ -26,7 +26,13 @@ public record MachineInfo(
                 system.getName() + " " + system.getVersion().replaceAll("-.*", ""),
                 Files.getFileStore(existing).type(),
                 System.getProperty("java.vm.name") + " " + System.getProperty("java.runtime.version"),
-                system.getSystemLoadAverage());
+                loadAverage(system.getSystemLoadAverage()));
+    }
+
+    /** Prefers the load that {@code benchmarks/publish} has sampled, because the system's includes the previous benchmark. */
+    private static double loadAverage(double ofLastMinute) {
+        String sampled = System.getProperty("kvstore.bench.load", "");
+        return sampled.isEmpty() ? ofLastMinute : Double.parseDouble(sampled);
     }
 
     /** Whether the load average exceeded half the number of cores. */
@@ -42,10 +48,10 @@ public record MachineInfo(
     public String describe() {
         return String.format(
                 Locale.ROOT,
-                "%s, %d cores, %d GiB of memory, %s, %s; %s; load average before the run %.1f",
+                "%s, %d cores, %.1f GiB of memory, %s, %s; %s; load average before the run %.1f",
                 processor,
                 cores,
-                memoryBytes >> 30,
+                (double) memoryBytes / (1 << 30),
                 system,
                 fileSystem,
                 java,

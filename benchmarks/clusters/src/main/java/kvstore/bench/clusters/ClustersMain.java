@@ -1,7 +1,6 @@
 package kvstore.bench.clusters;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -11,9 +10,9 @@ import java.util.Map;
 import java.util.function.Function;
 import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.MachineInfo;
+import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.Sample;
-import kvstore.io.FileTree;
 
 /**
  * {@code benchmarks/run clusters [ROUNDS] [SECONDS] [PAGE]}: compares this project's cluster with etcd, ZooKeeper and
@@ -28,7 +27,8 @@ public final class ClustersMain {
         if (arguments.length > 2) {
             ExternalCpuLoad.requireNone();
         }
-        MachineInfo machine = MachineInfo.look(Path.of(System.getProperty("kvstore.bench.directory")));
+        Path parent = Path.of(System.getProperty("kvstore.bench.directory"));
+        MachineInfo machine = MachineInfo.look(parent);
         List<Function<Path, Cluster>> clusters = List.of(
                 EtcdCluster::new,
                 ZooKeeperCluster::new,
@@ -38,15 +38,13 @@ public final class ClustersMain {
         Map<String, Map<String, List<Double>>> metrics = new LinkedHashMap<>();
         for (int round = 1; round <= rounds; round++) {
             for (Function<Path, Cluster> made : clusters) {
-                Path directory = Files.createTempDirectory("kv-clusters");
-                try (Cluster cluster = made.apply(directory.resolve("nodes"))) {
+                try (ScratchDirectory scratch = ScratchDirectory.in(parent, "clusters");
+                        Cluster cluster = made.apply(scratch.path().resolve("nodes"))) {
                     System.err.println("round " + round + ": " + cluster.name());
                     Measurement.of(cluster, seconds)
                             .forEach((name, metric) -> metrics.computeIfAbsent(name, first -> new LinkedHashMap<>())
                                     .computeIfAbsent(cluster.name(), first -> new ArrayList<>())
                                     .add(metric));
-                } finally {
-                    FileTree.delete(directory);
                 }
             }
         }
@@ -92,11 +90,12 @@ public final class ClustersMain {
         });
         page.append(String.format(
                 Locale.ROOT,
-                "%n%s; %d s per measurement. %s.%nMade by %s.%n",
+                "%n%s; %d s per measurement. %s%n",
                 rounds == 1 ? "One round" : "Median of " + rounds + " rounds",
                 seconds,
-                machine.describe(),
-                Provenance.by("benchmarks/run clusters " + rounds + " " + seconds + " docs/benchmarks/clusters.md")));
+                Provenance.of(
+                        machine,
+                        "benchmarks/run clusters " + rounds + " " + seconds + " docs/benchmarks/clusters.md")));
         return page.toString();
     }
 

@@ -57,12 +57,19 @@ public final class EtcdSizeMain {
                 started = report("read and verified them", started, client.diskBytes());
                 deleteAndCompact(client, keys);
                 started = report("deleted and compacted them", started, client.diskBytes());
-                for (int second = 0; second < MAX_WAIT_SECONDS && client.diskBytes() > full / 50; second++) {
-                    TimeUnit.SECONDS.sleep(1);
-                }
+                awaitDiskUse(client, full / 50);
                 var unused = report("waited for the space", started, client.diskBytes());
                 System.out.println("\n" + Provenance.of(machine, "benchmarks/run etcd-size"));
             }
+        }
+    }
+
+    private static void awaitDiskUse(EtcdApiClient client, long maxBytes) throws IOException, InterruptedException {
+        for (int second = 0; client.diskBytes() > maxBytes; second++) {
+            if (second == MAX_WAIT_SECONDS) {
+                throw new IOException("the disk space was not freed within " + MAX_WAIT_SECONDS + " seconds");
+            }
+            TimeUnit.SECONDS.sleep(1);
         }
     }
 

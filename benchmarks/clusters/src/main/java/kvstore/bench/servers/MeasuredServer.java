@@ -68,7 +68,7 @@ record MeasuredServer(String name, Process process, int redisPort, String grpcAd
 
     /** @param launcher the path of the {@code kv} launcher */
     static MeasuredServer ours(Path launcher, Path directory, boolean forced) throws IOException {
-        Process process = new ProcessBuilder(
+        ProcessBuilder command = new ProcessBuilder(
                         launcher.toString(),
                         "--data",
                         directory.toString(),
@@ -79,8 +79,9 @@ record MeasuredServer(String name, Process process, int redisPort, String grpcAd
                         "0",
                         "--redis-port",
                         "0")
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
+                .redirectError(ProcessBuilder.Redirect.INHERIT);
+        command.environment().remove("KV_JAVA_OPTS"); // the results must be those of the defaults
+        Process process = command.start();
         BufferedReader out = process.inputReader();
         String line = String.valueOf(out.readLine());
         Matcher ready = READY.matcher(line);

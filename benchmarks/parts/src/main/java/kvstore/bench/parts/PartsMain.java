@@ -132,7 +132,7 @@ public final class PartsMain implements Callable<Integer> {
                 .warmupTime(TimeValue.milliseconds(millis))
                 .measurementIterations(5)
                 .measurementTime(TimeValue.milliseconds(millis))
-                .jvmArgsAppend(java.toArray(String[]::new))
+                .jvmArgsPrepend(java.toArray(String[]::new)) // a second jvmArgsAppend would replace the first
                 .jvmArgsAppend("-Dkvstore.bench.directory=" + System.getProperty("kvstore.bench.directory", "."))
                 .addProfiler(GCProfiler.class);
         String command = ShellWords.join(
