@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import kvstore.Durability;
 import kvstore.StorageEngine;
+import kvstore.StoreOptions;
 import kvstore.directory.FileNames;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
@@ -83,18 +84,44 @@ class SystemCallOrderIT {
     @Test
     @DisplayName("P1: a log is deleted only after the manifest lists its table and is fsynced")
     void aLogIsRemovedAfterTheEditWithItsTableIsDurable() throws IOException {
-        Recording recording = record(StorageEngine.named("leveled"));
+        assertManifestIsDurableBeforeLogsAreDeleted(record(StorageEngine.named("leveled")));
+    }
+
+    @Test
+    @DisplayName("P1: recovery deletes a flushed log only after it has made the killed process's manifest durable")
+    void recoveryDeletesAFlushedLogAfterTheManifestIsDurable(@TempDir Path directory) throws IOException {
+        SystemCallSweep sweep =
+                new SystemCallSweep(StorageEngine.named("leveled"), Durability.SYNC, Setting.seed(), directory);
+        List<SystemCall> calls = sweep.record(
+                point -> point.call().startsWith("unlink") && point.kind().equals("wal_#.log"));
+        Recording recording = new Recording(sweep.directory(), sweep.inherited(), sweep.journal(), calls);
+
+        assertThat(recording.all(recording::deletesFlushedLog)).isNotEmpty();
+        assertManifestIsDurableBeforeLogsAreDeleted(recording);
+    }
+
+    private static void assertManifestIsDurableBeforeLogsAreDeleted(Recording recording) throws IOException {
         Path manifest = recording.directory().resolve("MANIFEST");
 
         List<SystemCall> removed = recording.all(call -> isRemoved(call, "wal_[0-9]+\\.log"));
 
         assertThat(removed).isNotEmpty();
         for (SystemCall unlink : removed) {
-            SystemCall named = recording.nameIsForced(recording.tableOf(unlink));
-            SystemCall edit = recording.first(call -> call.isWriteTo(manifest) && named.before(call));
-            SystemCall forced = recording.first(call -> call.is("fdatasync", manifest) && edit.before(call));
+            SystemCall forced;
+            if (recording.deletesFlushedLog(unlink)) {
+                forced = recording.nameIsForced(manifest); // recovery replaces the manifest with a durable copy
+                Files.delete(recording.inherited().resolve(unlink.paths().get(0).getFileName()));
+            } else {
+                SystemCall named = recording.nameIsForced(recording.tableOf(unlink));
+                SystemCall edit = recording.first(call -> call.isWriteTo(manifest) && named.before(call));
+                forced = recording.first(call -> call.is("fdatasync", manifest) && edit.before(call));
+            }
             assertThat(forced.before(unlink)).as("%s before %s", forced, unlink).isTrue();
         }
+        // Fails if the killed process had not flushed one of the logs that were deleted above.
+        StorageEngine.named("leveled")
+                .open(recording.inherited(), StoreOptions.defaults())
+                .close();
     }
 
     @ParameterizedTest
@@ -167,13 +194,22 @@ class SystemCallOrderIT {
          * Their numbers may differ, because compactions and abandoned flushes use table numbers too.
          */
         Path tableOf(SystemCall unlink) {
-            List<SystemCall> logs =
-                    all(call -> call.thread() == unlink.thread() && isRemoved(call, "wal_[0-9]+\\.log"));
-            List<SystemCall> tables = all(call -> call.thread() == unlink.thread()
-                    && call.name().startsWith("rename")
-                    && call.paths().get(1).toString().endsWith(".db"));
+            List<SystemCall> logs = all(call -> call.thread() == unlink.thread()
+                    && isRemoved(call, "wal_[0-9]+\\.log")
+                    && !deletesFlushedLog(call));
+            List<SystemCall> tables = all(call -> call.thread() == unlink.thread() && publishesTable(call));
             assertThat(tables).as("tables of the thread of %s", unlink).hasSizeGreaterThan(logs.indexOf(unlink));
             return tables.get(logs.indexOf(unlink)).paths().get(1);
+        }
+
+        /** Whether a call deletes a log before any table is written, so that the killed process must have flushed it. */
+        boolean deletesFlushedLog(SystemCall call) {
+            return isRemoved(call, "wal_[0-9]+\\.log") && call.before(first(Recording::publishesTable));
+        }
+
+        private static boolean publishesTable(SystemCall call) {
+            return call.name().startsWith("rename")
+                    && call.paths().get(1).toString().endsWith(".db");
         }
 
         /** Returns the directory fsync by the thread that gave the file its name. */

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -63,10 +64,13 @@ final class SystemCallSweep {
 
     /** Kills a first process at a random call, and traces a second process that starts from the resulting files. */
     List<SystemCall> record() throws IOException {
+        return record(point -> point.call().startsWith("rename"));
+    }
+
+    /** Like {@link #record()}, with a choice of the calls at which the first process may be killed. */
+    List<SystemCall> record(Predicate<Point> killAt) throws IOException {
         List<SystemCall> first = recordOnce();
-        List<Point> points = points(first).stream()
-                .filter(point -> point.call().startsWith("rename"))
-                .toList();
+        List<Point> points = points(first).stream().filter(killAt).toList();
         Point point = points.get(new Random(seed).nextInt(points.size()));
         empty(place);
         Strace.Injected killed = Strace.inject(
