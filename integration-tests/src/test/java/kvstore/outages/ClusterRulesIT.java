@@ -84,9 +84,7 @@ class ClusterRulesIT {
             }
             calls += history.calls().size();
 
-            assertThat(Rules.violation(history))
-                    .as("history %d, %s", i, outages)
-                    .isEmpty();
+            Rules.check(history, "history " + i + ", " + outages, Path.of("target", "cluster-history.txt"));
         }
         cluster.awaitSameLog();
         assertThat(cluster.checksums()).hasSize(1);

@@ -33,9 +33,7 @@ class DividedRulesIT {
 
                 History history = historyUntilEven(cluster, outages, "d" + i, random.nextLong());
 
-                assertThat(Rules.violation(history))
-                        .as("cluster %d, %s", i, outages)
-                        .isEmpty();
+                Rules.check(history, "cluster " + i + ", " + outages, Path.of("target", "sharding-history.txt"));
                 System.out.println("%d calls while data were divided, %s"
                         .formatted(history.calls().size(), outages));
             }

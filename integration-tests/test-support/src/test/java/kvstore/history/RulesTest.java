@@ -1,13 +1,17 @@
 package kvstore.history;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the checker itself: it must report every rule violation and accept everything else. */
 class RulesTest {
@@ -246,6 +250,56 @@ class RulesTest {
 
         get(8, 10, KeyState.absent("a"));
         assertWrong("Rule 3");
+    }
+
+    @Test
+    void unansweredPutMayExpireBeforeAWatchIsReset() {
+        keyIsAbsentAfterUnanswered(Request.put("a", "2").expiringAfter(10));
+        watch(told(2, Change.put(1, "a", "1")), reset(15));
+
+        assertRight();
+    }
+
+    @Test
+    void unansweredPutCannotExpireUnseenByACompleteWatch() {
+        keyIsAbsentAfterUnanswered(Request.put("a", "2").expiringAfter(10));
+        watch(told(2, Change.put(1, "a", "1")));
+
+        assertWrong("Rule 3");
+    }
+
+    @Test
+    void unansweredPutMustNotExpireEarly() {
+        keyIsAbsentAfterUnanswered(Request.put("a", "2").expiringAfter(11));
+
+        assertWrong("Rule 3");
+    }
+
+    @Test
+    void unansweredPutWithAFalseConditionExplainsNoExpiry() {
+        keyIsAbsentAfterUnanswered(Request.put("a", "2").expiringAfter(10).onlyIf(KeyState.absent("a")));
+
+        assertWrong("Rule 3");
+    }
+
+    /** The read ends ten time units after the request began. */
+    private void keyIsAbsentAfterUnanswered(Request request) {
+        put(1, 2, "a", "1", 1);
+        calls.add(Call.unanswered("c", request, 3));
+        get(12, 13, KeyState.absent("a"));
+    }
+
+    @Test
+    void failureNamesAFileWithAllCallsAndEvents(@TempDir Path directory) {
+        keyIsAbsentAfterUnanswered(Request.put("b", "2"));
+        watch(told(2, Change.put(1, "a", "1")));
+        Path file = directory.resolve("history.txt");
+
+        assertThatThrownBy(() -> Rules.check(new History(calls, watches), "no outages", file))
+                .hasMessageContainingAll("no outages", "Rule 3", file.toString());
+        assertThat(file)
+                .content(UTF_8)
+                .contains("put b=2 → no answer", watches.get(0).get(0).describe());
     }
 
     @Test
