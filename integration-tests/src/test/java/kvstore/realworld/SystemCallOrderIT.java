@@ -93,7 +93,7 @@ class SystemCallOrderIT {
         SystemCallSweep sweep =
                 new SystemCallSweep(StorageEngine.named("leveled"), Durability.SYNC, Setting.seed(), directory);
         List<SystemCall> calls = sweep.record(
-                point -> point.call().startsWith("unlink") && point.kind().equals("wal_#.log"));
+                point -> point.call().startsWith("unlink") && point.kind().equals("wal_#.log") && point.count() == 1);
         Recording recording = new Recording(sweep.directory(), sweep.inherited(), sweep.journal(), calls);
 
         assertThat(recording.all(recording::deletesFlushedLog)).isNotEmpty();

@@ -195,18 +195,6 @@ final class Timeline {
         return history.watches().stream().noneMatch(watch -> WatchOrderCheck.hasAll(watch, entry.revision(), until))
                 && (unansweredDeletions(entry.key(), time) > 0
                         || new ExpiryCheck(history, this).earliest(entry) <= time
-                        || history.calls().stream().anyMatch(call -> mayHaveReplacedAndExpired(call, entry, time)));
-    }
-
-    /** Whether a call without a response may have replaced an entry with one that expired before any client read it. */
-    private boolean mayHaveReplacedAndExpired(Call call, Change entry, long time) {
-        Request request = call.request();
-        KeyState condition = request.condition();
-        return call.outcome() == Call.Outcome.UNKNOWN
-                && !versions.containsKey(call)
-                && request.changes().get(entry.key()) != null
-                && request.timeToLiveNanos() != Request.FOR_EVER
-                && call.began() + request.timeToLiveNanos() <= time
-                && (condition == null || !condition.key().equals(entry.key()) || condition.fits(entry));
+                        || new UnseenExpiry(history, this, entry).isPossible(until, time));
     }
 }

@@ -2,6 +2,7 @@ package kvstore.history;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -115,9 +116,10 @@ final class WatchOrderCheck {
         Map<String, KeyState> begun = entries;
         entries = null;
         if (begun != null) {
+            long listed = Objects.requireNonNull(last).began();
             boolean right = timeline.keys().stream()
-                    .allMatch(key -> timeline.allows(
-                            begun.getOrDefault(key, KeyState.absent(key)), revision - 1, Long.MAX_VALUE));
+                    .allMatch(key ->
+                            timeline.allows(begun.getOrDefault(key, KeyState.absent(key)), revision - 1, listed));
             return right
                     ? Optional.empty()
                     : Optional.of(Violation.of(

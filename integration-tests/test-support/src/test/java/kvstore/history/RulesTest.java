@@ -282,6 +282,40 @@ class RulesTest {
         assertWrong("Rule 3");
     }
 
+    @Test
+    void unseenPutAndExpiryNeedTwoRevisions() {
+        keyIsAbsentAfterUnanswered(Request.put("a", "2").expiringAfter(10));
+        put(14, 15, "a", "3", 3);
+
+        assertWrong("Rule 3");
+    }
+
+    @Test
+    void ttlOfAnUnansweredPutStartsAfterTheEntryThatItReplaces() {
+        calls.add(Call.unanswered("c", Request.put("a", "1").expiringAfter(10), 1));
+        put(20, 21, "a", "2", 1);
+        get(22, 23, KeyState.absent("a"));
+
+        assertWrong("Rule 3");
+    }
+
+    @Test
+    void unansweredPutCannotReplaceALaterWriteOfItsClient() {
+        calls.add(Call.unanswered("c", Request.put("a", "1").expiringAfter(10), 1));
+        calls.add(Call.done("c", Request.put("a", "2"), 2, 3, 1));
+        get(22, 23, KeyState.absent("a"));
+
+        assertWrong("Rule 3");
+    }
+
+    @Test
+    void keyThatExpiresAfterAResetMustBeListed() {
+        done(Request.put("a", "1").expiringAfter(10), 1, 2, 1);
+        watch(reset(5));
+
+        assertWrong("Rule 13");
+    }
+
     /** The read ends ten time units after the request began. */
     private void keyIsAbsentAfterUnanswered(Request request) {
         put(1, 2, "a", "1", 1);
