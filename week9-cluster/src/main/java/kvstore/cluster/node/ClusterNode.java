@@ -67,6 +67,7 @@ public final class ClusterNode implements Closeable {
     private final NodeEndpoint endpoint;
     private final KvServer server;
     private final LeadershipTransfer leadership;
+    private final Balancer balancer;
     private final CloneWatch clones;
     private final NodeControl control;
 
@@ -107,7 +108,7 @@ public final class ClusterNode implements Closeable {
         this.experiments = new FaultInjection(first, shared);
         this.leadership = new LeadershipTransfer(groups);
         leadership.warmUp();
-        Balancer balancer = new Balancer(groups, shared.forwarder());
+        this.balancer = new Balancer(groups, shared.forwarder());
         this.status = new StatusReport(
                 directory, disk, identity, groups, leadership, balancer, experiments, shared.room(), clones.start());
         status.isInZone(options.zone());
@@ -141,6 +142,10 @@ public final class ClusterNode implements Closeable {
         first.keepHouse();
         first.repeat("cannot mark the directory as incompatible with older releases", settings::markDirectory);
         balancing.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
+    }
+
+    Balancer balancer() {
+        return balancer;
     }
 
     private static ClusterNode open(Path directory, NodeOptions options, Closeable lock, boolean joining)

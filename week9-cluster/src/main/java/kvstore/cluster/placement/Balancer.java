@@ -306,6 +306,11 @@ public final class Balancer implements Membership.CopyKeeper {
                 .orElse("");
     }
 
+    /** Returns whether this node has observed every member. It demotes no voter whose zone and release it does not know. */
+    public synchronized boolean knowsAllNodes() {
+        return observer.knowsZones(Set.of());
+    }
+
     /** Returns a warning if this node leads, and a lack of space prevents the next replica move. */
     public Optional<String> warning() {
         return Optional.of(shortage)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import kvstore.cluster.placement.PlacementSettings;
 import kvstore.net.KvClient;
 import kvstore.repeat.LongTest;
@@ -81,6 +82,8 @@ class VoterZonesIT {
     void fourVotersSurviveASecondFailureOnceTheFirstNodeIsDead() throws Exception {
         try (TestCluster cluster = TestCluster.startedIn(List.of("a", "b", "c", "d"), directory)) {
             cluster.set(PlacementSettings.REBUILD_AFTER, "2000");
+            Eventually.isTrue(() -> Stream.of("n1", "n3", "n4")
+                    .allMatch(name -> cluster.node(name).balancer().knowsAllNodes()));
             cluster.stop("n2");
             awaitOneLearnerOf(cluster, "n2");
 
