@@ -26,6 +26,9 @@ final class LockOwner {
 
     /** Returns whether the process is known to have the file open for writing. */
     static boolean is(long pid, Path file) {
+        if (pid != ProcessHandle.current().pid() && Files.exists(PROCESSES.resolve("self/task/" + pid))) {
+            return false; // one of our threads has reused the PID, so /proc would list our own files
+        }
         Path descriptors = PROCESSES.resolve(Long.toString(pid)).resolve(DESCRIPTORS);
         try (DirectoryStream<Path> open = Files.newDirectoryStream(descriptors)) {
             for (Path descriptor : open) {
