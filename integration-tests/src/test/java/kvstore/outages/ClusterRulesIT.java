@@ -84,7 +84,8 @@ class ClusterRulesIT {
             }
             calls += history.calls().size();
 
-            Rules.check(history, "history " + i + ", " + outages, Path.of("target", "cluster-history.txt"));
+            HistoryAssertions.assertConsistent(
+                    history, "history " + i + ", " + outages, Path.of("target", "cluster-history.txt"));
         }
         cluster.awaitSameLog();
         assertThat(cluster.checksums()).hasSize(1);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Random;
 import kvstore.history.History;
-import kvstore.history.Rules;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -33,7 +32,8 @@ class DividedRulesIT {
 
                 History history = historyUntilEven(cluster, outages, "d" + i, random.nextLong());
 
-                Rules.check(history, "cluster " + i + ", " + outages, Path.of("target", "sharding-history.txt"));
+                HistoryAssertions.assertConsistent(
+                        history, "cluster " + i + ", " + outages, Path.of("target", "sharding-history.txt"));
                 System.out.println("%d calls while data were divided, %s"
                         .formatted(history.calls().size(), outages));
             }

@@ -28,6 +28,13 @@ public record Violation(String rule, List<Witness> witnesses) {
         return new Violation(rule, all);
     }
 
+    /** Like {@link #toString}, but lists all calls and notifications of a history. */
+    public String describeWith(History history) {
+        List<Witness> all = new ArrayList<>(history.calls());
+        history.watches().forEach(all::addAll);
+        return of(rule, all.toArray(Witness[]::new)).toString();
+    }
+
     /** Lists each witness on a line: its start in ms relative to the first, its duration, and its description. */
     @Override
     public String toString() {

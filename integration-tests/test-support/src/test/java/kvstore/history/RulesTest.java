@@ -1,17 +1,13 @@
 package kvstore.history;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the checker itself: it must report every rule violation and accept everything else. */
 class RulesTest {
@@ -324,16 +320,13 @@ class RulesTest {
     }
 
     @Test
-    void failureNamesAFileWithAllCallsAndEvents(@TempDir Path directory) {
+    void fullDescriptionListsAllCallsAndEvents() {
         keyIsAbsentAfterUnanswered(Request.put("b", "2"));
         watch(told(2, Change.put(1, "a", "1")));
-        Path file = directory.resolve("history.txt");
+        History history = new History(calls, watches);
 
-        assertThatThrownBy(() -> Rules.check(new History(calls, watches), "no outages", file))
-                .hasMessageContainingAll("no outages", "Rule 3", file.toString());
-        assertThat(file)
-                .content(UTF_8)
-                .contains("put b=2 → no answer", watches.get(0).get(0).describe());
+        assertThat(Rules.violation(history).orElseThrow().describeWith(history))
+                .contains("Rule 3", "put b=2 → no answer", watches.get(0).get(0).describe());
     }
 
     @Test
