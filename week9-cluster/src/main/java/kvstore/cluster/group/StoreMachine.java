@@ -212,7 +212,7 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
         GroupStore before = store();
         LogPosition position = use(fetched);
         before.close();
-        directories.removeOthers();
+        directories.removeOlderStores();
         return position;
     }
 

@@ -316,6 +316,9 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     public void reinitialize() throws IOException {
         try {
             getLifeCycle().startAndTransition(this::useCopy, IOException.class);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("cannot install a snapshot, so the replica stops", e); // Ratis' own log is off by default
+            throw e;
         } finally {
             oneCopy.release();
         }

@@ -49,11 +49,21 @@ public final class StateDirectories {
         return adopted;
     }
 
-    /** Deletes older stores and incomplete snapshots. */
+    /** Deletes what a crash may have left. Call only at startup, when no other thread uses the incomplete directories. */
     public void removeOthers() throws IOException {
+        removeOlderStores();
+        for (String name : disk.list(group)) {
+            if (name.endsWith(PART)) {
+                remove(group.resolve(name));
+            }
+        }
+    }
+
+    /** Deletes the stores that a snapshot has replaced. May run concurrently with {@link #removeDivided}. */
+    public void removeOlderStores() throws IOException {
         Path current = current();
         for (String name : disk.list(group)) {
-            if (!group.resolve(name).equals(current) && (NAME.matcher(name).matches() || name.endsWith(PART))) {
+            if (!group.resolve(name).equals(current) && NAME.matcher(name).matches()) {
                 remove(group.resolve(name));
             }
         }

@@ -8,17 +8,23 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
 import kvstore.cluster.group.StoreMachine;
+import kvstore.cluster.state.Directories;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
+import kvstore.io.Disk;
+import kvstore.io.ForwardingDisk;
 import kvstore.io.RealDisk;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Write;
@@ -43,6 +49,25 @@ class RatisMachineTest {
     @TempDir
     private Path directory;
 
+    /** Directories that another thread is deleting. Each vanishes directly after it has been listed. */
+    private final Set<Path> vanishing = ConcurrentHashMap.newKeySet();
+
+    private final Disk disk = new ForwardingDisk(RealDisk.instance()) {
+        @Override
+        public List<String> list(Path listed) throws IOException {
+            List<String> names = super.list(listed);
+            if (vanishing.contains(listed)) {
+                Directories.remove(RealDisk.instance(), listed);
+            }
+            return names;
+        }
+
+        @Override
+        public void deleteDirectory(Path empty) throws IOException {
+            RealDisk.instance().deleteDirectory(empty);
+        }
+    };
+
     private GroupStore leader;
     private StoreMachine data;
     private RatisMachine<LogEntry, GroupStore.Applied> machine;
@@ -51,8 +76,7 @@ class RatisMachineTest {
     @SuppressWarnings("NullAway") // the machine keeps nothing there
     void start() throws IOException {
         leader = GroupStore.open(directory.resolve("leader"), OPTIONS);
-        data = new StoreMachine(
-                new StateDirectories(directory.resolve("follower"), RealDisk.instance()), OPTIONS, this::copy);
+        data = new StoreMachine(new StateDirectories(directory.resolve("follower"), disk), OPTIONS, this::copy);
         machine = new RatisMachine<>(data, new RaftMetadata(directory), stored -> {});
         machine.initialize(standIn(RaftServer.class), RaftGroupId.randomId(), null);
     }
@@ -111,6 +135,22 @@ class RatisMachineTest {
         machine.reinitialize();
         assertThat(machine.getLastAppliedTermIndex()).isEqualTo(TermIndex.valueOf(1, 10));
         assertThat(next.join()).isEqualTo(TermIndex.valueOf(1, 20));
+    }
+
+    @Test
+    void snapshotIsInstalledWhileTheCheckpointForNewShardsIsBeingDeleted() throws IOException {
+        Path checkpoint = directory.resolve("follower/divided.part");
+        data.store().copyTo(checkpoint);
+        vanishing.add(checkpoint);
+        Path replaced = data.directory();
+        leader.apply(1, 10, entry(TestGroup.put("k", "v")));
+
+        offer().join();
+        machine.pause();
+        machine.reinitialize();
+
+        assertThat(machine.getLastAppliedTermIndex()).isEqualTo(TermIndex.valueOf(1, 10));
+        assertThat(replaced).doesNotExist();
     }
 
     private CompletableFuture<TermIndex> offer() {
