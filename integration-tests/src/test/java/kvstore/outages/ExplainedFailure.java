@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cli.cluster.LocalNode;
@@ -23,6 +24,10 @@ final class ExplainedFailure extends AssertionError {
 
     private static final int LAST_LINES = 40;
     private static final int MAX_CHARACTERS = 400;
+
+    /** Matches the reasons for which a replica stops. The lines about the shutdown push them out of the log's tail. */
+    private static final Pattern FATAL = Pattern.compile(
+            "caught a Throwable|hit exception|result (SHUTDOWN|NOT_IN_CONF)|cannot be written|transfer failed");
 
     private ExplainedFailure(String message, Throwable failure) {
         super(message, failure);
@@ -64,7 +69,10 @@ final class ExplainedFailure extends AssertionError {
     private static Stream<String> lastLines(Path log) {
         try {
             List<String> lines = Files.readAllLines(log);
-            return lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size()).stream();
+            int tail = Math.max(0, lines.size() - LAST_LINES);
+            return Stream.concat(
+                    lines.stream().limit(tail).filter(FATAL.asPredicate()).limit(LAST_LINES),
+                    lines.stream().skip(tail));
         } catch (IOException e) {
             return Stream.of("its log cannot be read: " + e);
         }
