@@ -22,6 +22,7 @@ import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.peers.QuorumDiagnosis;
 import kvstore.cluster.peers.SnapshotFetcher;
+import kvstore.cluster.peers.SnapshotTransfer;
 import kvstore.cluster.ratis.GroupSetup;
 import kvstore.cluster.ratis.RatisMember;
 import kvstore.cluster.requests.DiskSpaceGuard;
@@ -103,6 +104,7 @@ public final class HostedGroup implements Closeable {
                 () -> Optional.ofNullable(started.get()).flatMap(RatisMember::leaderId));
         StoreMachine machine =
                 new StoreMachine(new StateDirectories(directory.resolve(STORE), disk), options, snapshots);
+        SnapshotTransfer.removeAbandonedCheckpoints(directory, disk);
         RatisMember<LogEntry, GroupStore.Applied> log = RatisMember.start(
                 directory,
                 machine.directory(),

@@ -34,6 +34,7 @@ import kvstore.net.Login;
 /** Streams a snapshot of a group's store from one node to another, file by file, with a checksum per file. */
 public final class SnapshotTransfer {
     private static final int CHUNK_BYTES = 256 << 10;
+    private static final String CHECKPOINT_PREFIX = "copy-";
 
     private SnapshotTransfer() {}
 
@@ -46,7 +47,7 @@ public final class SnapshotTransfer {
     public static void send(
             GroupMember member, Path scratch, Disk disk, List<KnownFile> known, PacedReceiver<StateChunk> receiver)
             throws IOException, InterruptedException {
-        Path copy = scratch.resolve("copy-" + UUID.randomUUID());
+        Path copy = scratch.resolve(CHECKPOINT_PREFIX + UUID.randomUUID());
         try {
             member.use(store -> {
                 store.copyTo(copy);
@@ -70,6 +71,15 @@ public final class SnapshotTransfer {
             receiver.send(StateChunk.newBuilder().setEnd(true).build());
         } finally {
             Directories.remove(disk, copy);
+        }
+    }
+
+    /** Deletes the checkpoints that a crash during {@link #send} has left. Call before the first transfer. */
+    public static void removeAbandonedCheckpoints(Path scratch, Disk disk) throws IOException {
+        for (String name : disk.list(scratch)) {
+            if (name.startsWith(CHECKPOINT_PREFIX)) {
+                Directories.remove(disk, scratch.resolve(name));
+            }
         }
     }
 
