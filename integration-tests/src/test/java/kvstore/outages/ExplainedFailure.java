@@ -27,7 +27,8 @@ final class ExplainedFailure extends AssertionError {
 
     /** Matches the reasons for which a replica stops. The lines about the shutdown push them out of the log's tail. */
     private static final Pattern FATAL = Pattern.compile(
-            "caught a Throwable|hit exception|result (SHUTDOWN|NOT_IN_CONF)|cannot be written|transfer failed");
+            "caught a Throwable|hit exception|result (SHUTDOWN|NOT_IN_CONF)|cannot be written|transfer failed"
+                    + "|^\\s+(Caused by: )?[\\w.$]+(Exception|Error)\\b");
 
     private ExplainedFailure(String message, Throwable failure) {
         super(message, failure);
@@ -70,8 +71,10 @@ final class ExplainedFailure extends AssertionError {
         try {
             List<String> lines = Files.readAllLines(log);
             int tail = Math.max(0, lines.size() - LAST_LINES);
+            List<String> reasons =
+                    lines.stream().limit(tail).filter(FATAL.asPredicate()).toList();
             return Stream.concat(
-                    lines.stream().limit(tail).filter(FATAL.asPredicate()).limit(LAST_LINES),
+                    reasons.stream().skip(Math.max(0, reasons.size() - LAST_LINES)),
                     lines.stream().skip(tail));
         } catch (IOException e) {
             return Stream.of("its log cannot be read: " + e);
