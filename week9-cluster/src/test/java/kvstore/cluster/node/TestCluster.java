@@ -195,13 +195,21 @@ public final class TestCluster implements Closeable {
         Eventually.isTrue(this::isBalanced);
     }
 
-    /** Waits for the leadership transfers that follow {@link #balance}, until every replica knows its final leader. */
+    /**
+     * Waits for the leadership transfers that follow {@link #balance}, until every replica knows its final leader. Also
+     * waits until the moved replicas are deleted: such a replica soon forgets its leader, and then aborts transactions.
+     */
     void awaitPreferredLeaders() throws Exception {
-        Map<String, String> preferred = node(leader()).status().getPlacement().getGroupsList().stream()
-                .collect(Collectors.toMap(PlacedGroup::getGroup, shard -> shard.getNodes(0)));
+        List<PlacedGroup> shards = node(leader()).status().getPlacement().getGroupsList();
         Eventually.isTrue(() -> statuses().values().stream()
-                .flatMap(node -> node.getGroupsList().stream().skip(1)) // the first group is not a shard
-                .allMatch(replica -> replica.getLeader().equals(preferred.get(replica.getGroup()))));
+                .allMatch(node -> shards.stream().allMatch(shard -> isSettled(shard, node))));
+    }
+
+    private static boolean isSettled(PlacedGroup shard, NodeStatus node) {
+        return node.getGroupsList().stream()
+                .filter(replica -> replica.getGroup().equals(shard.getGroup()))
+                .allMatch(replica -> shard.getNodesList().contains(node.getNode())
+                        && replica.getLeader().equals(shard.getNodes(0)));
     }
 
     /** Requests rebalancing, and returns whether it has finished. */
