@@ -21,12 +21,14 @@ import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import kvstore.waiting.Eventually;
 import kvstore.waiting.Overload;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the {@link Bank} while a cluster is sharded, and then under kills, partitions and replica moves. */
 @LongTest
+@Tag("alone") // beside other clusters, a node of this one can take more than a minute to restart
 @Timeout(7_200)
 class BankTransfersIT {
     private static final Duration MAX_LOCK_AFTER_FAILOVER = Duration.ofSeconds(5);
