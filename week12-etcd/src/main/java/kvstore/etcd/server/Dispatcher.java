@@ -189,12 +189,12 @@ final class Dispatcher extends HandlerRegistry {
             var unused = access.rightsOf(caller); // before a request is read, so that strangers cannot use memory
         }
         boolean requiresLeader = "true".equals(headers.get(REQUIRE_LEADER));
-        if (requiresLeader && !knowsLeader.getAsBoolean()) {
+        MethodDescriptor.MethodType type = transport.getMethodDescriptor().getType();
+        if (requiresLeader && !hasLeaderFor(type)) {
             throw EtcdError.NO_LEADER.exception();
         }
         Call<R> call = new Call<>(transport, this, caller, memory);
         Call.Handler<Q> handler = service.apply(call);
-        MethodDescriptor.MethodType type = transport.getMethodDescriptor().getType();
         if (!type.serverSendsOneMessage()) {
             startStream(call, handler, requiresLeader);
         }
@@ -202,6 +202,14 @@ final class Dispatcher extends HandlerRegistry {
             call.requestNext();
         }
         return listener(call, handler);
+    }
+
+    /**
+     * A stream may also start during an election. The clients of a crashed leader reconnect just when its followers
+     * begin one, and etcd's clients give up a watch after "no leader".
+     */
+    private boolean hasLeaderFor(MethodDescriptor.MethodType type) {
+        return knowsLeader.getAsBoolean() || (!type.serverSendsOneMessage() && isInContact.getAsBoolean());
     }
 
     /** A stream that requires a leader ends on a partitioned node, so that its client moves to another one. */

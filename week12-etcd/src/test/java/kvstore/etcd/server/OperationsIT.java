@@ -279,6 +279,26 @@ class OperationsIT {
     }
 
     @Test
+    void streamThatRequiresALeaderCanStartDuringAnElection() throws Exception {
+        try (EtcdCluster cluster = new EtcdCluster(directory, Encryption.NONE, TestCluster.FAST)
+                .create(3)
+                .enable()) {
+            EtcdCluster.Running follower = cluster.follower();
+            EtcdClient client = follower.client().withHeader("hasleader", "true");
+            follower.client().call(get("a"));
+            Eventually.isTrue(follower.node().control()::hasRecentSettings);
+
+            cluster.isolate(follower, true);
+            Eventually.isTrue(
+                    () -> follower.node().control().extension().leader().isEmpty());
+
+            try (WatchClient watches = client.watches()) {
+                assertThat(watches.create(watch("a")).getCanceled()).isFalse();
+            }
+        }
+    }
+
+    @Test
     void leaderTransfersLeadershipToTheRequestedMember() throws Exception {
         try (EtcdCluster cluster = EtcdCluster.enabled(3, directory)) {
             EtcdClient leader = cluster.leader().client();
