@@ -279,7 +279,7 @@ class OperationsIT {
     }
 
     @Test
-    void streamThatRequiresALeaderCanStartDuringAnElection() throws Exception {
+    void streamThatRequiresALeaderCanStartOnlyShortlyAfterItsLoss() throws Exception {
         try (EtcdCluster cluster = new EtcdCluster(directory, Encryption.NONE, TestCluster.FAST)
                 .create(3)
                 .enable()) {
@@ -294,6 +294,13 @@ class OperationsIT {
 
             try (WatchClient watches = client.watches()) {
                 assertThat(watches.create(watch("a")).getCanceled()).isFalse();
+            }
+            assertThatThrownBy(() -> client.call(get("a").setSerializable(true)))
+                    .as("a unary call has no grace period")
+                    .hasMessageContaining("etcdserver: no leader");
+            Eventually.isTrue(() -> !follower.node().control().hasRecentSettings());
+            try (WatchClient late = client.watches()) {
+                assertThatThrownBy(() -> late.create(watch("a"))).hasMessageContaining("etcdserver: no leader");
             }
         }
     }
