@@ -109,14 +109,25 @@ public final class History {
         for (Run run : locations.runs()) {
             Position start = run.start().isBefore(from) ? from : run.start();
             if (!history.isFull && start.isBefore(run.end())) {
-                requireComplete(keys, start.revision());
-                keys.records().scan(storedKey(start), storedKey(run.end()), (key, stored) -> {
-                    history.isFull = !history.add(key, stored);
-                    return !history.isFull;
-                });
+                history.addAll(start, run.end());
             }
         }
         return new Page(history.events, history.through, history.resumeIndex);
+    }
+
+    private void addAll(Position start, Position end) throws IOException {
+        requireComplete(keys, start.revision());
+        byte[] first = storedKey(start);
+        if (end.revision() == start.revision() && end.index() == start.index() + 1) {
+            // A scan would seek in every level, whereas a get stops at the first hit and uses the Bloom filters.
+            byte[] stored = keys.records().get(first);
+            isFull = stored != null && !add(first, stored);
+            return;
+        }
+        keys.records().scan(first, storedKey(end), (key, stored) -> {
+            isFull = !add(key, stored);
+            return !isFull;
+        });
     }
 
     private static byte[] storedKey(Position position) {

@@ -1,5 +1,6 @@
 package kvstore.etcd.server;
 
+import java.util.concurrent.CompletableFuture;
 import kvstore.etcd.v3.WatchGrpc;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
@@ -36,7 +37,12 @@ final class WatchService {
             /** A watch from "now" must not report a write that its client has already made through this node. */
             @Override
             public void onRequest(WatchRequest request) {
-                call.when(backend.awaitReadable(false), ready -> stream.onRequest(request));
+                CompletableFuture<Void> readable = backend.awaitReadable(false);
+                if (readable.isDone() && !readable.isCompletedExceptionally()) {
+                    stream.onRequest(request); // in this turn, so that the responses to a burst share a flush
+                } else {
+                    call.when(readable, ready -> stream.onRequest(request));
+                }
             }
 
             @Override

@@ -22,7 +22,7 @@ public interface Responder<R> extends Executor {
     /** Sends a response whose header is from {@link #header}. */
     void send(R response);
 
-    /** Lets the transport deliver one more request. */
+    /** Lets the transport deliver one more request, possibly before this method returns. */
     void requestNext();
 
     /** Ends the call with an error. */

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.grpc.Status;
 import java.io.IOException;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,14 +14,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.mvcc.History;
 import kvstore.etcd.mvcc.KeySpan;
-import kvstore.etcd.mvcc.Locations;
-import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.v3.WatchCreateRequest;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
@@ -39,6 +36,9 @@ public final class WatchStream {
 
     /** Limits one turn on the network thread, which other connections share. */
     private static final int MAX_PAGES_PER_TURN = 256;
+
+    /** The number of requests that are accepted in a row, and of resumed watches that are read together. */
+    private static final int MAX_BATCH = 64;
 
     private final WatchHub hub;
     private final SharedScan scan;
@@ -193,6 +193,9 @@ public final class WatchStream {
             if (needsRequest) {
                 needsRequest = false;
                 client.requestNext();
+                if (needsRequest && pages < MAX_BATCH) {
+                    continue; // a request had already arrived, and more may follow
+                }
             }
             if (pages == MAX_PAGES_PER_TURN) {
                 schedule();
@@ -235,52 +238,55 @@ public final class WatchStream {
         }
     }
 
-    private void fetch(Watcher watcher, long from) {
+    /** Reads a watch's next page. Watches that were resumed together share the thread handoff and the snapshot. */
+    private void fetch(Watcher first, long from) {
+        List<Fetch> batch = new ArrayList<>(List.of(new Fetch(first, from)));
+        while (first.needsStartCheck && batch.size() < MAX_BATCH && !due.isEmpty() && due.element().needsStartCheck) {
+            Watcher next = due.remove();
+            Subscription subscription = subscriptions.get(next);
+            if (subscription != null) {
+                batch.add(new Fetch(next, hub.next(subscription)));
+            }
+        }
         isReading = true;
         readers.execute(() -> {
             try {
-                Runnable step = replica.read(client.budget(), keys -> read(keys, watcher, from));
-                afterRead(watcher, () -> {
-                    watcher.needsStartCheck = false;
-                    step.run();
-                    return true;
-                });
-            } catch (EtcdException e) {
-                afterRead(watcher, () -> failed(watcher, e));
+                List<Fetch.Result> results = replica.read(client.budget(), keys -> Fetch.readSome(keys, batch));
+                client.execute(() -> afterRead(batch, results));
             } catch (IOException | RuntimeException e) {
                 client.execute(() -> client.fail(e));
             }
         });
     }
 
-    /** Runs on a reader's thread, and returns the next step for the stream's thread. */
-    private Runnable read(MvccKeys keys, Watcher watcher, long from) throws IOException {
-        long compactRevision = keys.compactRevision();
-        Runnable cancel = () -> cancel(watcher, compactRevision, "");
-        if (watcher.needsStartCheck && from < compactRevision) {
-            return cancel;
-        }
-        try {
-            Supplier<Locations> known = watcher.locations;
-            Locations locations =
-                    known == null ? History.locate(keys, watcher.span, from).orElse(null) : known.get();
-            if (locations == null) {
-                return () -> joinScan(watcher, from);
+    /** @param results those of the first watches of the batch; the others stay due */
+    private void afterRead(List<Fetch> batch, List<Fetch.Result> results) {
+        isReading = false;
+        batch.subList(results.size(), batch.size()).forEach(unread -> due.add(unread.watcher()));
+        for (int i = 0; i < results.size(); i++) {
+            if (subscriptions.containsKey(batch.get(i).watcher()) && !apply(batch.get(i), results.get(i))) {
+                return;
             }
-            Locations.Position start = new Locations.Position(from, watcher.resumeIndex);
-            History.Page page =
-                    History.read(keys, watcher.span, locations, start, watcher.withPrevious, watcher.allowsFragments);
-            Supplier<Locations> rest = known == null ? () -> locations : known;
-            return () -> {
-                watcher.locations = page.through() < locations.through() ? rest : null;
-                deliver(watcher, page);
-            };
-        } catch (EtcdException e) {
-            if (!e.is(EtcdError.COMPACTED)) {
-                throw e;
-            }
-            return cancel;
         }
+        pump();
+    }
+
+    /** Returns false if memory is short. */
+    private boolean apply(Fetch fetch, Fetch.Result result) {
+        Watcher watcher = fetch.watcher();
+        if (result instanceof Fetch.Failed failed) {
+            return failed(watcher, failed.cause());
+        }
+        watcher.needsStartCheck = false;
+        if (result instanceof Fetch.Found found) {
+            watcher.locations = found.rest();
+            deliver(watcher, found.page());
+        } else if (result instanceof Fetch.Compacted compacted) {
+            cancel(watcher, compacted.revision(), "");
+        } else {
+            joinScan(watcher, fetch.from());
+        }
+        return true;
     }
 
     /** The stream serves its other watches until the result arrives. */
@@ -295,16 +301,6 @@ public final class WatchStream {
                     schedule();
                 }));
         scan.submit(watcher.scanRequest);
-    }
-
-    /** @param step returns whether to continue with the next watch */
-    private void afterRead(Watcher watcher, BooleanSupplier step) {
-        client.execute(() -> {
-            isReading = false;
-            if (!subscriptions.containsKey(watcher) || step.getAsBoolean()) {
-                pump();
-            }
-        });
     }
 
     private boolean failed(Watcher watcher, EtcdException failure) {

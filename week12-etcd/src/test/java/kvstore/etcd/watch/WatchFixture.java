@@ -68,6 +68,10 @@ abstract class WatchFixture {
     final class Client implements Responder<WatchResponse> {
         final WatchStream stream = new WatchStream(hub, scan, observed, tasks::add, this);
         final List<WatchResponse> responses = new ArrayList<>();
+
+        /** Requests that the transport has buffered. As in gRPC, {@link #requestNext} delivers one before it returns. */
+        final Queue<Message.Builder> arrived = new ArrayDeque<>();
+
         boolean isReading = true;
         boolean isAllowed = true;
         long memoryLimit = Long.MAX_VALUE;
@@ -121,7 +125,11 @@ abstract class WatchFixture {
         }
 
         @Override
-        public void requestNext() {}
+        public void requestNext() {
+            if (!arrived.isEmpty()) {
+                submit(arrived.remove());
+            }
+        }
 
         @Override
         public void fail(Throwable failure) {

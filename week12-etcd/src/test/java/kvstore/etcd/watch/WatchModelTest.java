@@ -240,6 +240,9 @@ class WatchModelTest extends WatchFixture {
         }
         session.watches.put(lastId, new Watch(request.build()));
         session.connection.submit(request);
+        if (random.nextBoolean()) {
+            createOrCancel(session); // watches that start together are read in one batch
+        }
     }
 
     private String prefix() {
