@@ -51,6 +51,17 @@ final class Heads {
         }
     }
 
+    /** Counts the heads that {@link #scan} visits, without parsing them. */
+    static long count(Records records, KeySpan span) throws IOException {
+        long count = 0;
+        try (Records.Scan scan = open(records, StoredKeys.HEAD, span, records.budget())) {
+            while (scan.next()) {
+                count++;
+            }
+        }
+        return count;
+    }
+
     /** Merges both kinds of head. No key has both. */
     static void scanWithTombstones(Records records, KeySpan span, MvccKeys.KeyVisitor visitor) throws IOException {
         try (Records.Scan live = open(records, StoredKeys.HEAD, span, records.budget());

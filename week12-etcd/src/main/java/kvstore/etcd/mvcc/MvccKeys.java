@@ -83,6 +83,14 @@ public final class MvccKeys {
         return state.getPendingDeletionsCount() > 0;
     }
 
+    /** Returns whether {@link Heads#scan} visits exactly the keys that exist at a revision of this snapshot. */
+    boolean hasOneHeadPerKeyAt(long revision) {
+        return revision == revision()
+                && !hasPendingRevision()
+                && isUpgraded()
+                && state.getMigrateFrom().isEmpty();
+    }
+
     /** Returns the revision of the last request that changed a key. */
     public long revision() {
         return state.getRevision();

@@ -62,6 +62,13 @@ public final class RangeQuery {
         keys.checkReadable(request.getRevision());
         long revision = request.getRevision() > 0 ? request.getRevision() : keys.revision();
         RangeQuery query = new RangeQuery(keys, request);
+        boolean isRange = !query.span.isSingleKey() && !query.span.isEmpty();
+        if (request.getCountOnly() && isRange && keys.hasOneHeadPerKeyAt(revision)) {
+            return RangeResponse.newBuilder()
+                    .setHeader(MvccKeys.header(revision))
+                    .setCount(Heads.count(keys.records(), query.span))
+                    .build();
+        }
         boolean isPage = query.isInKeyOrder && request.getLimit() > 0;
         if (isPage) {
             query.maxPageBytes = keys.records().budget().capacity();

@@ -138,6 +138,26 @@ class FormatUpgradeTest {
     }
 
     @Test
+    void countsOmitDeletedKeysBeforeDuringAndAfterTheMigration() throws Exception {
+        deleteKeysOnBoth();
+        replica.apply(put("b", "x"));
+        assertCounts();
+
+        upgrade(replica);
+
+        while (replica.store().needsTime(0)) {
+            replica.tick(0);
+            assertCounts();
+        }
+    }
+
+    private void assertCounts() throws IOException {
+        assertThat(replica.range(all().setCountOnly(true)).getCount()).isEqualTo(1);
+        assertThat(replica.range(all().setCountOnly(true).setRevision(3)).getCount())
+                .isEqualTo(140);
+    }
+
+    @Test
     void compactionDuringTheMigrationLeavesNoTombstone() throws Exception {
         deleteKeysOnBoth();
         replica.apply(put("b", "x"), compact(5));
