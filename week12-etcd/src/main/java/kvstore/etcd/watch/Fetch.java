@@ -31,8 +31,8 @@ record Fetch(Watcher watcher, long from) {
     record Failed(EtcdException cause) implements Result {}
 
     /**
-     * Reads the first watch of a batch, and then further ones until the events amount to one page. A failure is the only
-     * result, and a page that ends within a revision is the last.
+     * Reads the first watch of a batch, and then further ones until the events amount to one page. A page that ends within
+     * a revision ends the batch. So does a failure, which is reported only for the first watch.
      */
     static List<Result> readSome(MvccKeys keys, List<Fetch> batch) throws IOException {
         List<Result> results = new ArrayList<>();
@@ -49,6 +49,8 @@ record Fetch(Watcher watcher, long from) {
                 if (bytes >= History.PAGE_BYTES || found.page.isSplit()) {
                     break;
                 }
+            } else if (result instanceof NeedsScan && fetch.watcher.span.isSingleKey()) {
+                break; // several versions of the key were read, and they may be large
             }
         }
         return results;

@@ -34,8 +34,8 @@ public final class WatchStream {
     /** The watch ID of a response that concerns the whole stream, or a watch that was never created. */
     private static final long NO_ID = -1;
 
-    /** Limits one turn on the network thread, which other connections share. */
-    private static final int MAX_PAGES_PER_TURN = 256;
+    /** Limits the requests and pages of one turn on the network thread, which other connections share. */
+    private static final int MAX_STEPS_PER_TURN = 256;
 
     /** The number of requests that are accepted in a row, and of resumed watches that are read together. */
     private static final int MAX_BATCH = 64;
@@ -188,16 +188,12 @@ public final class WatchStream {
 
     /** Sends what is due. Call at the start, when the client becomes ready, and every second in case memory was short. */
     public void pump() {
-        for (int pages = 0; !isClosed && !isReading && client.isReady(); pages++) {
+        for (int steps = 0; !isClosed && !isReading && client.isReady(); steps++) {
             client.releaseMemory();
-            if (needsRequest) {
-                needsRequest = false;
-                client.requestNext();
-                if (needsRequest && pages < MAX_BATCH) {
-                    continue; // a request had already arrived, and more may follow
-                }
+            if (needsRequest && acceptRequest() && steps < MAX_BATCH) {
+                continue;
             }
-            if (pages == MAX_PAGES_PER_TURN) {
+            if (steps == MAX_STEPS_PER_TURN) {
                 schedule();
                 return;
             }
@@ -210,6 +206,18 @@ public final class WatchStream {
                 return;
             }
         }
+    }
+
+    /** Asks for the next request, and returns whether that had already arrived and has been handled. */
+    private boolean acceptRequest() {
+        needsRequest = false;
+        if (progressWanted == 0) {
+            client.requestNext();
+        } else {
+            // Progress is reported first, because a new watch of a future revision would hold it back.
+            client.execute(client::requestNext);
+        }
+        return needsRequest;
     }
 
     /** Sends or starts to read a watch's next page. Returns false if memory is short. */

@@ -146,9 +146,10 @@ class FormatUpgradeTest {
         upgrade(replica);
 
         while (replica.store().needsTime(0)) {
-            replica.tick(0);
             assertCounts();
+            replica.tick(0);
         }
+        assertCounts();
     }
 
     private void assertCounts() throws IOException {

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.etcd.mvcc.History;
 import kvstore.etcd.v3.WatchCancelRequest;
+import kvstore.etcd.v3.WatchProgressRequest;
 import kvstore.etcd.v3.WatchResponse;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,9 @@ class WatchBatchTest extends WatchFixture {
         client.resume();
 
         assertThat(client.events()).hasSize(2);
+        afterRead = () -> {};
+        client.resume();
+        assertThat(client.events()).hasSize(10).doesNotHaveDuplicates();
     }
 
     @Test
@@ -71,6 +75,16 @@ class WatchBatchTest extends WatchFixture {
                 .filteredOn(response -> response.getEventsCount() > 0)
                 .extracting(WatchResponse::getWatchId)
                 .containsExactly(0L, 2L);
+    }
+
+    @Test
+    void progressIsReportedBeforeTheNextRequestOfABurst() {
+        client.arrived.add(WatchProgressRequest.newBuilder());
+        client.arrived.add(watch("k").setStartRevision(100));
+
+        client.request(WatchProgressRequest.newBuilder());
+
+        assertThat(client.responses).extracting(WatchResponse::getWatchId).containsExactly(-1L, -1L, 0L);
     }
 
     @Test

@@ -76,6 +76,7 @@ abstract class WatchFixture {
         boolean isAllowed = true;
         long memoryLimit = Long.MAX_VALUE;
         private long held;
+        private boolean wantsRequest;
         Budget budget = bytes -> {
             held += bytes;
             if (held > memoryLimit) {
@@ -86,6 +87,14 @@ abstract class WatchFixture {
         void submit(Message.Builder request) {
             stream.onRequest(
                     Requests.wrap(WatchRequest.newBuilder(), request.build()).build());
+        }
+
+        /** As {@link #submit}, but the request waits until the stream asks for it. */
+        void enqueue(Message.Builder request) {
+            arrived.add(request);
+            if (wantsRequest) {
+                requestNext();
+            }
         }
 
         void request(Message.Builder request) {
@@ -126,7 +135,8 @@ abstract class WatchFixture {
 
         @Override
         public void requestNext() {
-            if (!arrived.isEmpty()) {
+            wantsRequest = arrived.isEmpty();
+            if (!wantsRequest) {
                 submit(arrived.remove());
             }
         }

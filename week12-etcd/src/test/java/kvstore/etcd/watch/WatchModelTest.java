@@ -202,7 +202,7 @@ class WatchModelTest extends WatchFixture {
         Client connection = session.connection;
         switch (random.nextInt(30)) {
             case 0, 1 -> createOrCancel(session);
-            case 2 -> connection.submit(WatchProgressRequest.newBuilder());
+            case 2 -> connection.enqueue(WatchProgressRequest.newBuilder());
             case 3 -> connection.stream.notifyIdleWatches();
             case 4, 5 -> {
                 connection.isReading = random.nextInt(4) > 0;
@@ -221,7 +221,7 @@ class WatchModelTest extends WatchFixture {
     private void createOrCancel(Session session) {
         if (session.watches.size() > 4 + random.nextInt(8)) {
             session.watches.firstEntry().getValue().isCanceling = true;
-            session.connection.submit(WatchCancelRequest.newBuilder().setWatchId(session.watches.firstKey()));
+            session.connection.enqueue(WatchCancelRequest.newBuilder().setWatchId(session.watches.firstKey()));
             return;
         }
         WatchCreateRequest.Builder request = watch(
@@ -239,7 +239,7 @@ class WatchModelTest extends WatchFixture {
             request.addFilters(WatchCreateRequest.FilterType.NODELETE);
         }
         session.watches.put(lastId, new Watch(request.build()));
-        session.connection.submit(request);
+        session.connection.enqueue(request);
         if (random.nextBoolean()) {
             createOrCancel(session); // watches that start together are read in one batch
         }
