@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Objects;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import kvstore.StoreOptions;
 import kvstore.cluster.state.GroupStore;
@@ -35,8 +35,8 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
 
     private volatile LogPosition durable = LogPosition.NONE;
 
-    /** Store positions sampled since {@link #durable}, oldest first. */
-    private final Queue<GroupStore.Position> passed = new ArrayDeque<>();
+    /** Distinct store positions sampled since {@link #durable}, oldest first. */
+    private final Deque<GroupStore.Position> passed = new ArrayDeque<>();
 
     /** Notified of each applied placement. */
     private volatile Runnable placed = () -> {};
@@ -164,12 +164,20 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     @Override
     public synchronized LogPosition durable() {
         GroupStore current = store();
-        passed.add(current.position());
+        GroupStore.Position latest = current.position();
+        if (!latest.equals(passed.peekLast())) { // an idle store never flushes, so duplicates would accumulate
+            passed.add(latest);
+        }
         while (!passed.isEmpty() && current.hasInTables(passed.element())) {
             LogPosition reached = position(passed.remove().progress());
             durable = reached.equals(LogPosition.NONE) ? durable : reached;
         }
         return durable;
+    }
+
+    /** Returns the number of sampled positions that await a flush. For tests. */
+    synchronized int pendingPositions() {
+        return passed.size();
     }
 
     /** Returns the last result of {@link #durable}, without recomputing it. */
