@@ -12,6 +12,8 @@ import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.terminal.Environment.Terminals;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the errors for misused cluster commands when no cluster is running. */
 class ClusterMistakesTest {
@@ -31,6 +33,22 @@ class ClusterMistakesTest {
             assertThat(run.errors()).contains("is in use, and the cluster needs it; choose others with --port");
             assertThat(directory.resolve("cluster")).doesNotExist();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--etcd-port=7399, --etcd-port and --port would both use port 7401",
+        "--redis-port=7603, --redis-port and Raft traffic would both use port 7603",
+        "--redis-port=9002, --redis-port and --http-port would both use port 9002"
+    })
+    void overlappingPortsAreRejectedBeforeAClusterIsCreated(String option, String message) {
+        Run run = new Run(directory);
+
+        assertThat(run.kv("--data", cluster(), "cluster", "start", "--http-port=9000", option))
+                .isEqualTo(2);
+
+        assertThat(run.errors()).contains(message);
+        assertThat(directory.resolve("cluster")).doesNotExist();
     }
 
     @Test

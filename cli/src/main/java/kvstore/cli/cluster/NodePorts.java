@@ -2,6 +2,8 @@ package kvstore.cli.cluster;
 
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.stream.IntStream;
 import kvstore.net.link.Sockets;
 
@@ -27,6 +29,28 @@ public final class NodePorts {
                 IntStream.range(firstPort, firstPort + nodes)
                         .flatMap(port -> IntStream.of(port, port + LocalCluster.LOG_PORT_DISTANCE)),
                 "--port");
+    }
+
+    /**
+     * Checks that a new cluster would use no port twice.
+     *
+     * @param otherFirstPorts the first node's ports for other protocols, by option name
+     */
+    public static void requireDistinct(int nodes, int firstPort, Map<String, Integer> otherFirstPorts) {
+        Map<Integer, String> uses = new HashMap<>();
+        for (int port = firstPort; port < firstPort + nodes; port++) {
+            uses.put(port, "--port");
+            uses.put(port + LocalCluster.LOG_PORT_DISTANCE, "Raft traffic");
+        }
+        otherFirstPorts.forEach((option, first) -> {
+            for (int port = first; port < first + nodes; port++) {
+                String other = uses.put(port, option);
+                if (other != null) {
+                    throw new IllegalArgumentException(
+                            option + " and " + other + " would both use port " + port + "; choose another " + option);
+                }
+            }
+        });
     }
 
     /** Throws if one of the ports is in use, and names the option that selects them. */

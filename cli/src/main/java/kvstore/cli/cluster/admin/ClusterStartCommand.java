@@ -3,6 +3,8 @@ package kvstore.cli.cluster.admin;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import kvstore.cli.cluster.ElectionTimeout;
@@ -105,6 +107,9 @@ final class ClusterStartCommand extends Subcommand {
         LocalCluster cluster = ClusterCommand.of(context);
         List<LocalNode> known = cluster.nodes();
         checkElectionTimeout(known);
+        if (known.isEmpty()) {
+            NodePorts.requireDistinct(checkedSize(), checkedPort(), otherFirstPorts());
+        }
         if (firstEtcdPort != null && !mayServeEtcd(cluster, known, checkedFirst("--etcd-port", firstEtcdPort))) {
             return ExitStatus.USAGE;
         }
@@ -134,17 +139,34 @@ final class ClusterStartCommand extends Subcommand {
         String addresses = nodes.stream().map(LocalNode::address).collect(Collectors.joining(", "));
         Style style = context.flags().style();
         context.out().println(style.clusterReady(nodes.size(), addresses));
-        String further = cluster.certificates().exist()
-                ? " --certs " + cluster.certificates().ofAdmin()
-                : redisHint(nodes.get(0));
-        String kv = Launcher.command();
-        context.out()
-                .println(style.hint("Try: " + kv + " --connect " + nodes.get(0).address() + further + "      " + kv
-                        + " cluster status"));
+        context.out().println(style.hint(nextSteps(cluster, nodes.get(0))));
         if (!etcdUrls.isEmpty()) {
             context.out().println(style.hint("etcd endpoints: " + String.join(",", etcdUrls)));
         }
         return ExitStatus.DONE;
+    }
+
+    private String nextSteps(LocalCluster cluster, LocalNode first) throws IOException {
+        boolean isSecure = cluster.certificates().exist();
+        String connect = " --connect " + first.address()
+                + (isSecure ? " --certs " + cluster.certificates().ofAdmin() : "");
+        String kv = Launcher.command();
+        String status = kv + " cluster status" + (context.flags().data == null ? "" : connect);
+        return "Try: " + kv + connect + (isSecure ? "" : redisHint(first)) + "      " + status;
+    }
+
+    private Map<String, Integer> otherFirstPorts() {
+        Map<String, Integer> ports = new TreeMap<>();
+        if (firstRedisPort != null) {
+            ports.put("--redis-port", firstRedisPort);
+        }
+        if (firstHttpPort != null) {
+            ports.put("--http-port", firstHttpPort);
+        }
+        if (firstEtcdPort != null) {
+            ports.put("--etcd-port", firstEtcdPort);
+        }
+        return ports;
     }
 
     /** Checks the etcd ports, and asks before the format of an existing cluster is raised. Changes nothing. */
