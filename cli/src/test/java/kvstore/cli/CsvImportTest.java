@@ -91,7 +91,15 @@ class CsvImportTest {
     void skippedTitleIsReportedAndCountsInLineNumbers() {
         assertThat(run.input("Pairs\n\nkey,value\n a,1\n").kv("import", "-")).isZero();
 
-        assertThat(run.errors()).contains("line 3 is the header", "line 4 has a key");
+        assertThat(run.errors()).contains("line 3 is the header; 1 row above it was skipped", "line 4 has a key");
+    }
+
+    @Test
+    void rowsSkippedAboveABlankLineAreCounted() {
+        assertThat(run.input("a,1\n".repeat(90) + "\nkey,value\nz,2\n").kv("import", "-"))
+                .isZero();
+
+        assertThat(run.errors()).contains("line 92 is the header; 90 rows above it were skipped");
     }
 
     @Test

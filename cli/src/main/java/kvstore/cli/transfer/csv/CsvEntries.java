@@ -41,8 +41,10 @@ public final class CsvEntries implements EntrySource {
         this.options = options;
         String head = file.peek(HEAD_BYTES);
         Header header = Header.find(head, options).orElseGet(() -> Header.firstRow(head, options.delimiter()));
-        if (header.hasTitle()) {
-            remarks.add("line " + (header.linesAbove() + 1) + " is the header; the text above it was skipped");
+        if (header.titleLines() > 0) {
+            String skipped =
+                    header.titleLines() == 1 ? "1 row above it was" : header.titleLines() + " rows above it were";
+            remarks.add("line " + (header.linesAbove() + 1) + " is the header; " + skipped + " skipped");
         }
         rows = new RowCollector(options.skipSpaces().orElseGet(() -> detectSpaces(header)));
         reportsLeadingSpace = options.skipSpaces().isEmpty();

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
  *
  * @param linesAbove the number of lines to skip
  * @param isSpaced whether the row has a space after every separator
- * @param hasTitle whether the skipped lines contain text other than a {@code sep=} declaration
+ * @param titleLines the number of skipped lines that contain text other than a {@code sep=} declaration
  */
-record Header(int linesAbove, char separator, boolean isSpaced, boolean hasTitle) {
+record Header(int linesAbove, char separator, boolean isSpaced, int titleLines) {
     private static final int MAX_LINES_ABOVE = 100;
     private static final Pattern EMPTY_ROW = Pattern.compile("[\\s,;|\"]*");
     private static final Pattern COMMENT = Pattern.compile("\\s*(#|//)");
@@ -25,7 +25,7 @@ record Header(int linesAbove, char separator, boolean isSpaced, boolean hasTitle
      */
     static Header firstRow(String text, Optional<Character> separator) {
         Delimiter found = Delimiter.of(text, separator);
-        return new Header(found.isDeclared() ? 1 : 0, found.character(), found.isFollowedBySpaces(text), false);
+        return new Header(found.isDeclared() ? 1 : 0, found.character(), found.isFollowedBySpaces(text), 0);
     }
 
     /**
@@ -55,8 +55,8 @@ record Header(int linesAbove, char separator, boolean isSpaced, boolean hasTitle
                 if (ColumnMapping.areNamedIn(names, options)
                         && !onlyMentionsColumns(lines.subList(line, lines.size()), separator, options)) {
                     Header row = firstRow(rest, given);
-                    boolean hasTitle = row.checkTitles(lines.subList(0, line), first, names.size());
-                    return Optional.of(new Header(line, separator, row.isSpaced, hasTitle));
+                    int titleLines = row.checkTitles(lines.subList(0, line), first, names.size());
+                    return Optional.of(new Header(line, separator, row.isSpaced, titleLines));
                 }
             }
         }
@@ -79,15 +79,15 @@ record Header(int linesAbove, char separator, boolean isSpaced, boolean hasTitle
         return COMMENT.matcher(line).lookingAt();
     }
 
-    /** Returns whether there is text above this header. A blank row ends a block of titles, whatever their shape. */
-    private boolean checkTitles(List<String> above, int first, int columns) {
+    /** Counts the lines of text above this header. A blank row ends a block of titles, whatever their shape. */
+    private int checkTitles(List<String> above, int first, int columns) {
         for (int line = above.size() - 1; line >= first && !isBlank(above.get(line)); line--) {
             if (mayBeData(above.get(line), columns)) {
                 throw new IllegalArgumentException("line " + (above.size() + 1) + " names the columns, but line "
                         + (line + 1) + " above it may be data; if it is a title, begin it with #");
             }
         }
-        return !above.stream().skip(first).allMatch(Header::isBlank);
+        return (int) above.stream().skip(first).filter(line -> !isBlank(line)).count();
     }
 
     private static boolean isBlank(String line) {
