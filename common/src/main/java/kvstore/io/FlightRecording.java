@@ -8,10 +8,14 @@ import jdk.jfr.FlightRecorder;
  * log opens in 390 ms instead of 440 ms.
  */
 public final class FlightRecording {
+    /** The module is optional: a runtime built with jlink may lack it. */
+    private static final boolean AVAILABLE =
+            ModuleLayer.boot().findModule("jdk.jfr").isPresent();
+
     private FlightRecording() {}
 
     /** Returns whether Flight Recorder has been initialized in this process, at startup or later. */
     public static boolean hasBegun() {
-        return FlightRecorder.isInitialized();
+        return AVAILABLE && FlightRecorder.isInitialized();
     }
 }

@@ -10,6 +10,7 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A memory-mapped region of a file that can be unmapped explicitly. {@link MappedMemory} reads and writes it.
@@ -116,7 +117,12 @@ final class Mapping {
                     .findVirtual(unsafeClass, "invokeCleaner", MethodType.methodType(void.class, ByteBuffer.class))
                     .bindTo(instance.get(null));
         } catch (ReflectiveOperationException | RuntimeException e) {
-            return null; // unavailable or inaccessible: the garbage collector unmaps
+            LoggerFactory.getLogger(Mapping.class)
+                    .warn(
+                            "cannot unmap files ({}), so deleted tables keep their disk space until a garbage"
+                                    + " collection; add the module jdk.unsupported to the application",
+                            e.toString());
+            return null;
         }
     }
 }
