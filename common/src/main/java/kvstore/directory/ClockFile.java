@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.UnsupportedFormatException;
 import kvstore.io.Disk;
+import kvstore.io.ProductName;
 
 /**
  * The file {@code CLOCK}, a persisted high-water mark: keys with a deadline before this time may have been reported as
@@ -27,7 +28,7 @@ record ClockFile(long millis, long aheadMillis) {
     private static final int FORMAT_VERSION = 1;
     private static final int MAX_BYTES = 256;
     private static final Pattern LINES =
-            Pattern.compile("kvstore clock format ([0-9]{1,9})\ntime ([0-9]{1,18}) ahead ([0-9]{1,9})\n");
+            Pattern.compile(ProductName.VALUE + " clock format ([0-9]{1,9})\ntime ([0-9]{1,18}) ahead ([0-9]{1,9})\n");
 
     /** Reads the file. Returns a bound of 0 if the file does not exist. */
     static ClockFile read(Disk disk, Path file) throws IOException {
@@ -44,7 +45,7 @@ record ClockFile(long millis, long aheadMillis) {
     }
 
     byte[] encode() {
-        return CheckedText.encode(
-                "kvstore clock format " + FORMAT_VERSION + "\ntime " + millis + " ahead " + aheadMillis + "\n");
+        return CheckedText.encode(ProductName.VALUE + " clock format " + FORMAT_VERSION + "\ntime " + millis + " ahead "
+                + aheadMillis + "\n");
     }
 }

@@ -11,6 +11,7 @@ import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
 import kvstore.codec.Crc32c;
 import kvstore.io.Disk;
+import kvstore.io.ProductName;
 import kvstore.io.ReadFile;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,7 @@ public record Inventory(long lastOperation, List<TableSeal> tables) {
     private static final String CHECKSUM = "crc32c ";
     private static final int LAST_LINE_BYTES = CHECKSUM.length() + "0x12345678\n".length();
     private static final Pattern HEAD =
-            Pattern.compile("kvstore inventory format ([0-9]{1,9})\noperation (0|[1-9][0-9]{0,17})\n");
+            Pattern.compile(ProductName.VALUE + " inventory format ([0-9]{1,9})\noperation (0|[1-9][0-9]{0,17})\n");
     private static final Pattern TABLE =
             Pattern.compile("table ([0-9]{1,18}) size ([0-9]{1,18}) checksum 0x([0-9A-F]{8})\n");
 
@@ -143,7 +144,7 @@ public record Inventory(long lastOperation, List<TableSeal> tables) {
     }
 
     byte[] encode() {
-        StringBuilder text = new StringBuilder("kvstore inventory format " + FORMAT_VERSION + "\n");
+        StringBuilder text = new StringBuilder(ProductName.VALUE + " inventory format " + FORMAT_VERSION + "\n");
         text.append("operation ").append(lastOperation).append('\n');
         for (int number = 0; number < tables.size(); number++) {
             TableSeal seal = tables.get(number);

@@ -6,6 +6,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.UnsupportedFormatException;
 import kvstore.io.Disk;
+import kvstore.io.ProductName;
 
 /**
  * The {@code STORE} file: two lines of text that record the directory's engine and format version.
@@ -31,7 +32,7 @@ record StoreFile(String engine, int format) {
     static final int WITH_BOTH = 4;
 
     private static final int MAX_BYTES = 256;
-    private static final Pattern LINE = Pattern.compile("kvstore ([a-z0-9-]{1,64}) format ([0-9]{1,9})\n");
+    private static final Pattern LINE = Pattern.compile(ProductName.VALUE + " ([a-z0-9-]{1,64}) format ([0-9]{1,9})\n");
 
     StoreFile(String engine) {
         this(engine, FIRST_FORMAT);
@@ -46,7 +47,7 @@ record StoreFile(String engine, int format) {
     }
 
     byte[] encode() {
-        return CheckedText.encode("kvstore " + engine + " format " + format + "\n");
+        return CheckedText.encode(ProductName.VALUE + " " + engine + " format " + format + "\n");
     }
 
     static StoreFile read(Disk disk, Path file) throws IOException {

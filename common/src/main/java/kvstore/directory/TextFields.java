@@ -12,6 +12,7 @@ import kvstore.fields.FieldSink;
 import kvstore.fields.FieldType;
 import kvstore.fields.Verdict;
 import kvstore.io.Disk;
+import kvstore.io.ProductName;
 import kvstore.io.ReadFile;
 
 /**
@@ -20,7 +21,7 @@ import kvstore.io.ReadFile;
  */
 public final class TextFields {
     /** The prefix of {@code STORE} and {@code INVENTORY}, followed by the engine's name or "inventory". */
-    private static final String BEGINNING = "kvstore ";
+    private static final String BEGINNING = ProductName.VALUE + " ";
 
     private static final String INVENTORY_BEGINNING = BEGINNING + "inventory ";
 

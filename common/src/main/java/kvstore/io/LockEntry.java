@@ -14,7 +14,7 @@ import java.util.Properties;
  * <p><b>Threads.</b> Any thread may register a file; an entry is not thread-safe.
  */
 final class LockEntry {
-    private static final String KEY = "kvstore.lock:";
+    private static final String KEY = ProductName.VALUE + ".lock:";
 
     /** The state of an entry whose file may not be open yet. */
     private static final String OPENING = "opening ";

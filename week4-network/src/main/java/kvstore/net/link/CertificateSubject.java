@@ -12,11 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.naming.InvalidNameException;
 import javax.naming.ldap.LdapName;
+import kvstore.io.ProductName;
 
 /** Extracts the identity and host names from a certificate. */
 public final class CertificateSubject {
     /** The organisation required in every certificate, so that a company-wide CA does not grant access by accident. */
-    public static final String ORGANISATION = "kvstore";
+    public static final String ORGANISATION = ProductName.VALUE;
 
     private static final int DNS_NAME = 2;
     private static final int IP_ADDRESS = 7;
