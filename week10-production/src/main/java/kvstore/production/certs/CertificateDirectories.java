@@ -26,7 +26,7 @@ public final class CertificateDirectories {
     public static final String AUTHORITY = "authority";
 
     private static final String AUTHORITY_KEY = "ca.key";
-    private static final Pattern HOST = Pattern.compile("(\\*\\.)?[A-Za-z0-9]([A-Za-z0-9.-]{0,250}[A-Za-z0-9])?");
+    private static final Pattern HOST = Pattern.compile("(\\*\\.)?[A-Za-z0-9]([A-Za-z0-9._-]{0,250}[A-Za-z0-9])?");
 
     /** Index in {@link X509Certificate#getKeyUsage}. */
     private static final int KEY_CERT_SIGN = 5;

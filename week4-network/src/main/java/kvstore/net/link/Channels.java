@@ -2,6 +2,7 @@ package kvstore.net.link;
 
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -25,29 +26,24 @@ public final class Channels {
             Address address, Login login, EventLoop loop, ClientInterceptor... interceptors) {
         return through(loop, address, login, builder(address, Timeouts.CONNECT))
                 .maxInboundMessageSize(MessageSizes.MAX_MESSAGE_BYTES)
+                .intercept(new ServiceNameRestorer())
                 .intercept(interceptors)
                 .build();
     }
 
     /** Returns a standby's channel to its leader. Responses are handled on the network thread. */
     public static ManagedChannel toLeader(Address address, Login login) {
-        return toPeer(address, login, Timeouts.CONNECT)
-                .maxInboundMessageSize(LARGEST_CHANGES_BYTES)
-                .directExecutor()
-                .build();
+        return toPeer(address, login, builder(address, Timeouts.CONNECT).maxInboundMessageSize(LARGEST_CHANGES_BYTES));
     }
 
     /** Returns a channel to a node, for an operator or another node. Responses are handled on the network thread. */
     public static ManagedChannel toNode(Address address, Login login, ClientInterceptor... interceptors) {
-        return toPeer(address, login, Timeouts.CONNECT_TO_NODE)
-                .directExecutor()
-                .intercept(interceptors)
-                .build();
+        return toPeer(address, login, builder(address, Timeouts.CONNECT_TO_NODE).intercept(interceptors));
     }
 
     /** Returns a channel to another product's server, whose certificates do not follow this project's rules. */
     public static ManagedChannel toOtherProduct(Address address, ChannelCredentials credentials) {
-        return NettyChannelBuilder.forAddress(address.host(), address.port(), credentials)
+        return forAddress(address, credentials)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Timeouts.CONNECT.toMillis())
                 .maxInboundMessageSize(MessageSizes.MAX_MESSAGE_BYTES)
                 .proxyDetector(target -> null)
@@ -60,9 +56,14 @@ public final class Channels {
      * completes the handshake. gRPC queues calls until then, and by default pings only during calls, so it would wait
      * forever. Store clients have their own handshake timeout.
      */
-    private static NettyChannelBuilder toPeer(Address address, Login login, Duration connect) {
-        NettyChannelBuilder builder = builder(address, connect).keepAliveWithoutCalls(true);
-        return login.encryption().isOn() ? through(NetworkThread.ofClients(), address, login, builder) : builder;
+    private static ManagedChannel toPeer(Address address, Login login, NettyChannelBuilder builder) {
+        builder.keepAliveWithoutCalls(true).directExecutor();
+        if (!login.encryption().isOn()) {
+            return builder.build();
+        }
+        ClientLoop loop = ClientLoop.acquire();
+        return loop.releaseOnShutdown(
+                through(loop.eventLoop(), address, login, builder).build());
     }
 
     /** Installs TLS below gRPC, which is unaware of it, so that all ports use the same TLS implementation. */
@@ -77,13 +78,20 @@ public final class Channels {
     }
 
     private static NettyChannelBuilder builder(Address address, Duration connect) {
-        return NettyChannelBuilder.forAddress(address.host(), address.port())
+        return forAddress(address, InsecureChannelCredentials.create())
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) connect.toMillis())
                 .keepAliveTime(Timeouts.PING_SERVER.toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(Timeouts.PING_SERVER.toMillis() / 2, TimeUnit.MILLISECONDS)
                 .proxyDetector(target -> null)
                 .disableRetry()
-                .disableServiceConfigLookUp()
-                .usePlaintext();
+                .disableServiceConfigLookUp();
+    }
+
+    @SuppressWarnings("deprecation") // the replacement is a global registry, which belongs to the application
+    private static NettyChannelBuilder forAddress(Address address, ChannelCredentials credentials) {
+        return LenientNameResolver.isNeededFor(address.host())
+                ? NettyChannelBuilder.forTarget("dns:///" + address, credentials)
+                        .nameResolverFactory(LenientNameResolver.factory(address))
+                : NettyChannelBuilder.forAddress(address.host(), address.port(), credentials);
     }
 }

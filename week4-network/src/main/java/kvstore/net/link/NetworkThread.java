@@ -2,8 +2,7 @@ package kvstore.net.link;
 
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
 import java.util.concurrent.ThreadFactory;
@@ -21,11 +20,12 @@ public final class NetworkThread extends FastThreadLocalThread {
         setDaemon(true);
     }
 
-    /** Creates the event loops of a server. The caller must shut them down. */
+    /** Creates event loops, which the caller must shut down. */
+    @SuppressWarnings("deprecation") // the replacement needs Netty 4.2, and an application's gRPC may contain 4.1
     public static EventLoopGroup group(int count, String name) {
         AtomicInteger number = new AtomicInteger();
         ThreadFactory threads = work -> new NetworkThread(work, name + "-" + number.incrementAndGet());
-        return new MultiThreadIoEventLoopGroup(count, threads, NioIoHandler.newFactory());
+        return new NioEventLoopGroup(count, threads);
     }
 
     /** Returns the group's event loop that runs on the current thread. */

@@ -166,7 +166,11 @@ final class PeerVerifier extends X509ExtendedTrustManager {
     private void checkServer(X509Certificate[] chain, String host, HostCheck hostCheck) throws CertificateException {
         checkServer(chain, "the server's certificate");
         try {
-            hostCheck.run();
+            if (!host.contains("_")) {
+                hostCheck.run();
+            } else if (!CertificateSubject.matchesHost(chain[0], host)) { // the JDK rejects every such name
+                throw new CertificateException("no subject alternative name matches " + host);
+            }
         } catch (CertificateException e) {
             throw new CertificateException(
                     "the server's certificate is for " + String.join(", ", CertificateSubject.hostsIn(chain[0]))
