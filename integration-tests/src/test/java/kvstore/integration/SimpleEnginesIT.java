@@ -17,6 +17,7 @@ import kvstore.CorruptionException;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
@@ -167,6 +168,30 @@ class SimpleEnginesIT {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("engines")
+    void snapshotAndItsCursorsIgnoreLaterWrites(StorageEngine engine) throws IOException {
+        try (KeyValueStore store = engine.open(DATA, options)) {
+            store.put(bytes("a"), bytes("1"));
+            store.flush();
+            store.put(bytes("c"), bytes("2"));
+            Snapshot snapshot = store.snapshot();
+            try (snapshot;
+                    Cursor earlier = snapshot.scan(KeyRange.all())) {
+                store.write(new WriteBatch().delete(bytes("a")).put(bytes("b"), bytes("new")));
+                CrashScenario.compact(store);
+
+                assertThat(snapshot.get(bytes("a"))).isEqualTo(bytes("1"));
+                assertThat(snapshot.get(bytes("b"))).isNull();
+                assertThat(valuesOf(earlier)).isEqualTo("12");
+                try (Cursor later = snapshot.scanReverse(KeyRange.all())) {
+                    assertThat(valuesOf(later)).isEqualTo("21");
+                }
+            }
+            assertThatThrownBy(() -> snapshot.get(bytes("a"))).isInstanceOf(IllegalStateException.class);
+        }
+    }
+
     private static String valuesOf(Cursor cursor) throws IOException {
         StringBuilder values = new StringBuilder();
         while (cursor.next()) {
@@ -180,7 +205,7 @@ class SimpleEnginesIT {
     void unsupportedCallNamesAnotherEngineAndDoesNotStopWrites(StorageEngine engine) throws IOException {
         try (KeyValueStore store = engine.open(DATA, options)) {
             List<SimpleStore.Change> calls = List.of(
-                    store::snapshot,
+                    store::beginTransaction,
                     () -> store.transact(transaction -> transaction.get(bytes("a")) != null),
                     () -> store.checkpoint(Path.of("/copy")),
                     () -> store.put(bytes("a"), bytes("1"), Duration.ofHours(1)),

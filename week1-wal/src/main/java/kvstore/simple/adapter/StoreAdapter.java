@@ -4,21 +4,26 @@ import static java.util.Objects.requireNonNull;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import kvstore.Cursor;
 import kvstore.Durability;
+import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.ReadSet;
 import kvstore.Snapshot;
 import kvstore.StoreStats;
+import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.WritesStoppedException;
@@ -46,6 +51,9 @@ final class StoreAdapter implements KeyValueStore {
 
     /** The cursors that still read from the store itself. */
     private final Set<RangeCursor> attached = new HashSet<>();
+
+    /** The snapshots that still read from the store itself. */
+    private final Set<LazySnapshot> snapshots = new HashSet<>();
 
     private @Nullable Throwable firstFailure;
     private boolean hasUnsyncedWrites;
@@ -138,6 +146,8 @@ final class StoreAdapter implements KeyValueStore {
         }
         attached.forEach(RangeCursor::detach);
         attached.clear();
+        snapshots.forEach(LazySnapshot::detach);
+        snapshots.clear();
         try {
             change.run();
         } catch (IOException | RuntimeException | Error e) {
@@ -156,7 +166,11 @@ final class StoreAdapter implements KeyValueStore {
 
     @Override
     public synchronized Cursor scan(KeyRange range) throws IOException {
-        RangeCursor cursor = new RangeCursor(entriesOf(range));
+        return forward(entriesOf(store::scan, range));
+    }
+
+    private Cursor forward(EntryIterator entries) {
+        RangeCursor cursor = new RangeCursor(entries);
         attached.add(cursor);
         return cursor;
     }
@@ -164,14 +178,18 @@ final class StoreAdapter implements KeyValueStore {
     /** Reads the whole range into memory, because a simple store iterates only forward. */
     @Override
     public synchronized Cursor scanReverse(KeyRange range) throws IOException {
-        List<KeyValue> entries = entriesOf(range).toList();
+        return reversed(entriesOf(store::scan, range));
+    }
+
+    private Cursor reversed(EntryIterator ascending) throws IOException {
+        List<KeyValue> entries = ascending.toList();
         Collections.reverse(entries);
         return new RangeCursor(EntryIterator.of(entries));
     }
 
-    private EntryIterator entriesOf(KeyRange range) throws IOException {
+    private EntryIterator entriesOf(Source source, KeyRange range) throws IOException {
         checkOpen();
-        EntryIterator entries = store.scan(Objects.requireNonNullElse(range.from(), Bytes.EMPTY));
+        EntryIterator entries = source.scan(Objects.requireNonNullElse(range.from(), Bytes.EMPTY));
         return () -> {
             KeyValue entry = entries.next();
             return entry != null && range.contains(entry.key()) ? entry : null;
@@ -179,8 +197,16 @@ final class StoreAdapter implements KeyValueStore {
     }
 
     @Override
-    public Snapshot snapshot() {
-        throw unsupported("snapshots or transactions");
+    public synchronized Snapshot snapshot() {
+        checkOpen();
+        LazySnapshot snapshot = new LazySnapshot();
+        snapshots.add(snapshot);
+        return snapshot;
+    }
+
+    @Override
+    public StoreTransaction beginTransaction(Duration timeout) {
+        throw unsupported("transactions");
     }
 
     @Override
@@ -238,6 +264,58 @@ final class StoreAdapter implements KeyValueStore {
     private void checkOpen() {
         if (closed) {
             throw new IllegalStateException("the store is closed: directory=" + directory.path());
+        }
+    }
+
+    /** The store's entries, or a copy of them. */
+    private interface Source {
+        EntryIterator scan(byte[] from) throws IOException;
+    }
+
+    /** A copy-on-write snapshot. All entries are copied into memory if the store is about to change while it is open. */
+    private final class LazySnapshot implements Snapshot {
+        private Source source = store::scan;
+
+        void detach() {
+            try {
+                NavigableMap<byte[], KeyValue> copy = new TreeMap<>(Bytes::compare);
+                source.scan(Bytes.EMPTY).toList().forEach(entry -> copy.put(entry.key(), entry));
+                source = from -> EntryIterator.of(copy.tailMap(from).values());
+            } catch (IOException | RuntimeException | OutOfMemoryError e) {
+                source = from -> {
+                    throw e;
+                }; // fails the snapshot instead of the unrelated write
+            }
+        }
+
+        @Override
+        public byte @Nullable [] get(byte[] key) throws IOException {
+            Entry entry = find(key);
+            return entry == null ? null : entry.value();
+        }
+
+        @Override
+        public Cursor scan(KeyRange range) throws IOException {
+            synchronized (StoreAdapter.this) {
+                return forward(entriesOf(source, range));
+            }
+        }
+
+        @Override
+        public Cursor scanReverse(KeyRange range) throws IOException {
+            synchronized (StoreAdapter.this) {
+                return reversed(entriesOf(source, range));
+            }
+        }
+
+        @Override
+        public void close() {
+            synchronized (StoreAdapter.this) {
+                snapshots.remove(this);
+                source = from -> {
+                    throw new IllegalStateException("the snapshot is closed");
+                };
+            }
         }
     }
 
