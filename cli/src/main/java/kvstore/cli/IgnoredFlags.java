@@ -44,6 +44,11 @@ final class IgnoredFlags {
                                     flag -> flag,
                                     flag ->
                                             "the node's options are in /etc/kvstore/node.conf, and its data in /var/lib/kvstore")),
+            "learn run",
+            Stream.of("--engine", "--durability", "--memtable-size", "--cache-size", "--compression", "--compaction")
+                    .collect(Collectors.toMap(
+                            flag -> flag,
+                            flag -> "its processes use simple-leveled with fixed settings; leave it out")),
             "gym",
             Map.of("--data", "--into names the directory of its files"),
             "crash-lab",
@@ -98,7 +103,12 @@ final class IgnoredFlags {
             "checkpoint",
             "compare",
             "crash-lab",
-            "raft");
+            "serve",
+            "gym",
+            "raft",
+            "raft start",
+            "raft node",
+            "learn run");
 
     private IgnoredFlags() {}
 
@@ -111,7 +121,8 @@ final class IgnoredFlags {
         List<String> given = given(parsed);
         if (given.contains("--mine") && !acceptsMine(parsed.subcommand())) {
             return Optional.of(
-                    "--mine is for the shell, commands such as put and get, compare, crash-lab and raft; leave it out");
+                    "--mine is for the shell, commands such as put and get, serve, compare, crash-lab, gym, learn run,"
+                            + " the Raft simulator, raft start and raft node; leave it out");
         }
         if (given.contains("--sharded") && command.equals("compare")) {
             return Optional.of(
@@ -120,7 +131,8 @@ final class IgnoredFlags {
         if (given.contains("--connect")) {
             return complaintOfConnected(command, given);
         }
-        Map<String, String> instead = INSTEAD.getOrDefault(command, Map.of());
+        Map<String, String> instead =
+                INSTEAD.getOrDefault(command, INSTEAD.getOrDefault(fullName(parsed.subcommand()), Map.of()));
         return given.stream()
                 .filter(instead::containsKey)
                 .findFirst()
@@ -130,9 +142,14 @@ final class IgnoredFlags {
     private static boolean acceptsMine(ParseResult command) {
         String name = command.commandSpec().name();
         if (command.hasSubcommand()) {
-            return name.equals("explain");
+            return name.equals("explain") || WITH_MINE.contains(fullName(command));
         }
         return WITH_MINE.contains(name) || ShellWords.verb(name).isPresent();
+    }
+
+    /** Returns a command's name with that of its subcommand, such as {@code raft start}. */
+    private static String fullName(ParseResult command) {
+        return command.commandSpec().name() + (command.hasSubcommand() ? " " + fullName(command.subcommand()) : "");
     }
 
     private static Optional<String> complaintOfConnected(String command, List<String> given) {

@@ -91,6 +91,13 @@ public final class NodeProcesses {
         return new NodeProcesses(program);
     }
 
+    /** Returns a launcher that runs another main class than that of {@code kv}. */
+    public NodeProcesses withMainClass(Class<?> main) {
+        List<String> command = new ArrayList<>(program);
+        command.set(command.size() - 1, main.getName());
+        return new NodeProcesses(command);
+    }
+
     static List<String> warmUpOptions() {
         try (InputStream file =
                 Objects.requireNonNull(NodeProcesses.class.getResourceAsStream(WARM_UP_OPTIONS), WARM_UP_OPTIONS)) {

@@ -77,8 +77,8 @@ final class Check {
 
     /** Selects whole classes where the track owns them, to detect regressions outside the exercises. */
     private List<String> testsOf(List<Task> tasks) throws IOException {
-        if (!exercises.hasTunedTrack()) {
-            return copy.testClasses();
+        if (exercises.week().engine().isEmpty()) {
+            return WorkingCopy.testClassesOf(exercises.tasks(track));
         }
         Stream<String> listed = tasks.stream().flatMap(task -> task.tests().stream());
         if (track == Track.MAIN) {
@@ -121,10 +121,7 @@ final class Check {
 
     /** Compiles the main path on its own, so that it does not depend on the state of the tuned engine. */
     private List<String> compile(List<Path> base, Path into) throws IOException {
-        if (!exercises.hasTunedTrack()) {
-            return copy.compile(into);
-        }
-        if (track == Track.TUNED) {
+        if (track == Track.TUNED && exercises.week().engine().isPresent()) {
             return copy.compileAll(base, into);
         }
         List<String> tests = new ArrayList<>(testsOf(exercises.tasks(track)));

@@ -9,14 +9,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
  * Brings a working copy up to date with the repository. Only files that have changed in the repository are touched.
  * The student's solutions are carried over, and each file is backed up before it is replaced or removed.
+ *
+ * <p>For week 8, the sources of the student's finished week 7 take the place of the repository's.
  */
 final class CopyUpdate {
     private static final int MAX_ADDED = 3;
@@ -26,6 +31,12 @@ final class CopyUpdate {
     private final WorkingCopy copy;
     private final String backup;
     private final List<String> notes = new ArrayList<>();
+
+    /** The sources of the student's week 7 that differ from ours, by their name in the copy. */
+    private final Map<String, String> inherited = new TreeMap<>();
+
+    /** The tasks that have gained code which the copy already has. */
+    private final Set<String> extended = new LinkedHashSet<>();
 
     private CopyUpdate(Exercises exercises, WorkingCopy copy) {
         this.exercises = exercises;
@@ -48,7 +59,7 @@ final class CopyUpdate {
     private List<String> run() throws IOException {
         Path directory = copy.file("");
         Checksums old = Checksums.ofCopy(copy, week);
-        Checksums current = Checksums.ofReference(exercises);
+        Checksums current = inherit(Checksums.ofReference(exercises));
         MavenFiles.writeProject(week, directory, exercises.root());
         if (!Files.exists(copy.file(Checksums.FILE))) {
             applyRenames();
@@ -79,6 +90,25 @@ final class CopyUpdate {
         return notes;
     }
 
+    /** Finds the {@link #inherited} sources. Returns the reference checksums, with theirs substituted. */
+    private Checksums inherit(Checksums reference) throws IOException {
+        Optional<WorkingCopy> week7 = week == Week.WEEK8
+                ? EarlierWeek.beforeWeek8(exercises, copy, notes::add).own()
+                : Optional.empty();
+        if (week7.isEmpty()) {
+            return reference;
+        }
+        Map<String, String> sums = new TreeMap<>(reference.byFile());
+        for (String file : Exercises.sources(week7.get().module(), "src/main/java")) {
+            byte[] source = Files.readAllBytes(week7.get().module().resolve(file));
+            if (file.endsWith(".java") && !reference.matches(file, Checksums.of(source))) {
+                sums.put(file, Checksums.of(source));
+                inherited.put(inModule(file), new String(source, UTF_8));
+            }
+        }
+        return new Checksums(sums);
+    }
+
     /** Gives a copy of version 0.2 the current names, so that its solutions reach their files and still compile. */
     private void applyRenames() throws IOException {
         for (String file : Exercises.sources(copy.module(), "src")) {
@@ -100,8 +130,13 @@ final class CopyUpdate {
             notes.add(
                     0,
                     "Note: " + copy.named()
-                            + " was updated from the repository, with your solutions. The previous files are in "
+                            + " was updated from " + (inherited.isEmpty() ? "the repository" : "your week7")
+                            + ", with your solutions. The previous files are in "
                             + copy.shown(backup) + ".");
+        }
+        if (!extended.isEmpty()) {
+            notes.add("Note: these exercises are new or have new parts, for which your copy keeps our code: "
+                    + String.join(", ", extended) + ". To write one from the start: kv learn start " + week + " TASK");
         }
         if (added.size() > MAX_ADDED) {
             notes.add("Note: " + added.size() + " files were added to " + copy.named() + ".");
@@ -111,14 +146,14 @@ final class CopyUpdate {
     }
 
     private void update(String name) throws IOException {
-        if (exercises.tasks().stream().noneMatch(task -> exercises.files(task).contains(name))) {
+        if (!hasExercises(name)) {
             write(name, initial(name));
             return;
         }
         Optional<String> merged =
                 copy.isSignaturesOnly() && exercises.coreFiles().contains(name)
                         ? Optional.empty()
-                        : SolutionMerge.of(week, Files.readString(copy.file(name)), new String(initial(name), UTF_8));
+                        : SolutionMerge.of(week, withNewMarkers(name), new String(initial(name), UTF_8));
         if (merged.isPresent()) {
             write(name, merged.get().getBytes(UTF_8));
         } else {
@@ -127,8 +162,36 @@ final class CopyUpdate {
         }
     }
 
+    /** Returns a file of the copy, with markers around given code that has since become part of an exercise. */
+    private String withNewMarkers(String name) throws IOException {
+        List<String> lines = new ArrayList<>(Exercises.lines(Files.readString(copy.file(name))));
+        for (Task task : exercises.tasks()) {
+            List<List<String>> parts = exercises.solution(task).stream()
+                    .filter(part -> part.file().equals(name))
+                    .map(Solution::lines)
+                    .toList();
+            if (Markers.addMissing(week, task.name(), parts, lines)) {
+                extended.add(task.name());
+            }
+        }
+        return String.join("\n", lines);
+    }
+
     /** Returns the contents of a file in a new copy. */
     private byte[] initial(String name) throws IOException {
+        String source = inherited.get(name);
+        if (source == null) {
+            return fromRepository(name);
+        }
+        String stubs = hasExercises(name) ? new String(fromRepository(name), UTF_8) : "";
+        return SolutionMerge.of(week, stubs, source).orElse(source).getBytes(UTF_8);
+    }
+
+    private boolean hasExercises(String name) {
+        return exercises.tasks().stream().anyMatch(task -> exercises.files(task).contains(name));
+    }
+
+    private byte[] fromRepository(String name) throws IOException {
         return name.equals(inModule(Checksums.POM))
                 ? MavenFiles.module(week.module(), copy.file(""), exercises.root())
                         .getBytes(UTF_8)
@@ -142,10 +205,19 @@ final class CopyUpdate {
             if (Arrays.equals(Files.readAllBytes(file), contents)) {
                 return;
             }
-            backUp(name);
+            if (!isUnedited(name)) {
+                backUp(name);
+            }
         }
         Files.createDirectories(file.getParent());
         Files.move(Files.write(copy.file(".update"), contents), file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Returns whether an inherited source replaces a file that the student has not changed. */
+    private boolean isUnedited(String name) throws IOException {
+        return inherited.containsKey(name)
+                && Files.exists(exercises.root().resolve(name))
+                && Arrays.equals(Files.readAllBytes(copy.file(name)), fromRepository(name));
     }
 
     private void backUp(String name) throws IOException {

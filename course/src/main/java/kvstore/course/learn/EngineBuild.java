@@ -13,8 +13,8 @@ import java.util.UUID;
 import kvstore.bench.process.ScratchDirectory;
 
 /**
- * Compiles the engine of one track across weeks. An earlier week contributes the student's code if its copy has no stub
- * left in that engine, and otherwise the reference code. The classes are cached by the contents of their sources.
+ * Compiles the program of one track across weeks. An earlier week contributes the student's code if its copy has no stub
+ * left in that track, and otherwise the reference code. The classes are cached by the contents of their sources.
  */
 final class EngineBuild {
     private final Exercises exercises;
@@ -29,10 +29,11 @@ final class EngineBuild {
         this.exercises = exercises;
         this.copy = copy;
         this.track = track;
-        if (exercises.hasTunedTrack()) {
-            for (Week week : Week.withEngines().subList(0, Week.withEngines().indexOf(exercises.week()))) {
-                addEarlier(week);
-            }
+        for (Week week : exercises.week().prerequisites(track)) {
+            addEarlier(week);
+        }
+        if (exercises.week() == Week.WEEK8) { // CopyUpdate has merged week 7 into the copy
+            notes.add(EarlierWeek.beforeWeek8(exercises, copy, notes::add).note());
         }
     }
 
@@ -41,7 +42,9 @@ final class EngineBuild {
 
     /** Adds the week of the copy itself, whether it is finished or not. */
     EngineBuild withCurrentWeek() throws IOException {
-        addOwn(exercises.week(), copy);
+        ownWeeks.add(exercises.week());
+        notes.add(exercises.week() + ": your code, from " + copy.named());
+        addSources(copy.module());
         return this;
     }
 
@@ -56,26 +59,11 @@ final class EngineBuild {
     }
 
     private void addEarlier(Week week) throws IOException {
-        Path directory = copy.sibling(week);
-        String reason = "there is no copy in " + directory;
-        if (WorkingCopy.exists(directory, week)) {
-            Exercises earlier = Exercises.of(week, exercises.root());
-            WorkingCopy own = CopyUpdate.open(earlier, directory, notes::add);
-            List<String> unwritten = own.unwritten(earlier, track);
-            if (unwritten.isEmpty()) {
-                addOwn(week, own);
-                return;
-            }
-            reason = "your " + unwritten.get(0) + " is not written yet";
-        }
-        notes.add(week + ": our code, because " + reason);
-        addSources(exercises.root().resolve(week.module()));
-    }
-
-    private void addOwn(Week week, WorkingCopy own) throws IOException {
-        ownWeeks.add(week);
-        notes.add(week + ": your code, from " + own.named());
-        addSources(own.module());
+        EarlierWeek earlier = EarlierWeek.of(week, track, copy, notes::add);
+        notes.add(earlier.note());
+        earlier.own().ifPresent(own -> ownWeeks.add(week));
+        addSources(
+                earlier.own().map(WorkingCopy::module).orElse(exercises.root().resolve(week.module())));
     }
 
     private void addSources(Path module) throws IOException {
@@ -89,7 +77,7 @@ final class EngineBuild {
         if (ownWeeks.isEmpty()) {
             return new Result(List.of(), List.of());
         }
-        List<Path> libraries = ClassPath.of(exercises.week(), exercises.root());
+        List<Path> libraries = libraries();
         Path cache = Files.createDirectories(copy.module().resolve("target/mine"));
         Path classes = cache.resolve(cacheKey(libraries));
         if (!Files.exists(classes)) {
@@ -104,6 +92,15 @@ final class EngineBuild {
             }
         }
         return new Result(List.of(classes), List.of());
+    }
+
+    /** Returns what the sources are compiled against. From week 4 on, they use other classes of their own module. */
+    List<Path> libraries() throws IOException {
+        List<Path> libraries = new ArrayList<>(ClassPath.of(exercises.week(), exercises.root()));
+        if (exercises.week().hasProcesses()) {
+            libraries.add(exercises.root().resolve(exercises.week().module()).resolve("target/classes"));
+        }
+        return libraries;
     }
 
     private static void publish(Path compiled, Path classes) throws IOException {

@@ -56,6 +56,10 @@ public final class Learning {
                 exercises.required(Track.MAIN).size() + " exercises of " + week + " are in " + directory
                         + ", where README.md lists them.",
                 ""));
+        if (week == Week.WEEK8) {
+            CopyUpdate.open(exercises, directory, lines::add);
+            lines.add(1, EarlierWeek.beforeWeek8(exercises, copy, lines::add).note());
+        }
         lines.addAll(next(exercises.named(first()), copy));
         return lines;
     }
@@ -112,15 +116,14 @@ public final class Learning {
         if (!exercises.hasTunedTrack()) {
             lines.add("All exercises of " + week + " are done.");
         } else if (track == Track.TUNED) {
-            lines.add("All exercises of the tuned engine of " + week + " are done.");
+            lines.add("All exercises of " + week.tunedCode() + " of " + week + " are done.");
         } else {
             lines.add("All exercises of the main path of " + week + " are done.");
-            String engine =
-                    Engines.simple().get(Week.withEngines().indexOf(week)).name();
-            lines.add("Run your engine: ./kv --mine -e " + engine);
-            lines.add("Cut its power:   ./kv crash-lab --mine -e " + engine);
-            if (!copy.hasStarted(exercises, Track.TUNED)) {
-                lines.add("Deeper track, the tuned engine: ./kv learn check " + week + " "
+        }
+        if (track == Track.MAIN) {
+            lines.addAll(waysToRun());
+            if (exercises.hasTunedTrack() && !copy.hasStarted(exercises, Track.TUNED)) {
+                lines.add("Deeper track, " + week.tunedCode() + ": ./kv learn check " + week + " "
                         + exercises.required(Track.TUNED).get(0).name());
             }
         }
@@ -129,6 +132,15 @@ public final class Learning {
                 .forEach(task -> lines.add("Optional: " + task.title() + " (" + task.place() + "): kv learn start "
                         + week + " " + task.name()));
         return lines;
+    }
+
+    private List<String> waysToRun() {
+        if (week.engine().isEmpty()) {
+            return week.hasProcesses() ? List.of("Run your code: ./kv learn run " + week + " --mine") : List.of();
+        }
+        String engine = Engines.simple().get(Week.withEngines().indexOf(week)).name();
+        return List.of(
+                "Run your engine: ./kv --mine -e " + engine, "Cut its power:   ./kv crash-lab --mine -e " + engine);
     }
 
     /**
@@ -149,7 +161,7 @@ public final class Learning {
             return new Report(lines, first.compiled(), first.done());
         }
         Report tuned = checkTrack(copy, Track.TUNED, null, doing);
-        lines.addAll(List.of("", "Deeper track, the tuned engine:"));
+        lines.addAll(List.of("", "Deeper track, " + week.tunedCode() + ":"));
         lines.addAll(tuned.lines());
         return new Report(lines, tuned.compiled(), first.done() && tuned.done());
     }

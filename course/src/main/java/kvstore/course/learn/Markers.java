@@ -1,6 +1,7 @@
 package kvstore.course.learn;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -60,6 +61,39 @@ final class Markers {
             throw wrong(file, begin - 1, "this marker has no matching '// exercise ends'");
         }
         return regions;
+    }
+
+    /**
+     * Inserts markers around the parts of a task's reference solution that occur unmarked in {@code lines}, unless the
+     * task already has a marker for each part. Returns whether any were inserted.
+     */
+    static boolean addMissing(Week week, String task, List<List<String>> parts, List<String> lines) {
+        String marker = "// exercise " + week + "/" + task;
+        if (lines.stream().map(String::strip).filter(marker::equals).count() >= parts.size()) {
+            return false;
+        }
+        int before = lines.size();
+        for (List<String> part : parts) {
+            int begin = Collections.indexOfSubList(unmarkedCode(lines), unmarkedCode(part));
+            if (begin >= 0) {
+                lines.add(begin + part.size(), "// exercise ends");
+                lines.add(begin, marker);
+            }
+        }
+        return lines.size() > before;
+    }
+
+    /** Returns each line without its comment and indentation. The lines of exercises become empty. */
+    private static List<String> unmarkedCode(List<String> lines) {
+        List<String> code = new ArrayList<>();
+        boolean isMarked = false;
+        for (String line : lines) {
+            isMarked = isMarked
+                    ? !END.matcher(line).matches()
+                    : BEGIN.matcher(line).matches();
+            code.add(isMarked ? "" : line.replaceFirst("//.*", "").strip());
+        }
+        return code;
     }
 
     private static IllegalArgumentException wrong(String file, int index, String what) {

@@ -152,6 +152,12 @@ final class MavenFiles {
                 """, week, String.join("", modules));
     }
 
+    /** Returns whether a directory has the {@link #aggregator} of a week. */
+    static boolean isProjectOf(Week week, Path directory) throws IOException {
+        Path pom = directory.resolve("pom.xml");
+        return Files.exists(pom) && Files.readString(pom, ISO_8859_1).contains("<artifactId>" + week + "</artifactId>");
+    }
+
     /** The modules of the repository in reading order. */
     static List<String> modulesOf(Path root) throws IOException {
         return modulesIn(Files.readString(root.resolve("pom.xml")));

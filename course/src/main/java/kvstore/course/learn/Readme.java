@@ -30,8 +30,13 @@ final class Readme {
                         + " test -Dtest=CLASS` runs one test class.",
                 ""));
         lines.addAll(table(exercises.tasks(Track.MAIN)));
+        if (week.hasProcesses()) {
+            lines.addAll(List.of("", "`./kv learn run " + week + " --mine` runs your code."));
+        } else if (week.engine().isPresent()) {
+            lines.addAll(List.of("", "`./kv --mine` runs your engine."));
+        }
         if (exercises.hasTunedTrack()) {
-            lines.addAll(List.of("", "`./kv --mine` runs your engine.", "", "## Deeper track: the tuned engine", ""));
+            lines.addAll(List.of("", "## Deeper track: " + week.tunedCode(), ""));
             lines.addAll(table(exercises.tasks(Track.TUNED)));
         }
         lines.addAll(List.of("", "## Hints", "", "Try first. Then open the hint that you need."));

@@ -13,7 +13,7 @@ import kvstore.cli.terminal.Escaping;
 import kvstore.lab.bugs.SourceTree;
 import org.jspecify.annotations.Nullable;
 
-/** The student's versions of the engines of weeks 1 to 3, for {@code --mine}. Notes go to standard error. */
+/** The student's engines of weeks 1 to 3 and programs of weeks 4 to 8, for {@code --mine}. Notes go to standard error. */
 public final class StudentCode {
     /** Names a working copy that was created with {@code --into}. */
     private static final String COPY_VARIABLE = "KV_WORKING_COPY";
@@ -76,19 +76,55 @@ public final class StudentCode {
     public Compiled compile(StorageEngine ours) throws IOException {
         Exercises exercises = Exercises.of(weekOf(ours), root);
         EngineBuild build = new EngineBuild(exercises, copy(exercises), trackOf(ours)).withCurrentWeek();
-        build.notes().forEach(this::note);
-        EngineBuild.Result result = build.compile();
-        if (!result.errors().isEmpty()) {
-            Compilation.report("Compiler errors:", result.errors()).forEach(this::note);
-            throw new IllegalArgumentException("your " + ours.name() + " does not compile; fix the errors above");
-        }
-        Path classes = result.classes().get(0);
-        List<Path> libraries = ClassPath.of(exercises.week(), root);
+        Path classes = compile(build, ours.name());
+        List<Path> libraries = build.libraries();
         List<String> classPath = new ArrayList<>(List.of(classes.toString(), System.getProperty("java.class.path")));
         libraries.forEach(library -> classPath.add(library.toString()));
         return new Compiled(
                 new StudentClassLoader(classes, libraries).engineLike(ours),
                 String.join(File.pathSeparator, classPath));
+    }
+
+    private Path compile(EngineBuild build, String name) throws IOException {
+        build.notes().forEach(this::note);
+        EngineBuild.Result result = build.compile();
+        if (!result.errors().isEmpty()) {
+            Compilation.report("Compiler errors:", result.errors()).forEach(this::note);
+            throw new IllegalArgumentException("your " + name + " does not compile; fix the errors above");
+        }
+        return result.classes().get(0);
+    }
+
+    /** Returns the copy for {@code kv raft} and {@code kv gym}: of week 7 or 8, whichever was modified last. */
+    public Path raftCopy() throws IOException {
+        String named = environment.variable(COPY_VARIABLE);
+        return named == null ? StudentNodes.latestCopy(root) : Path.of(named);
+    }
+
+    /** Like {@link #classPath}, for a copy of either week 7 or week 8. */
+    public String raftClassPath(Path copy) throws IOException {
+        return classPath(StudentNodes.weekOf(copy), copy);
+    }
+
+    /** Compiles a copy of weeks 4 to 8 with its earlier weeks, and returns the class path of its processes. */
+    public String classPath(Week week, Path directory) throws IOException {
+        Exercises exercises = Exercises.of(week, root);
+        WorkingCopy copy = CopyUpdate.open(exercises, directory, this::note);
+        EngineBuild build = new EngineBuild(exercises, copy, Track.MAIN).withCurrentWeek();
+        List<String> classPath =
+                new ArrayList<>(List.of(compile(build, week.toString()).toString()));
+        List<String> unwritten = copy.unwritten(exercises, Track.MAIN);
+        if (!unwritten.isEmpty()) {
+            note("Not written yet: " + String.join(", ", unwritten));
+        }
+        if (!week.hasNodes()) {
+            // The student's gRPC service needs the original libraries; the program's jar has them under other names.
+            build.libraries().forEach(library -> classPath.add(library.toString()));
+        }
+        for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+            classPath.add(Path.of(entry).toAbsolutePath().toString());
+        }
+        return String.join(File.pathSeparator, classPath);
     }
 
     private List<String> unwritten(StorageEngine ours) throws IOException {
@@ -104,7 +140,8 @@ public final class StudentCode {
         return WorkingCopy.exists(directory(weekOf(ours)), weekOf(ours));
     }
 
-    private Path directory(Week week) throws IOException {
+    /** Returns where the copy of a week is expected. */
+    public Path directory(Week week) throws IOException {
         String named = environment.variable(COPY_VARIABLE);
         return named == null ? DefaultLocation.of(week, Path.of(""), root) : Path.of(named);
     }

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.course.raft.SequenceDiagram;
 import kvstore.lab.bugs.MutatedSimulator;
@@ -55,9 +56,7 @@ public final class StudentNodes {
                 Files.createDirectories(to.getParent());
                 Files.copy(copy.module().resolve(file), to);
             }
-            // Only the temporary copy is updated, because the week of the student's directory may be a guess.
-            Checksums.ofCopy(copy, week).writeTo(scratch.path());
-            WorkingCopy complete = CopyUpdate.open(exercises, scratch.path(), note -> {});
+            WorkingCopy complete = WorkingCopy.in(scratch.path(), week, exercises.root());
             for (Task task : exercises.tasks()) {
                 if (complete.isOpen(task, exercises.solution(task))) {
                     new SolutionInserter(exercises, complete).of(task);
@@ -72,16 +71,11 @@ public final class StudentNodes {
         }
     }
 
-    /**
-     * Returns a simulator for the student's working copy of week 7 or 8, whichever was modified last.
-     *
-     * @param root the repository root
-     */
-    public static Simulator simulator(Path workingDirectory, Path root) throws IOException {
-        FileTime seventh = changed(DefaultLocation.of(Week.WEEK7, workingDirectory, root));
-        FileTime eighth = changed(DefaultLocation.of(Week.WEEK8, workingDirectory, root));
-        Week week = eighth.compareTo(seventh) > 0 ? Week.WEEK8 : Week.WEEK7;
-        return simulator(week, DefaultLocation.of(week, workingDirectory, root), root);
+    /** Returns the default working copy of week 7 or 8, whichever was modified last. */
+    static Path latestCopy(Path root) throws IOException {
+        Path seventh = DefaultLocation.of(Week.WEEK7, Path.of(""), root);
+        Path eighth = DefaultLocation.of(Week.WEEK8, Path.of(""), root);
+        return changed(eighth).compareTo(changed(seventh)) > 0 ? eighth : seventh;
     }
 
     /**
@@ -89,20 +83,14 @@ public final class StudentNodes {
      *
      * @param root the repository root
      */
-    public static Simulator simulatorIn(Path directory, Path root) throws IOException {
-        WorkingCopy copy = WorkingCopy.in(directory, Week.WEEK8, root);
-        Exercises eighth = Exercises.of(Week.WEEK8, root);
-        for (Task task : eighth.tasks()) {
-            // A working copy has the stubs of only one week, so an unsolved week 8 task identifies it as week 8.
-            if (copy.isOpen(task, eighth.solution(task))) {
-                return simulator(Week.WEEK8, directory, root);
-            }
-        }
-        return simulator(Week.WEEK7, directory, root);
+    public static Simulator simulatorIn(Path directory, Path root, Consumer<String> notes) throws IOException {
+        Exercises exercises = Exercises.of(weekOf(directory), root);
+        return of(exercises, CopyUpdate.open(exercises, directory, notes)).simulator;
     }
 
-    private static Simulator simulator(Week week, Path directory, Path root) throws IOException {
-        return of(Exercises.of(week, root), WorkingCopy.in(directory, week, root)).simulator;
+    /** Returns whether a copy is of week 7 or of week 8. */
+    static Week weekOf(Path copy) throws IOException {
+        return MavenFiles.isProjectOf(Week.WEEK8, copy) ? Week.WEEK8 : Week.WEEK7;
     }
 
     /** Returns the last modification time of a copy's sources, or the epoch if the copy does not exist. */

@@ -2,15 +2,16 @@ package kvstore.course.learn;
 
 /** A sequence of exercises with its own final test. The tracks of a week do not depend on each other. */
 enum Track {
-    /** In weeks 1 to 3, the naive store and the simple engine; in later weeks, all exercises. */
+    /** In weeks 1 to 6, the naive and the simple code; in later weeks, all exercises. */
     MAIN,
 
-    /** The tuned engine of weeks 1 to 3. */
+    /** The production code of weeks 1 to 6. */
     TUNED;
 
-    /** Returns whether a source file or class of weeks 1 to 3 belongs to this track's engine. */
+    /** Returns whether a source file or class of weeks 1 to 8 belongs to the program that this track builds. */
     boolean isInEngine(String fileOrClass) {
         String name = fileOrClass.replace('/', '.');
-        return !name.contains("kvstore.naive.") && name.contains("kvstore.simple.") == (this == MAIN);
+        boolean isMain = name.contains("kvstore.simple.") || name.contains("kvstore.raft.");
+        return !name.contains("kvstore.naive.") && isMain == (this == MAIN);
     }
 }

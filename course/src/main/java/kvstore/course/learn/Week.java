@@ -66,8 +66,29 @@ public enum Week {
     }
 
     /** Whether this week builds Raft nodes that {@code kv raft} can run. */
-    boolean hasNodes() {
+    public boolean hasNodes() {
         return this == WEEK7 || this == WEEK8;
+    }
+
+    /** Whether {@code kv learn run} can start this week's program. */
+    public boolean hasProcesses() {
+        return compareTo(WEEK4) >= 0 && compareTo(WEEK8) <= 0;
+    }
+
+    /** Returns the earlier weeks, in other modules, on whose code a track of this week runs. */
+    List<Week> prerequisites(Track track) {
+        if (engine.isPresent()) {
+            return withEngines().subList(0, withEngines().indexOf(this));
+        }
+        if (track == Track.TUNED || !hasProcesses()) {
+            return List.of();
+        }
+        return this == WEEK4 ? withEngines() : List.of(WEEK1, WEEK2, WEEK3, WEEK4);
+    }
+
+    /** Names the code of {@link Track#TUNED} in messages. */
+    String tunedCode() {
+        return engine.isPresent() ? "the tuned engine" : "the production code";
     }
 
     /** The class name of the engine built in this week, if any. */

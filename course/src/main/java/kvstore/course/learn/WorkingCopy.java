@@ -57,8 +57,16 @@ final class WorkingCopy {
         return new WorkingCopy(week, root, directory.toRealPath(), directory);
     }
 
-    static boolean exists(Path directory, Week week) {
-        return Files.isDirectory(directory.resolve(week.module()));
+    /** Returns whether a directory has a copy of the week. Only their projects distinguish weeks 7 and 8. */
+    static boolean exists(Path directory, Week week) throws IOException {
+        return Files.isDirectory(directory.resolve(week.module()))
+                && !(week.hasNodes()
+                        && MavenFiles.isProjectOf(week == Week.WEEK7 ? Week.WEEK8 : Week.WEEK7, directory));
+    }
+
+    /** The repository root. */
+    Path root() {
+        return root;
     }
 
     /** Returns where the copy of another week is expected: next to this one. */
@@ -121,7 +129,7 @@ final class WorkingCopy {
     List<String> placesOf(String task, List<Solution> ours) throws IOException {
         List<String> places = new ArrayList<>();
         for (String file : ours.stream().map(Solution::file).distinct().toList()) {
-            List<Region> regions = regionsOf(task, file);
+            List<Region> regions = regionsOf(week, task, file);
             regions.forEach(region -> places.add(named.resolve(file) + ":" + (region.begin() + 1)));
             if (regions.isEmpty()) {
                 places.add(named.resolve(file).toString());
@@ -177,10 +185,10 @@ final class WorkingCopy {
     }
 
     /** Returns a task's regions in a file; empty if the file's markers are unbalanced. */
-    private List<Region> regionsOf(String task, String file) throws IOException {
+    private List<Region> regionsOf(Week owner, String task, String file) throws IOException {
         List<String> lines = Exercises.lines(Files.readString(directory.resolve(file)));
         try {
-            return Markers.of(week, file, lines).stream()
+            return Markers.of(owner, file, lines).stream()
                     .filter(region -> region.task().equals(task))
                     .toList();
         } catch (IllegalArgumentException e) {
@@ -192,7 +200,7 @@ final class WorkingCopy {
     boolean has(String task, List<Solution> ours) throws IOException {
         for (String file : ours.stream().map(Solution::file).distinct().toList()) {
             List<String> lines = Exercises.lines(Files.readString(directory.resolve(file)));
-            List<List<String>> theirs = regionsOf(task, file).stream()
+            List<List<String>> theirs = regionsOf(week, task, file).stream()
                     .map(region -> lines.subList(region.begin(), region.end()))
                     .toList();
             List<List<String>> expected = ours.stream()
@@ -258,7 +266,7 @@ final class WorkingCopy {
             Map<String, Long> parts = exercises.solution(task).stream()
                     .collect(Collectors.groupingBy(Solution::file, LinkedHashMap::new, Collectors.counting()));
             for (Map.Entry<String, Long> part : parts.entrySet()) {
-                if (regionsOf(task.name(), part.getKey()).size() != part.getValue()) {
+                if (regionsOf(exercises.week(), task.name(), part.getKey()).size() != part.getValue()) {
                     files.add(part.getKey());
                 }
             }
@@ -337,16 +345,20 @@ final class WorkingCopy {
     /** Returns the reference test classes: all of them, or only the exercises' if the rest would take too long. */
     List<String> testClasses() throws IOException {
         if (week.engine().isEmpty()) {
-            return TaskFile.of(week).stream()
-                    .flatMap(task -> task.tests().stream())
-                    .map(WorkingCopy::classOf)
-                    .distinct()
-                    .toList();
+            return testClassesOf(TaskFile.of(week));
         }
         return Exercises.sources(original(), "src/test/java").stream()
                 .filter(file -> file.endsWith("Test.java"))
                 .map(file -> file.substring("src/test/java/".length(), file.length() - ".java".length())
                         .replace('/', '.'))
+                .toList();
+    }
+
+    static List<String> testClassesOf(List<Task> tasks) {
+        return tasks.stream()
+                .flatMap(task -> task.tests().stream())
+                .map(WorkingCopy::classOf)
+                .distinct()
                 .toList();
     }
 

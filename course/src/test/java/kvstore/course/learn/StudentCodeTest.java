@@ -45,7 +45,7 @@ class StudentCodeTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "--mine serve",
+                "--mine raft stop",
                 "--mine --connect invalid!",
                 "crash-lab replication --mine",
                 "crash-lab --mine --bugs"

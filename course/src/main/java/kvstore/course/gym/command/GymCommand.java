@@ -21,10 +21,12 @@ import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.gym.Failure;
 import kvstore.course.gym.SeededRandom;
 import kvstore.course.gym.SentMessage;
+import kvstore.course.gym.raft.RaftProgram;
 import kvstore.course.gym.run.Gym;
 import kvstore.course.gym.run.RunDirectory;
 import kvstore.course.gym.run.Setup;
 import kvstore.course.gym.workload.Workloads;
+import kvstore.course.launch.Program;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,7 +63,10 @@ public final class GymCommand implements Callable<Integer> {
             description = "The workload to run and check: ${COMPLETION-CANDIDATES}.")
     String workload = "";
 
-    @Option(names = "--bin", paramLabel = "PROGRAM", required = true, description = "The program of each node.")
+    @Option(
+            names = "--bin",
+            paramLabel = "PROGRAM",
+            description = "The program of each node. --mine runs your Raft node of week 7 or 8 instead.")
     String program = "";
 
     @Mixin
@@ -124,7 +129,17 @@ public final class GymCommand implements Callable<Integer> {
     }
 
     /** Builds the node command. Nodes run in their own directories, so a local program gets an absolute path. */
-    private List<String> command() {
+    private List<String> command() throws IOException {
+        if (context.flags().mine) {
+            if (!workload.equals("lin-kv") || !program.isEmpty() || !arguments.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "--mine runs your Raft node; use it with -w lin-kv, and without --bin or its arguments");
+            }
+            return Program.ofOwnRaft(context.environment()).command(RaftProgram.class, "data");
+        }
+        if (program.isEmpty()) {
+            throw new IllegalArgumentException("gym needs --bin PROGRAM, or --mine for your Raft node");
+        }
         Path file = Path.of(program);
         boolean isHere = Files.isRegularFile(file);
         if (!isHere
@@ -158,7 +173,7 @@ public final class GymCommand implements Callable<Integer> {
         if (atEnd.hasBegun()) {
             return ExitStatus.DONE; // Ctrl-C terminated the nodes, so their exit is not a failure
         }
-        if (showErrors) {
+        if (showErrors || (context.flags().mine && result.failure().isPresent())) {
             showErrors(setup, directory);
         }
         if (result.failure().isPresent()) {
@@ -177,7 +192,7 @@ public final class GymCommand implements Callable<Integer> {
             try (BufferedReader lines = new BufferedReader(
                     new InputStreamReader(Files.newInputStream(directory.errors(node)), StandardCharsets.UTF_8))) {
                 for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                    context.note(node + ": " + Escaping.visible(line));
+                    context.note(node + ": " + Escaping.visible(line.replace("\t", "    ")));
                 }
             }
         }

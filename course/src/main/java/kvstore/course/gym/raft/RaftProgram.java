@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
 import java.io.BufferedReader;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
@@ -42,25 +44,36 @@ public final class RaftProgram implements Replica.Outside {
         this.requests = new ClientRequests(files.state(), thread::submit, this::send);
     }
 
+    /** Runs a node on the simple engine, with this process's standard streams. Takes the node's directory. */
+    public static void main(String[] args) throws IOException, InterruptedException {
+        PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, UTF_8);
+        run(System.in, out, Path.of(args[0]), NodeFiles.SIMPLE_ENGINE);
+    }
+
     /** Runs a node until its input ends. */
     public static void run(InputStream in, PrintStream out, Path directory) throws IOException, InterruptedException {
+        run(in, out, directory, NodeFiles.DEFAULT_ENGINE);
+    }
+
+    private static void run(InputStream in, PrintStream out, Path directory, String engine)
+            throws IOException, InterruptedException {
         BufferedReader lines = new BufferedReader(new InputStreamReader(in, UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             Message message = Message.parse(line);
             if (message.type().equals("init")) {
-                run(message, lines, out, directory);
+                run(message, lines, out, directory, engine);
                 return;
             }
             // Other messages can be dropped: no client sends a request before init.
         }
     }
 
-    private static void run(Message init, BufferedReader lines, PrintStream out, Path directory)
+    private static void run(Message init, BufferedReader lines, PrintStream out, Path directory, String engine)
             throws IOException, InterruptedException {
         String self = init.body().get("node_id").getAsString();
         List<String> members = new ArrayList<>();
         init.body().getAsJsonArray("node_ids").forEach(node -> members.add(node.getAsString()));
-        try (NodeFiles files = NodeFiles.open(directory, members)) {
+        try (NodeFiles files = NodeFiles.open(directory, members, engine)) {
             NodeThread thread = new NodeThread();
             RaftProgram program = new RaftProgram(self, out, files, thread);
             Replica replica = files.replica(self, program);

@@ -14,6 +14,7 @@ import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.terminal.Suggestion;
+import kvstore.course.learn.StudentCode;
 import kvstore.course.learn.StudentNodes;
 import kvstore.course.learn.command.WeekArguments;
 import kvstore.course.page.ReportFile;
@@ -142,9 +143,10 @@ public final class RaftCommand extends Subcommand {
             simulator = planted.plant(sources);
         }
         if (context.flags().mine) {
-            simulator = into == null
-                    ? StudentNodes.simulator(Path.of(""), WeekArguments.root())
-                    : StudentNodes.simulatorIn(into, WeekArguments.root());
+            simulator = StudentNodes.simulatorIn(
+                    into == null ? new StudentCode(context.environment()).raftCopy() : into,
+                    WeekArguments.root(),
+                    context::note);
         }
         if (file != null) {
             return show(simulator, simulator.replay(Files.readString(file, StandardCharsets.UTF_8)), "");

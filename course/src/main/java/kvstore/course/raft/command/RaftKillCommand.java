@@ -26,9 +26,7 @@ final class RaftKillCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         RaftCluster cluster = RaftStartCommand.existing(context);
         String name = node.equals("leader")
-                ? cluster.nodes().stream()
-                        .filter(RaftCluster.Node::leads)
-                        .findFirst()
+                ? cluster.leader()
                         .orElseThrow(() -> new IOException("no node leads now; 'kv raft status' says why"))
                         .name()
                 : node;

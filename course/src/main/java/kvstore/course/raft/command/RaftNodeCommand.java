@@ -3,10 +3,14 @@ package kvstore.course.raft.command;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.gym.raft.RaftProgram;
+import kvstore.course.launch.Program;
+import kvstore.course.raft.node.RaftCluster;
+import kvstore.course.raft.node.RaftNodeMain;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -18,6 +22,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "For example: kv gym -w lin-kv --bin ./kv -- raft node --stdio",
+            "With --mine, the node runs your Raft on your engine.",
             "This node is for teaching. For real data, use 'kv cluster start'."
         })
 final class RaftNodeCommand extends Subcommand {
@@ -42,7 +47,19 @@ final class RaftNodeCommand extends Subcommand {
                     "raft node needs --stdio, and is started by 'kv gym'; or --name NODE, and is started by 'kv raft start'");
         }
         if (name != null) {
-            RaftStartCommand.existing(context).run(name);
+            RaftCluster cluster = RaftStartCommand.existing(context);
+            if (context.flags().mine || cluster.usesSimpleEngine()) {
+                cluster.requireSimpleEngine();
+                RaftStartCommand.program(context)
+                        .runHere(RaftNodeMain.class, cluster.directory().toString(), cluster.known(name));
+            } else {
+                cluster.run(name);
+            }
+            return ExitStatus.DONE;
+        }
+        if (context.flags().mine) {
+            Program.ofOwnRaft(context.environment())
+                    .runHere(RaftProgram.class, Objects.requireNonNullElse(context.flags().data, "data"));
             return ExitStatus.DONE;
         }
         PrintStream out = new PrintStream(context.environment().out(), false, StandardCharsets.UTF_8);

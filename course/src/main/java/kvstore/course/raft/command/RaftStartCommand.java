@@ -9,6 +9,10 @@ import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.course.launch.Deployment;
+import kvstore.course.launch.Program;
+import kvstore.course.learn.Week;
+import kvstore.course.raft.node.NodeFiles;
 import kvstore.course.raft.node.RaftCluster;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,6 +27,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Their files are in ./raft, or in the directory given by --data. Use them with --connect,"
                     + " like a server: they support put, get, delete and scan.",
+            "With --mine, the nodes run your Raft on your engine, also after a restart. Redis clients use each port plus 100.",
             "This cluster is for teaching. For real data, use 'kv cluster start'."
         })
 final class RaftStartCommand extends Subcommand {
@@ -54,6 +59,13 @@ final class RaftStartCommand extends Subcommand {
                         "there is no Raft cluster in " + directory(context) + "; 'kv raft start' begins one"));
     }
 
+    /** Returns the code that {@code --mine} selects, or else the code that the cluster last ran. */
+    static Program program(CommandContext context) throws IOException {
+        return context.flags().mine
+                ? Program.ofOwnRaft(context.environment())
+                : Program.of(Week.WEEK7, directory(context), null, context.environment());
+    }
+
     private static Path directory(CommandContext context) {
         String data = context.flags().data;
         return Path.of(data == null ? "raft" : data);
@@ -67,10 +79,22 @@ final class RaftStartCommand extends Subcommand {
                     "this cluster has its nodes and ports already; start it without them, or "
                             + "begin another one elsewhere with --data DIR");
         }
-        RaftCluster cluster =
-                known.isPresent() ? known.get() : RaftCluster.create(directory(context), checkedSize(), checkedPort());
-        String javaOptions = context.environment().variable("KV_JAVA_OPTS");
-        cluster.start(NodeProcesses.ofThisProgram(javaOptions == null ? "" : javaOptions));
+        boolean isSimple =
+                context.flags().mine || (known.isPresent() && known.get().usesSimpleEngine());
+        Program program = program(context); // first, so that a compiler error leaves no cluster behind
+        RaftCluster cluster = known.isPresent()
+                ? known.get()
+                : RaftCluster.create(
+                        directory(context),
+                        checkedSize(),
+                        checkedPort(),
+                        isSimple ? NodeFiles.SIMPLE_ENGINE : NodeFiles.DEFAULT_ENGINE);
+        if (isSimple) {
+            Deployment.of(cluster).start(List.of(), program, context.environment());
+        } else {
+            String javaOptions = context.environment().variable("KV_JAVA_OPTS");
+            cluster.start(NodeProcesses.ofThisProgram(javaOptions == null ? "" : javaOptions));
+        }
         List<RaftCluster.Node> nodes = cluster.nodes();
         String addresses = nodes.stream().map(RaftCluster.Node::address).collect(Collectors.joining(", "));
         context.out().println(context.flags().style().clusterReady(nodes.size(), addresses));
@@ -79,6 +103,13 @@ final class RaftStartCommand extends Subcommand {
                         .style()
                         .hint("Try: ./kv --connect " + nodes.get(0).address()
                                 + " put user:1 Alice      ./kv raft status"));
+        if (isSimple) {
+            context.out()
+                    .println(context.flags()
+                            .style()
+                            .hint("Or:  redis-cli -p "
+                                    + cluster.ports(nodes.get(0).name()).get(0) + " set user:1 Alice"));
+        }
         return ExitStatus.DONE;
     }
 

@@ -5,6 +5,7 @@ import java.util.Locale;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.course.launch.Deployment;
 import kvstore.course.raft.node.RaftCluster;
 import picocli.CommandLine.Command;
 
@@ -21,7 +22,9 @@ final class RaftStatusCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         int status = ExitStatus.DONE;
-        for (RaftCluster.Node node : RaftStartCommand.existing(context).nodes()) {
+        RaftCluster cluster = RaftStartCommand.existing(context);
+        Deployment.reportCrashes(cluster, context.environment());
+        for (RaftCluster.Node node : cluster.nodes()) {
             context.out().println(node.name() + "  " + node.address() + "  " + state(node));
             status = node.stats().isEmpty() ? ExitStatus.IO_ERROR : status;
         }

@@ -61,6 +61,10 @@ record ClusterFile(String id, int nodes, int firstPort) {
         return new Address("127.0.0.1", firstPort + names().indexOf(name));
     }
 
+    int redisPort(String name) {
+        return address(name).port() + RaftCluster.REDIS_PORT_DISTANCE;
+    }
+
     /** The port on which the node accepts its peers. */
     int peerPort(String name) {
         return address(name).port() + PEER_PORT_DISTANCE;

@@ -7,8 +7,10 @@ import java.util.Collection;
 import java.util.SplittableRandom;
 import kvstore.Durability;
 import kvstore.KeyValueStore;
+import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.map.MapEngine;
+import kvstore.directory.DataDirectory;
+import kvstore.io.RealDisk;
 import kvstore.raft.Settings;
 import kvstore.raft.store.LogStore;
 import kvstore.raft.store.Replica;
@@ -19,8 +21,16 @@ import kvstore.raft.store.StateMachine;
  * message that depends on them. The state is rebuilt from the log on each start, so it needs no write-ahead log.
  */
 public final class NodeFiles implements Closeable {
-    static final String LOG = "log";
+    public static final String DEFAULT_ENGINE = "map";
+
+    /** The engine that the student has written by the end of week 3. */
+    public static final String SIMPLE_ENGINE = "simple-leveled";
+
+    public static final String LOG = "log";
     private static final String STATE = "state";
+
+    /** Small, so that a short experiment causes flushes and compactions. */
+    private static final int SIMPLE_MEMTABLE_BYTES = 256 << 10;
 
     /** Limits the entries per message, because each message is a single line. */
     private static final Settings SETTINGS =
@@ -41,19 +51,26 @@ public final class NodeFiles implements Closeable {
      *
      * @param members the initial membership, used only for a new node
      */
-    public static NodeFiles open(Path directory, Collection<String> members) throws IOException {
-        MapEngine engine = new MapEngine();
-        KeyValueStore log =
-                engine.open(directory.resolve(LOG), StoreOptions.defaults().withDurability(Durability.SYNC));
+    public static NodeFiles open(Path directory, Collection<String> members, String engineName) throws IOException {
+        StorageEngine engine = StorageEngine.named(engineName);
+        StoreOptions options = engineName.equals(SIMPLE_ENGINE)
+                ? StoreOptions.defaults().withMemtableBytes(SIMPLE_MEMTABLE_BYTES)
+                : StoreOptions.defaults();
+        KeyValueStore log = engine.open(directory.resolve(LOG), options.withDurability(Durability.SYNC));
         try {
             LogStore storage = new LogStore(log, members);
-            KeyValueStore state = engine.open(
-                    directory.resolve(STATE), StoreOptions.defaults().withDurability(Durability.NONE));
+            KeyValueStore state = engine.open(directory.resolve(STATE), options.withDurability(Durability.NONE));
             return new NodeFiles(log, state, storage);
         } catch (IOException | RuntimeException | Error e) {
             log.close();
             throw e;
         }
+    }
+
+    /** Returns the engine of a node's stores, or the default if it has none. */
+    static String engineOf(Path directory) throws IOException {
+        return DataDirectory.engineOf(directory.resolve(LOG), RealDisk.instance())
+                .orElse(DEFAULT_ENGINE);
     }
 
     /** The state machine's store, which reflects the committed entries. */

@@ -3,6 +3,7 @@ package kvstore.course.raft.node;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 import kvstore.cli.cluster.NodePorts;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.directory.FileNames;
@@ -23,6 +25,9 @@ import kvstore.net.v1.Stats;
 
 /** A local cluster of the course's Raft nodes. Each node is a separate process with its own subdirectory. */
 public final class RaftCluster {
+    /** The offset from a node's client port to its Redis port. Only nodes on the simple engine have one. */
+    public static final int REDIS_PORT_DISTANCE = 100;
+
     static final String LEADS = "leads";
     static final String TERM = "term";
     static final String COMMITTED = "committed";
@@ -89,17 +94,66 @@ public final class RaftCluster {
      * @param firstPort the first of the consecutive client ports
      */
     public static RaftCluster create(Path directory, int nodes, int firstPort) throws IOException {
+        return create(directory, nodes, firstPort, NodeFiles.DEFAULT_ENGINE);
+    }
+
+    /** Like {@link #create(Path, int, int)}, with the engine of the nodes' stores. */
+    public static RaftCluster create(Path directory, int nodes, int firstPort, String engine) throws IOException {
+        requireEmpty(directory);
+        NodePorts.requireFor(nodes, firstPort);
+        if (engine.equals(NodeFiles.SIMPLE_ENGINE)) {
+            NodePorts.require(
+                    IntStream.range(firstPort, firstPort + nodes).map(port -> port + REDIS_PORT_DISTANCE), "--port");
+        }
+        ClusterFile file = ClusterFile.of(nodes, firstPort);
+        for (String name : file.names()) {
+            NodeFiles.open(directory.resolve(name), file.names(), engine).close();
+        }
+        file.writeTo(directory);
+        return new RaftCluster(directory, file);
+    }
+
+    /** Rejects a directory with files as the location of new processes. */
+    public static void requireEmpty(Path directory) throws IOException {
         if (DISK.isDirectory(directory) && !DISK.list(directory).isEmpty()) {
             throw new IllegalArgumentException("there are other files in " + directory
                     + "; delete them, or begin the cluster elsewhere with --data NEW");
         }
-        NodePorts.requireFor(nodes, firstPort);
-        ClusterFile file = ClusterFile.of(nodes, firstPort);
-        for (String name : file.names()) {
-            NodeFiles.open(directory.resolve(name), file.names()).close();
+    }
+
+    public Path directory() {
+        return directory;
+    }
+
+    public List<String> names() {
+        return file.names();
+    }
+
+    /** Returns a node's ports for Redis clients, for {@code kv --connect}, and for its peers. */
+    public List<Integer> ports(String name) {
+        return List.of(file.redisPort(name), file.address(name).port(), file.peerPort(name));
+    }
+
+    /** Returns whether the nodes use the engine that the student writes. */
+    public boolean usesSimpleEngine() throws IOException {
+        for (String name : file.names()) { // any one of them may have lost its files
+            if (NodeFiles.engineOf(directory.resolve(name)).equals(NodeFiles.SIMPLE_ENGINE)) {
+                return true;
+            }
         }
-        file.writeTo(directory);
-        return new RaftCluster(directory, file);
+        return false;
+    }
+
+    public void requireSimpleEngine() throws IOException {
+        if (!usesSimpleEngine()) {
+            throw new IllegalArgumentException("the cluster in " + directory
+                    + " was created without --mine, on another engine; choose a new directory with --data");
+        }
+    }
+
+    /** Returns the leader with the highest term, if a running node is a leader. */
+    public Optional<Node> leader() throws IOException, InterruptedException {
+        return nodes().stream().filter(Node::leads).max(Comparator.comparingLong(Node::term));
     }
 
     /** All nodes, in the order of their names. */
@@ -178,7 +232,8 @@ public final class RaftCluster {
         RaftServer.run(directory, file, known(name));
     }
 
-    private String known(String name) {
+    /** Returns the name, or throws if there is no such node. */
+    public String known(String name) {
         if (!file.names().contains(name)) {
             throw new IllegalArgumentException(
                     "there is no node '" + name + "', only " + String.join(", ", file.names()));

@@ -28,7 +28,7 @@ final class RaftServer {
             throw DataDirectory.missing(log);
         }
         NodeThread thread = new NodeThread();
-        try (NodeFiles files = NodeFiles.open(own, cluster.names());
+        try (NodeFiles files = NodeFiles.open(own, cluster.names(), NodeFiles.engineOf(own));
                 PeerTransport peers = new PeerTransport(cluster, self, thread)) {
             RaftService service = new RaftService(cluster, files.state(), thread);
             Replica replica = files.replica(self, new Replica.Outside() {

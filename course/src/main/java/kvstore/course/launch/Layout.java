@@ -1,0 +1,77 @@
+package kvstore.course.launch;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import kvstore.course.learn.Week;
+import kvstore.course.raft.node.NodeFiles;
+import kvstore.course.raft.node.RaftCluster;
+import kvstore.course.raft.node.RaftNodeMain;
+
+/** The names, ports and arguments of each week's processes. */
+final class Layout {
+    private static final String SERVER = "kvstore.simple.server.ServerMain";
+    private static final String ROUTER = "kvstore.simple.sharding.RouterMain";
+    private static final String REPLICA = "kvstore.simple.replication.ReplicaMain";
+
+    private final Path directory;
+
+    Layout(Path directory) {
+        this.directory = directory;
+    }
+
+    static int defaultPort(Week week) {
+        return switch (week) {
+            case WEEK4 -> 7440;
+            case WEEK5 -> 7540;
+            case WEEK6 -> 7640;
+            case WEEK7 -> 7771;
+            case WEEK8 -> 7881;
+            default -> throw new IllegalArgumentException("no processes: week=" + week);
+        };
+    }
+
+    /** Returns the processes of week 4, 5 or 6. */
+    List<LocalProcess> of(Week week, int first) {
+        return switch (week) {
+            case WEEK4 -> List.of(process("server", SERVER, false, List.of(first, first + 1)));
+            case WEEK5 ->
+                List.of(
+                        process("router", ROUTER, false, List.of(first), first + 1, first + 2),
+                        process("s1", SERVER, false, List.of(first + 1)),
+                        process("s2", SERVER, false, List.of(first + 2)),
+                        process("s3", SERVER, true, List.of(first + 3)),
+                        process("s4", SERVER, true, List.of(first + 4)));
+            case WEEK6 ->
+                List.of(
+                        process("a", REPLICA, false, List.of(first), first + 1),
+                        process("b", REPLICA, false, List.of(first + 1)),
+                        process("c", REPLICA, true, List.of(first + 2)));
+            default -> throw new IllegalArgumentException("no fixed processes: week=" + week);
+        };
+    }
+
+    List<LocalProcess> of(RaftCluster cluster) {
+        return cluster.names().stream()
+                .map(name -> new LocalProcess(
+                        name,
+                        directory.resolve(name).resolve(NodeFiles.LOG),
+                        cluster.ports(name),
+                        List.of(
+                                RaftNodeMain.class.getName(),
+                                directory.toAbsolutePath().toString(),
+                                name),
+                        false))
+                .toList();
+    }
+
+    private LocalProcess process(String name, String main, boolean isOptional, List<Integer> ports, int... peers) {
+        Path store = directory.resolve(name).resolve("store");
+        List<String> arguments = new ArrayList<>(
+                List.of(main, NodeFiles.SIMPLE_ENGINE, store.toAbsolutePath().toString()));
+        ports.forEach(port -> arguments.add(port.toString()));
+        IntStream.of(peers).forEach(port -> arguments.add(Integer.toString(port)));
+        return new LocalProcess(name, store, ports, arguments, isOptional);
+    }
+}

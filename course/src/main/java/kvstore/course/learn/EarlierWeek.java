@@ -1,0 +1,54 @@
+package kvstore.course.learn;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * The choice between the student's code and the reference code for an earlier week.
+ *
+ * @param own the student's copy; empty if the reference code is used
+ * @param note describes the choice to the student
+ */
+record EarlierWeek(Optional<WorkingCopy> own, String note) {
+    /**
+     * Selects the copy next to {@code later}, if it exists and has no stub left in the track.
+     *
+     * @param updates receives notes if that copy had to be updated
+     */
+    static EarlierWeek of(Week week, Track track, WorkingCopy later, Consumer<String> updates) throws IOException {
+        Path directory = later.sibling(week);
+        if (!WorkingCopy.exists(directory, week)) {
+            return reference(week, "there is no copy in " + directory);
+        }
+        Exercises exercises = Exercises.of(week, later.root());
+        WorkingCopy own = CopyUpdate.open(exercises, directory, updates);
+        List<String> unwritten = own.unwritten(exercises, track);
+        return unwritten.isEmpty()
+                ? new EarlierWeek(Optional.of(own), week + ": your code, from " + own.named())
+                : reference(week, "your " + unwritten.get(0) + " is not written yet");
+    }
+
+    /** Selects week 7 for a copy of week 8. They share their files, so merging needs week 8's markers. */
+    static EarlierWeek beforeWeek8(Exercises week8, WorkingCopy copy, Consumer<String> updates) throws IOException {
+        if (copy.isSignaturesOnly()) {
+            return reference(Week.WEEK7, "it cannot be merged into a copy made with --signatures");
+        }
+        EarlierWeek week7 = of(Week.WEEK7, Track.MAIN, copy, updates);
+        if (week7.own.isPresent()) {
+            List<String> unmarked = week7.own.get().withoutMarkers(week8);
+            if (!unmarked.isEmpty()) {
+                return reference(
+                        Week.WEEK7,
+                        "a marker of week8 is missing in " + week7.own.get().shown(unmarked.get(0)));
+            }
+        }
+        return week7;
+    }
+
+    private static EarlierWeek reference(Week week, String reason) {
+        return new EarlierWeek(Optional.empty(), week + ": our code, because " + reason);
+    }
+}

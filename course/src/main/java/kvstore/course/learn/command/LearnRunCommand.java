@@ -1,0 +1,73 @@
+package kvstore.course.learn.command;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Subcommand;
+import kvstore.cli.terminal.ExitStatus;
+import kvstore.course.launch.Deployment;
+import kvstore.course.launch.Program;
+import kvstore.course.learn.StudentCode;
+import kvstore.course.learn.Week;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code kv learn run WEEK [NAME...]}. */
+@Command(
+        name = "run",
+        description = "Starts a week's processes on loopback: ours, or yours with --mine.",
+        footer = {
+            "",
+            "Their files are in ./run/WEEK, or in the directory given by --data, which remembers --mine and --port.",
+            "A running process keeps its code: stop it to load your changes.",
+            "",
+            "Processes (those in brackets start when you name them):",
+            "  week4         server",
+            "  week5         router s1 s2 [s3 s4]",
+            "  week6         a b [c]",
+            "  week7, week8  n1 n2 n3"
+        })
+final class LearnRunCommand extends Subcommand {
+    @Mixin
+    ProcessArguments target = new ProcessArguments();
+
+    @Option(
+            names = "--port",
+            paramLabel = "FIRST",
+            description = "Redis port of the first process; the others use the following ports.")
+    @Nullable
+    Integer port;
+
+    @Option(names = "--into", paramLabel = "DIR", description = "With --mine: the working copy. Default: learn/WEEK.")
+    @Nullable
+    Path into;
+
+    LearnRunCommand(CommandContext context) {
+        super(context);
+    }
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        Week week = target.week();
+        Path directory = target.directory(context);
+        Program program = Program.of(week, directory, copy(week), context.environment());
+        for (String line :
+                Deployment.open(week, directory, port).start(target.processes, program, context.environment())) {
+            context.out().println(line);
+        }
+        return ExitStatus.DONE;
+    }
+
+    private @Nullable Path copy(Week week) throws IOException {
+        if (context.flags().mine) {
+            return into == null ? new StudentCode(context.environment()).directory(week) : into;
+        }
+        if (into != null) {
+            throw new IllegalArgumentException(
+                    "--into selects the working copy for --mine; add --mine, or leave out --into");
+        }
+        return null;
+    }
+}
