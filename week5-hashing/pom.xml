@@ -21,6 +21,14 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>week1-wal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week2-lsm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>week4-network</artifactId>
     </dependency>
     <dependency>
@@ -30,11 +38,6 @@
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week1-wal</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -145,6 +145,8 @@ class LayersIT {
             .definedBy("kvstore.io..")
             .layer("codec")
             .definedBy("kvstore.codec..")
+            // The teaching gRPC service implements the generated protocol, and uses nothing else of "net".
+            .ignoreDependency(resideInAPackage("kvstore.simple.server"), resideInAPackage("kvstore.net.v1"))
             .whereLayer("course")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("cli")
@@ -319,6 +321,8 @@ class LayersIT {
     static final ArchRule onlyTheEdgeOpensConnections = noClasses()
             .that()
             .resideOutsideOfPackages("kvstore.net.link", "kvstore.ports") // kvstore.ports is test support
+            .and()
+            .resideOutsideOfPackage("kvstore.simple.server") // the learner's own sockets, on loopback only
             .should()
             .callCodeUnitWhere(describe(
                     "it connects or listens",

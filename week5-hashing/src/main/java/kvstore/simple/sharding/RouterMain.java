@@ -1,0 +1,27 @@
+package kvstore.simple.sharding;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import kvstore.KeyValueStore;
+import kvstore.simple.server.Client;
+import kvstore.simple.server.Server;
+import kvstore.simple.server.ServerMain;
+
+/** The process of a router: week 4's server in front, and one of its clients for each shard. */
+public final class RouterMain {
+    private RouterMain() {}
+
+    public static void main(String[] args) throws IOException {
+        if (args.length < 4) {
+            throw new IllegalArgumentException("usage: RouterMain ENGINE DIRECTORY PORT SERVER_PORT...");
+        }
+        List<Integer> ports = Stream.of(args).skip(3).map(Integer::valueOf).toList();
+        Map<Integer, Client> clients = new ConcurrentHashMap<>();
+        KeyValueStore members = ServerMain.openStore(args[0], args[1]);
+        Router router = new Router(members, ports, port -> clients.computeIfAbsent(port, Client::new));
+        Server.start(Integer.parseInt(args[2]), router);
+    }
+}

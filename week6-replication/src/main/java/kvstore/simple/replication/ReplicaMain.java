@@ -1,0 +1,46 @@
+package kvstore.simple.replication;
+
+import java.io.IOException;
+import java.lang.System.Logger.Level;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import kvstore.KeyValueStore;
+import kvstore.simple.server.Client;
+import kvstore.simple.server.Server;
+import kvstore.simple.server.ServerMain;
+
+/** The process of a primary or a standby. After a restart, the stored role overrides the arguments. */
+public final class ReplicaMain {
+    private static final System.Logger LOG = System.getLogger(ReplicaMain.class.getName());
+    private static final int TICK_MILLIS = 100;
+
+    private ReplicaMain() {}
+
+    public static void main(String[] args) throws IOException, InterruptedException {
+        if (args.length < 3 || args.length > 4) {
+            throw new IllegalArgumentException("usage: ReplicaMain ENGINE DIRECTORY PORT [STANDBY_PORT]");
+        }
+        int standbyPort = args.length == 4 ? Integer.parseInt(args[3]) : ReplicaLog.NO_STANDBY;
+        Map<Integer, Client> clients = new ConcurrentHashMap<>();
+        KeyValueStore store = ServerMain.openStore(args[0], args[1]);
+        Replica replica = new Replica(store, standbyPort, port -> clients.computeIfAbsent(port, Client::new));
+        Server server = Server.start(Integer.parseInt(args[2]), replica);
+        try (server) { // a bug in replication ends the process
+            tickForever(replica);
+        }
+    }
+
+    private static void tickForever(Replica replica) throws InterruptedException {
+        boolean healthy = true;
+        while (true) {
+            try {
+                replica.tick();
+                healthy = true;
+            } catch (IOException e) {
+                LOG.log(healthy ? Level.WARNING : Level.DEBUG, "cannot replicate: " + e.getMessage());
+                healthy = false;
+            }
+            Thread.sleep(TICK_MILLIS);
+        }
+    }
+}
