@@ -34,7 +34,7 @@ final class Sandbox implements Closeable {
     private static final String JAVAC = "\"$JAVA_HOME/bin/javac\"";
 
     private static final String LAUNCHER = "kv";
-    private static final Set<String> NOT_LINKED = Set.of("target", "data", "learn", LAUNCHER);
+    private static final Set<String> NOT_LINKED = Set.of("target", "data", "learn", "run", LAUNCHER);
 
     /** Formats output as for a terminal. */
     static final String OPTIONS = "-Dkv.terminals=12";

@@ -61,6 +61,7 @@ public final class Commands implements Handler {
         };
     }
 
+    /** Sets a key, and replies {@link Reply#ok}. */
     private Reply set(byte[] key, byte[] value) throws IOException {
         // exercise week4/simple-commands
         writer.write(key, value);

@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /** An immutable consistent-hash ring with virtual nodes. A server is identified by its port. */
 final class Ring {
-    static final int VIRTUAL_NODES = 100;
+    static final int VIRTUAL_NODES = 128;
 
     private final List<Integer> servers;
 
