@@ -35,12 +35,12 @@ final class BatchReads {
     /** A snapshot is lost only when the node that holds it fails. */
     private static final int SNAPSHOT_ATTEMPTS = 3;
 
-    /** A version that no watched key has. */
-    private static final long DELETED_SINCE = -1;
-
     private final Map<ByteString, Found> found = new HashMap<>();
     private final Map<ByteString, Failure> failed = new HashMap<>();
     private final Set<ByteString> dropped = new HashSet<>();
+
+    /** The stamps of keys that were read from a snapshot; see {@link #addStamps}. */
+    private final Map<ByteString, KeyStamp> laterStamps = new HashMap<>();
 
     /** The gets that {@link StoreService#findNow} could not serve. */
     private final List<Request> slow = new ArrayList<>();
@@ -67,13 +67,13 @@ final class BatchReads {
         reads.fetch(service, actions, done);
     }
 
-    /** Like {@link #read}, but reads all keys at one instant. The versions are valid only for WATCH. */
+    /** Like {@link #read}, but reads all keys at one instant. The entries have no versions. */
     static void readAtomically(RedisServer.Shared shared, List<OnEntries> actions, Consumer<BatchReads> done) {
         readSnapshot(shared, actions, SNAPSHOT_ATTEMPTS, snapshot -> {
             if (actions.stream().allMatch(OnEntries::readOnly)) {
                 done.accept(snapshot);
             } else {
-                snapshot.addVersions(shared.service(), actions, done);
+                snapshot.addStamps(shared.service(), actions, done);
             }
         });
     }
@@ -94,10 +94,10 @@ final class BatchReads {
     }
 
     /**
-     * Adds the versions that a snapshot lacks. They are read after the snapshot: a key that still has its watched
-     * version then, had it in the snapshot too.
+     * Adds the stamps that a snapshot lacks. They are read after the snapshot: a key that still has its watched
+     * stamp then, had it in the snapshot too.
      */
-    private void addVersions(StoreService service, List<OnEntries> actions, Consumer<BatchReads> done) {
+    private void addStamps(StoreService service, List<OnEntries> actions, Consumer<BatchReads> done) {
         BatchReads later = new BatchReads(null);
         actions.stream()
                 .flatMap(action -> action.finds().stream())
@@ -105,10 +105,8 @@ final class BatchReads {
                         found.getOrDefault(key, Found.getDefaultInstance()).hasValue())
                 .forEach(key -> later.add(service, key, false));
         later.askForSlow(service, versions -> {
-            versions.found.forEach((key, entry) -> {
-                long version = entry.hasValue() ? entry.getVersion() : DELETED_SINCE;
-                found.put(key, get(key).toBuilder().setVersion(version).build());
-            });
+            versions.found.forEach(
+                    (key, entry) -> laterStamps.put(key, entry.hasValue() ? KeyStamp.of(entry) : KeyStamp.CHANGED));
             found.keySet().removeAll(versions.failed.keySet());
             failed.putAll(versions.failed);
             done.accept(this);
@@ -235,6 +233,10 @@ final class BatchReads {
             throw new IllegalStateException("the command did not declare that it reads this key: key=" + key);
         }
         throw RedisErrors.of(failure);
+    }
+
+    KeyStamp stamp(ByteString key) {
+        return laterStamps.getOrDefault(key, KeyStamp.of(get(key)));
     }
 
     static CommandException tooMuch() {

@@ -45,6 +45,10 @@ final class ExpireOptions {
         }
     }
 
+    boolean isEmpty() {
+        return options.isEmpty();
+    }
+
     /** @param oldMillis the current TTL; 0 means none, which compares as infinite */
     boolean allow(long oldMillis, long newMillis) {
         boolean forEver = oldMillis == 0;

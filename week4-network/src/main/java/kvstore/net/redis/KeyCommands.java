@@ -101,7 +101,7 @@ final class KeyCommands {
     /** Reports the TTL or the deadline of a key, rounded to the unit. */
     private static Action expiry(ByteString key, ToLongFunction<Found> inMillis, int unitMillis) {
         return Action.onPresence(key, draft -> {
-            Found entry = draft.get(key);
+            Found entry = draft.getWithExpiry(key);
             if (!entry.hasValue()) {
                 return Answer.integer(NO_ENTRY);
             }
@@ -130,7 +130,7 @@ final class KeyCommands {
         ExpireOptions options = ExpireOptions.of(words.subList(3, words.size()));
         long ttlMillis = unit.any(words.get(2), command);
         return Action.onPresence(key, draft -> {
-            Found entry = draft.get(key);
+            Found entry = options.isEmpty() ? draft.get(key) : draft.getWithExpiry(key);
             if (!entry.hasValue() || !options.allow(entry.getTtlMillis(), ttlMillis)) {
                 return Answer.ZERO;
             }
@@ -149,7 +149,7 @@ final class KeyCommands {
 
     private static Action persist(ByteString key) {
         return Action.onPresence(key, draft -> {
-            if (draft.get(key).getTtlMillis() == 0) {
+            if (draft.getWithExpiry(key).getTtlMillis() == 0) {
                 return Answer.ZERO;
             }
             draft.touch(key, WriteBuffer.FOR_EVER);
@@ -171,7 +171,7 @@ final class KeyCommands {
         long ttlMillis =
                 persist ? 0 : Expiry.valueOf(option.toUpperCase(Locale.ROOT)).positive(words.get(3), "getex");
         return Action.on(key, draft -> {
-            Found entry = draft.get(key);
+            Found entry = persist ? draft.getWithExpiry(key) : draft.get(key);
             if (entry.hasValue() && expire) {
                 liveFor(draft, key, ttlMillis);
             } else if (entry.getTtlMillis() != 0 && persist) {

@@ -14,8 +14,8 @@ final class Session {
     private boolean ending;
     private @Nullable Transaction transaction;
 
-    /** The keys of {@code WATCH}, with their versions at that time. */
-    private Map<ByteString, Long> watched = new HashMap<>();
+    /** The keys of {@code WATCH}, with their stamps at that time. */
+    private Map<ByteString, KeyStamp> watched = new HashMap<>();
 
     Session(long id, String address, AuthState access) {
         this.access = access;
@@ -66,18 +66,17 @@ final class Session {
         return transaction == null ? 0 : transaction.bytes();
     }
 
-    /** @param version the key's current version; 0 if it is absent */
-    void watch(ByteString key, long version) {
-        watched.putIfAbsent(key, version);
+    void watch(ByteString key, KeyStamp stamp) {
+        watched.putIfAbsent(key, stamp);
     }
 
     void unwatch() {
         watched = new HashMap<>();
     }
 
-    /** Ends the transaction, and returns the watched versions on which its success depends. */
-    Map<ByteString, Long> finish() {
-        Map<ByteString, Long> conditions = watched;
+    /** Ends the transaction, and returns the watched stamps on which its success depends. */
+    Map<ByteString, KeyStamp> finish() {
+        Map<ByteString, KeyStamp> conditions = watched;
         transaction = null;
         unwatch();
         return conditions;

@@ -4,9 +4,11 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import kvstore.net.Slots;
 import kvstore.net.redis.Action.OnEntries;
@@ -89,11 +91,13 @@ final class TentativeResults {
 
     /**
      * Returns the replies after a failed write: the error replaces the reply of each command that depended on the
-     * write.
+     * write, including one that only read a buffered change.
      */
     List<Answer> refused(Answer refusal) {
+        Set<ByteString> uncommitted = new HashSet<>();
         for (int i = 0; i < actions.size(); i++) {
-            if (changeCounts[i + 1] > changeCounts[i] || actions.get(i).together()) {
+            uncommitted.addAll(changed(i));
+            if (actions.get(i).together() || keys(i).anyMatch(uncommitted::contains)) {
                 answers.set(i, refusal);
             }
         }
@@ -124,12 +128,17 @@ final class TentativeResults {
     }
 
     private int[] slots(int place) {
-        List<ByteString> changed = draft.changed(changeCounts[place], changeCounts[place + 1]);
-        return Stream.of(actions.get(place).reads(), actions.get(place).finds(), changed)
-                .flatMap(List::stream)
-                .mapToInt(Slots::of)
-                .distinct()
-                .toArray();
+        return keys(place).mapToInt(Slots::of).distinct().toArray();
+    }
+
+    /** Returns the keys that a command reads or changes. */
+    private Stream<ByteString> keys(int place) {
+        return Stream.of(actions.get(place).reads(), actions.get(place).finds(), changed(place))
+                .flatMap(List::stream);
+    }
+
+    private List<ByteString> changed(int place) {
+        return draft.changed(changeCounts[place], changeCounts[place + 1]);
     }
 
     /** Returns the representative of a command's group (union-find). */

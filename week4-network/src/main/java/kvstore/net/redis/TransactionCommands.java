@@ -51,7 +51,7 @@ final class TransactionCommands {
         if (transaction == null) {
             throw new CommandException("ERR EXEC without MULTI");
         }
-        Map<ByteString, Long> watched = session.finish();
+        Map<ByteString, KeyStamp> watched = session.finish();
         if (transaction.isBroken()) {
             throw new CommandException("EXECABORT Transaction discarded because of previous errors.");
         }
@@ -78,9 +78,9 @@ final class TransactionCommands {
         }
     }
 
-    private static Answer execute(WriteBuffer draft, Map<ByteString, Long> watched, List<OnEntries> actions) {
-        for (Map.Entry<ByteString, Long> key : watched.entrySet()) {
-            if (draft.get(key.getKey()).getVersion() != key.getValue()) {
+    private static Answer execute(WriteBuffer draft, Map<ByteString, KeyStamp> watched, List<OnEntries> actions) {
+        for (Map.Entry<ByteString, KeyStamp> key : watched.entrySet()) {
+            if (!draft.stamp(key.getKey()).equals(key.getValue())) {
                 return Answer.NO_ARRAY;
             }
         }
@@ -99,7 +99,7 @@ final class TransactionCommands {
                 keys,
                 false,
                 draft -> {
-                    keys.forEach(key -> session.watch(key, draft.get(key).getVersion()));
+                    keys.forEach(key -> session.watch(key, draft.stamp(key)));
                     return Answer.OK;
                 },
                 List::of);

@@ -3,8 +3,10 @@ package kvstore.net.redis;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Found;
@@ -24,8 +26,9 @@ final class WriteBuffer {
     private final BatchReads read;
     private final Map<ByteString, Condition> conditions = new LinkedHashMap<>();
 
-    /** The conditions on the deadlines of copied keys, which a touch changes without changing the version. */
-    private final Map<ByteString, Condition> deadlines = new LinkedHashMap<>();
+    /** The keys whose stored expiry a command has used. A touch changes the expiry without changing the version. */
+    private final Set<ByteString> expiryReads = new LinkedHashSet<>();
+
     /** Only the last change of each key, because the earlier ones are never visible. */
     private final Map<ByteString, Change> changes = new LinkedHashMap<>();
 
@@ -37,7 +40,7 @@ final class WriteBuffer {
     }
 
     /**
-     * Returns an entry, including buffered changes.
+     * Returns an entry, including buffered changes. Use {@link #getWithExpiry} if the result depends on its TTL.
      *
      * @param key a key that the command declared as read
      */
@@ -58,6 +61,29 @@ final class WriteBuffer {
             }
             case TOUCH -> withExpiry(read.get(key).toBuilder(), change.getTtlMillis(), change.getDeadlineMillis());
             default -> Found.getDefaultInstance();
+        };
+    }
+
+    /** Like {@link #get}, but {@link #require} then also requires the key's expiry to be unchanged. */
+    Found getWithExpiry(ByteString key) {
+        Change change = changes.get(key);
+        if (change == null || change.getKeepTtl()) {
+            expiryReads.add(key);
+        }
+        return get(key);
+    }
+
+    /** Returns a key's stamp, including buffered changes. Their versions and deadlines are assigned at the commit. */
+    KeyStamp stamp(ByteString key) {
+        Change change = changes.get(key);
+        if (change == null) {
+            expiryReads.add(key);
+            return read.stamp(key);
+        }
+        return switch (change.getKind()) {
+            case DELETE -> KeyStamp.ABSENT;
+            case TOUCH -> change.getTtlMillis() == FOR_EVER ? read.stamp(key).withoutDeadline() : KeyStamp.CHANGED;
+            default -> KeyStamp.CHANGED;
         };
     }
 
@@ -104,27 +130,12 @@ final class WriteBuffer {
      * exact deadline.
      */
     void copy(ByteString source, ByteString target) {
-        Found entry = get(source);
-        requireDeadline(source);
+        Found entry = getWithExpiry(source);
         add(Change.newBuilder()
                 .setKey(target)
                 .setValue(entry.getValue())
                 .setTtlMillis(entry.getTtlMillis())
                 .setDeadlineMillis(entry.getDeadlineMillis()));
-    }
-
-    private void requireDeadline(ByteString key) {
-        Found stored = read.get(key);
-        long deadline = Math.max(stored.getDeadlineMillis(), stored.getLogicalDeadlineMillis());
-        boolean isKnown = deadline != 0 || stored.getTtlMillis() == 0; // an older node does not report it
-        if (stored.hasValue() && isKnown) {
-            deadlines.put(
-                    key,
-                    Condition.newBuilder()
-                            .setKey(key)
-                            .setDeadlineMillis(deadline)
-                            .build());
-        }
     }
 
     private void add(Change.Builder change) {
@@ -190,10 +201,24 @@ final class WriteBuffer {
     Write write(boolean apart, boolean oneShard) {
         return Write.newBuilder()
                 .addAllConditions(conditions.values())
-                .addAllConditions(deadlines.values())
+                .addAllConditions(deadlineConditions())
                 .addAllChanges(changes.values())
                 .setOneShard(oneShard)
                 .setApart(apart && conditions.isEmpty() && changes.size() > 1)
                 .build();
+    }
+
+    private List<Condition> deadlineConditions() {
+        List<Condition> deadlines = new ArrayList<>();
+        for (ByteString key : expiryReads) {
+            KeyStamp stored = read.stamp(key);
+            if (conditions.containsKey(key) && read.get(key).hasValue() && stored.isDeadlineKnown()) {
+                deadlines.add(Condition.newBuilder()
+                        .setKey(key)
+                        .setDeadlineMillis(stored.deadlineMillis())
+                        .build());
+            }
+        }
+        return deadlines;
     }
 }

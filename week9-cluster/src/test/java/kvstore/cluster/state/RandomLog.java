@@ -17,6 +17,7 @@ final class RandomLog {
     private static final int KEYS = 12;
 
     private final Random random;
+    private final int keys;
     private final List<Write> sent = new ArrayList<>();
     private long clock;
     private long lastNumber;
@@ -25,7 +26,12 @@ final class RandomLog {
     private long version;
 
     RandomLog(Random random) {
+        this(random, KEYS);
+    }
+
+    RandomLog(Random random, int keys) {
         this.random = random;
+        this.keys = keys;
     }
 
     LogEntry next(long lastRevision) {
@@ -84,7 +90,7 @@ final class RandomLog {
     }
 
     private String key() {
-        return "k" + random.nextInt(KEYS);
+        return "k" + random.nextInt(keys);
     }
 
     private String value() {
