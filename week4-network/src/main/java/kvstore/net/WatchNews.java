@@ -23,7 +23,7 @@ public final class WatchNews {
         return reply.getReset();
     }
 
-    /** Returns the changes in order. The changes of one update are never split across lists. */
+    /** Returns the changes in order. The changes that one update makes in one shard are in the same list. */
     public List<WatchEvent> events() {
         return events;
     }
@@ -31,6 +31,14 @@ public final class WatchNews {
     /** Whether this batch completes the listing of the current entries. */
     public boolean isReady() {
         return reply.getReady();
+    }
+
+    /**
+     * Whether the watch covers several shards, so that the events so far may include only a part of an atomic write.
+     * Always false while the listing of the current entries is incomplete.
+     */
+    public boolean spansShards() {
+        return reply.getCursor().getRevisionsCount() > 1;
     }
 
     public boolean isEmpty() {

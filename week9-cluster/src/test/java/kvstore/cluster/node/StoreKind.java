@@ -49,7 +49,7 @@ enum StoreKind {
             case SERVER_WITH_STANDBY -> TestCluster.connect(serverWithStandby(opened));
             case SHARDED_SERVERS -> ShardedStore.connect(server(opened) + "," + server(opened));
             case CLUSTER -> shared.client();
-            case SHARDED_CLUSTER -> shardedCluster(directory, opened).client();
+            case SHARDED_CLUSTER -> keep(TestCluster.sharded(directory), opened).client();
         };
         return keep(store, opened);
     }
@@ -93,14 +93,6 @@ enum StoreKind {
         new Thread(replication, "standby").start();
         opened.push(replication::get);
         opened.push(following);
-    }
-
-    private static TestCluster shardedCluster(Path directory, Deque<AutoCloseable> opened) throws Exception {
-        TestCluster cluster = keep(TestCluster.started(3, directory, TestCluster.STABLE), opened);
-        cluster.add("n4");
-        cluster.balance();
-        cluster.awaitPreferredLeaders(); // a leadership transfer may abort a transaction
-        return cluster;
     }
 
     private static <T extends Closeable> T keep(T resource, Deque<AutoCloseable> opened) {

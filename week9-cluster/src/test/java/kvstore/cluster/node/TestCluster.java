@@ -101,6 +101,20 @@ public final class TestCluster implements Closeable {
         return started(size, directory, FAST);
     }
 
+    /** Starts a sharded cluster of four nodes. */
+    public static TestCluster sharded(Path directory) throws Exception {
+        TestCluster cluster = started(3, directory, STABLE);
+        try {
+            cluster.add("n4");
+            cluster.balance();
+            cluster.awaitPreferredLeaders(); // a leadership transfer may abort a transaction
+            return cluster;
+        } catch (Exception | Error e) {
+            cluster.close();
+            throw e;
+        }
+    }
+
     public static TestCluster started(int size, Path directory, ClusterTiming timing) throws Exception {
         TestCluster cluster = of(size, directory, timing);
         cluster.startAll();

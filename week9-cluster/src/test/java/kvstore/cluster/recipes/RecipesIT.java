@@ -65,6 +65,27 @@ class RecipesIT {
     }
 
     @Test
+    void configurationNeverShowsPartOfABatch() throws Exception {
+        BlockingQueue<Map<String, String>> seen = new LinkedBlockingQueue<>();
+        try (Configuration limits = Configuration.follow(store, "limits/", seen::add)) {
+            for (int round = 1; round <= 10; round++) {
+                WriteBatch batch = new WriteBatch();
+                for (int setting = 0; setting < 8; setting++) {
+                    batch.put(bytes("limits/" + setting), bytes("round " + round));
+                }
+                store.write(batch);
+            }
+
+            Map<String, String> settings;
+            do {
+                settings = seen.take();
+                assertThat(settings.values()).hasSize(8).containsOnly(settings.get("0"));
+            } while (!settings.containsValue("round 10"));
+            assertThat(limits.all()).isEqualTo(settings);
+        }
+    }
+
+    @Test
     void aListenerThatThrowsIsToldOfTheNextChangeAllTheSame() throws Exception {
         Set<String> seen = ConcurrentHashMap.newKeySet();
         BlockingQueue<Throwable> reported = new LinkedBlockingQueue<>();
