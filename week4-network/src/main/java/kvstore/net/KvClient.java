@@ -1,5 +1,8 @@
 package kvstore.net;
 
+import static kvstore.net.client.CallStyle.ASYNCHRONOUS;
+import static kvstore.net.client.CallStyle.BLOCKING;
+
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -21,11 +24,12 @@ import kvstore.StoreTransaction;
 import kvstore.Transactions;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
+import kvstore.net.client.CallStyle;
 import kvstore.net.client.CallTimeout;
 import kvstore.net.client.FailoverCursor;
 import kvstore.net.client.FirstConnection;
 import kvstore.net.client.HandshakeState;
-import kvstore.net.client.NumberedWrites;
+import kvstore.net.client.OrderedWrites;
 import kvstore.net.client.RemoteCursor;
 import kvstore.net.client.RemoteSnapshot;
 import kvstore.net.client.RemoteTransactions;
@@ -53,8 +57,8 @@ import org.jspecify.annotations.Nullable;
  * #picture}, which need the server's files.
  *
  * <p><b>Asynchronous calls.</b> Methods such as {@link #putAsync} return immediately. Hundreds of concurrent requests
- * are much faster than sequential ones. Writes reach a server in call order. In a cluster they may be reordered while
- * the client discovers the leader or a key is locked, so if order matters, wait for the earlier write. Pending requests
+ * are much faster than sequential ones. A single server applies successful writes in call order, also across retries. A
+ * cluster does so for the unconditional writes of each key, which are therefore sent one at a time. Pending requests
  * stay in memory, so limit their number. A network thread completes the futures, so dependent actions must not block:
  * use {@code thenApplyAsync} for those that do. Of the methods that take a batch, only {@link #write} and {@link
  * #writeIf(ReadSet, WriteBatch)} accept range deletions.
@@ -82,7 +86,7 @@ public final class KvClient implements ClusterStore {
 
     private final HandshakeState greeting;
     private final Route route;
-    private final NumberedWrites writes;
+    private final OrderedWrites writes;
     private final CallTimeout timeout;
 
     /** Shared with the views that {@link #withTimeout} returns. */
@@ -91,7 +95,7 @@ public final class KvClient implements ClusterStore {
     private KvClient(List<Address> addresses, Login login, Duration maxWait) {
         this.greeting = new HandshakeState(login);
         this.route = new Route(addresses, greeting, maxWait);
-        this.writes = new NumberedWrites(greeting, route, Moment::now);
+        this.writes = new OrderedWrites(greeting, route);
         this.timeout = CallTimeout.NONE;
         this.closed = new AtomicBoolean();
     }
@@ -172,26 +176,22 @@ public final class KvClient implements ClusterStore {
 
     public CompletableFuture<@Nullable Void> putAsync(byte[] key, byte[] value) {
         checkOpen();
-        return write(Writes.put(key, value, greeting.limits()));
+        return write(Writes.put(key, value, greeting.limits()), ASYNCHRONOUS);
     }
 
     public CompletableFuture<@Nullable Void> deleteAsync(byte[] key) {
         checkOpen();
-        return write(Writes.delete(key, greeting.limits()));
+        return write(Writes.delete(key, greeting.limits()), ASYNCHRONOUS);
     }
 
     /** The asynchronous form of {@link #write(WriteBatch)}. The batch may be modified as soon as this returns. */
     public CompletableFuture<@Nullable Void> writeAsync(WriteBatch batch) {
-        checkOpen();
-        Write.Builder write = Writes.batch(batch, greeting);
-        return batch.size() == 0 ? CompletableFuture.completedFuture(null) : write(write);
+        return write(batch, false, ASYNCHRONOUS);
     }
 
     /** The asynchronous form of {@link #writeEach}. The batch may be changed as soon as this returns. */
     public CompletableFuture<@Nullable Void> writeEachAsync(WriteBatch batch) {
-        checkOpen();
-        Write.Builder write = Writes.batch(batch, greeting).setApart(true);
-        return batch.size() == 0 ? CompletableFuture.completedFuture(null) : write(write);
+        return write(batch, true, ASYNCHRONOUS);
     }
 
     /** Completes with the value, or with {@code null} if the key is missing. */
@@ -237,26 +237,16 @@ public final class KvClient implements ClusterStore {
 
     @Override
     public CompletableFuture<UpdateResult> updateAsync(Update update) {
+        return update(update, ASYNCHRONOUS);
+    }
+
+    private CompletableFuture<UpdateResult> update(Update update, CallStyle style) {
         checkOpen();
         if (update.needsVersions()) {
             greeting.require("conditions", "versions");
         }
         greeting.require("ttl", "conditions and times to live");
-        return timeout.limit(update(update.checked(greeting.limits())));
-    }
-
-    /**
-     * Sends an update. If a retry reveals that the update was refused and the key has changed since, resends it as a
-     * new write: it was not applied, and its conditions may hold now.
-     */
-    @SuppressWarnings("FutureReturnValueIgnored") // chain() unwraps the nested future
-    private CompletableFuture<UpdateResult> update(Write.Builder write) {
-        CompletableFuture<Written> sent = writes.send(write.clone(), Reply::getWritten);
-        CompletableFuture<CompletableFuture<UpdateResult>> next =
-                sent.thenApply(written -> written.getRefusedCondition() == 0 || written.hasCurrent()
-                        ? CompletableFuture.completedFuture(new UpdateResult(written))
-                        : update(write));
-        return ReplyDecoder.chain(sent, next);
+        return send(update.checked(greeting.limits()), style, UpdateResult::new);
     }
 
     @Override
@@ -271,7 +261,7 @@ public final class KvClient implements ClusterStore {
 
     @Override
     public UpdateResult update(Update update) throws IOException {
-        return ReplyDecoder.await(updateAsync(update));
+        return ReplyDecoder.await(update(update, BLOCKING));
     }
 
     @Override
@@ -283,12 +273,14 @@ public final class KvClient implements ClusterStore {
 
     @Override
     public void put(byte[] key, byte[] value) throws IOException {
-        ReplyDecoder.await(putAsync(key, value));
+        checkOpen();
+        ReplyDecoder.await(write(Writes.put(key, value, greeting.limits()), BLOCKING));
     }
 
     @Override
     public void delete(byte[] key) throws IOException {
-        ReplyDecoder.await(deleteAsync(key));
+        checkOpen();
+        ReplyDecoder.await(write(Writes.delete(key, greeting.limits()), BLOCKING));
     }
 
     @Override
@@ -296,7 +288,7 @@ public final class KvClient implements ClusterStore {
         if (WriteBatchInternal.hasRanges(batch)) {
             RangeDeletes.write(this, transactions()::snapshot, batch);
         } else {
-            ReplyDecoder.await(writeAsync(batch));
+            ReplyDecoder.await(write(batch, false, BLOCKING));
         }
     }
 
@@ -325,14 +317,14 @@ public final class KvClient implements ClusterStore {
      * commit of {@link #write}. After a failure, the batch may be partly applied.
      */
     public void writeEach(WriteBatch batch) throws IOException {
-        ReplyDecoder.await(writeEachAsync(batch));
+        ReplyDecoder.await(write(batch, true, BLOCKING));
     }
 
     /** Like {@link #writeEach(WriteBatch)}, but takes an update, whose entries may have TTLs. */
     public void writeEach(Update update) throws IOException {
         checkOpen();
         greeting.require("ttl", "times to live");
-        ReplyDecoder.await(write(update.checked(greeting.limits()).setApart(true)));
+        ReplyDecoder.await(write(update.checked(greeting.limits()).setApart(true), BLOCKING));
     }
 
     /**
@@ -349,9 +341,7 @@ public final class KvClient implements ClusterStore {
                             + greeting.engine());
         }
         Write.Builder write = Writes.batchIf(key, value, batch, greeting);
-        return ReplyDecoder.await(timeout.limit(writes.send(write, Reply::getWritten)))
-                        .getRefusedCondition()
-                == 0;
+        return ReplyDecoder.await(send(write, BLOCKING, Written::getRefusedCondition)) == 0;
     }
 
     @Override
@@ -445,8 +435,19 @@ public final class KvClient implements ClusterStore {
         route.close();
     }
 
-    private CompletableFuture<@Nullable Void> write(Write.Builder write) {
-        return timeout.limit(writes.send(write, reply -> null));
+    private CompletableFuture<@Nullable Void> write(WriteBatch batch, boolean apart, CallStyle style) {
+        checkOpen();
+        Write.Builder write = Writes.batch(batch, greeting).setApart(apart);
+        return batch.size() == 0 ? CompletableFuture.completedFuture(null) : write(write, style);
+    }
+
+    private CompletableFuture<@Nullable Void> write(Write.Builder write, CallStyle style) {
+        return send(write, style, written -> null);
+    }
+
+    private <T extends @Nullable Object> CompletableFuture<T> send(
+            Write.Builder write, CallStyle style, Function<Written, T> read) {
+        return timeout.limit(ReplyDecoder.map(writes.send(write.build(), style), read));
     }
 
     private CompletableFuture<@Nullable Void> done(Request.Builder request, boolean repeatable) {

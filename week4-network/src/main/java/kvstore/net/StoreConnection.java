@@ -1,6 +1,7 @@
 package kvstore.net;
 
 import io.grpc.CallOptions;
+import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
@@ -25,6 +26,7 @@ import kvstore.net.client.PageStream;
 import kvstore.net.client.ReadConnection;
 import kvstore.net.client.RemoteSnapshot;
 import kvstore.net.client.RequestStream;
+import kvstore.net.client.RootContextChannel;
 import kvstore.net.client.SnapshotLeases;
 import kvstore.net.client.WatchStream;
 import kvstore.net.link.Callbacks;
@@ -62,7 +64,8 @@ public final class StoreConnection implements Closeable, ReadConnection {
     private final Address address;
     private final Duration timeout;
     private final EventLoop loop;
-    private final ManagedChannel channel;
+    private final ManagedChannel transport;
+    private final Channel channel;
     private final CallOptions options;
     private final RequestStream stream;
     private final OpenCalls calls = new OpenCalls();
@@ -87,7 +90,8 @@ public final class StoreConnection implements Closeable, ReadConnection {
         this.address = address;
         this.timeout = timeout;
         this.loop = loop;
-        this.channel = Channels.toStore(address, login, loop, interceptors);
+        this.transport = Channels.toStore(address, login, loop, interceptors);
+        this.channel = new RootContextChannel(transport);
         Executor inLoop = work -> {
             if (loop.inEventLoop()) {
                 work.run();
@@ -330,7 +334,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
         String reason = ConnectionProblem.of(address, status);
         lostBecause = status; // set before the shutdown, which fails all other calls with its own status
         closed = true;
-        channel.shutdownNow();
+        transport.shutdownNow();
         return reason;
     }
 

@@ -211,7 +211,10 @@ class RepeatedRequestsTest {
             FirstConnection.await(route, List.of(Address.parse(server.address())));
             NumberedWrites writes = new NumberedWrites(greeting, route, clock::get);
 
-            assertThatThrownBy(() -> writes.send(Writes.put(KEY, KEY, greeting.limits()), reply -> true)
+            assertThatThrownBy(() -> writes.send(
+                                    Writes.put(KEY, KEY, greeting.limits()),
+                                    "",
+                                    System.nanoTime() + route.patience().toNanos())
                             .join())
                     .hasMessageContaining("nobody knows whether it was done");
             assertThat(service.asked).hasSize(1);

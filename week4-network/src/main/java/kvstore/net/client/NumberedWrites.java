@@ -7,7 +7,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import kvstore.net.Moment;
@@ -20,6 +19,7 @@ import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
+import kvstore.net.v1.Written;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,32 +48,27 @@ public final class NumberedWrites {
         this.clock = clock;
     }
 
-    public <T extends @Nullable Object> CompletableFuture<T> send(Write.Builder write, Function<Reply, T> read) {
-        return send(write, "", read);
-    }
-
     /**
-     * Sends a write that is meaningful in one cluster only, because it refers to that cluster's revisions. Fails with
-     * {@code SNAPSHOT_GONE} instead of sending the write to another cluster.
+     * Sends a write, and retries it until the deadline.
      *
-     * @param cluster the cluster ID; empty for a write that may go to any server
+     * @param cluster the ID of the cluster to whose revisions the write refers; the write fails with {@code
+     *     SNAPSHOT_GONE} instead of going to another one. Empty for a write that may go to any server
      */
     @SuppressWarnings("FutureReturnValueIgnored") // chain() unwraps the nested future
-    <T extends @Nullable Object> CompletableFuture<T> send(
-            Write.Builder write, String cluster, Function<Reply, T> read) {
+    public CompletableFuture<Written> send(Write.Builder write, String cluster, long deadlineNanos) {
         ClientId client = greeting.client();
         if (!cluster.isEmpty() && !cluster.equals(client.cluster())) {
             return CompletableFuture.failedFuture(
                     new RefusedException(Reason.SNAPSHOT_GONE, "its snapshot is from another cluster"));
         }
         if (client.value() == 0) {
-            return ask(write, false, connection -> true, route::follow, read);
+            return ask(write, false, connection -> true, route::follow, deadlineNanos);
         }
         long number = numbers.number(write, client.value()).getNumber();
         Moment first = clock.get();
 
         AtomicReference<Reply> last = new AtomicReference<>(Reply.getDefaultInstance());
-        CompletableFuture<T> written = ask(
+        CompletableFuture<Written> written = ask(
                 write,
                 true,
                 client::isKnownTo,
@@ -81,37 +76,40 @@ public final class NumberedWrites {
                     last.set(reply);
                     route.follow(reply);
                 },
-                read);
+                deadlineNanos);
         Callbacks.whenDone(written, (done, failure) -> numbers.answered(number));
-        CompletableFuture<CompletableFuture<T>> next = written.handle((done, failure) -> {
+        CompletableFuture<CompletableFuture<Written>> next = written.handle((done, failure) -> {
             if (failure == null || !wasNotDone(failure, first)) {
                 return written;
             }
             Write.Builder rest = WriteNumbers.rest(
                     write.build(), Objects.requireNonNull(last.get()).getFailure());
             CompletableFuture<?> renewed = renewed(client).copy(); // other writes share the renewal
-            return ReplyDecoder.chain(renewed, renewed.thenApply(ready -> send(rest, cluster, read)));
+            return ReplyDecoder.chain(
+                    renewed, renewed.thenApply(ready -> send(rest, cluster, route.retryDeadlineNanos())));
         });
         return ReplyDecoder.chain(written, next);
     }
 
     /** @param mayHave tests whether a write with this client ID may be sent to a server */
-    private <T extends @Nullable Object> CompletableFuture<T> ask(
+    private CompletableFuture<Written> ask(
             Write.Builder write,
             boolean repeatable,
             Predicate<StoreConnection> mayHave,
             Consumer<Reply> look,
-            Function<Reply, T> read) {
+            long deadlineNanos) {
         Request request = Request.newBuilder().setWrite(write).build();
         AtomicBoolean sent = new AtomicBoolean();
         WriteAttempts attempts = new WriteAttempts();
-        CompletableFuture<T> last = RetryLoop.begin(route, firstKey(request.getWrite()), repeatable, connection -> {
-            if (!mayHave.test(connection)) {
-                return CompletableFuture.failedFuture(ofAnotherCluster(sent.get()));
-            }
-            sent.set(true);
-            return ReplyDecoder.result(connection.ask(request).whenComplete(attempts::record), look, read);
-        });
+        CompletableFuture<Written> last =
+                RetryLoop.until(deadlineNanos, route, firstKey(request.getWrite()), repeatable, connection -> {
+                    if (!mayHave.test(connection)) {
+                        return CompletableFuture.failedFuture(ofAnotherCluster(sent.get()));
+                    }
+                    sent.set(true);
+                    return ReplyDecoder.result(
+                            connection.ask(request).whenComplete(attempts::record), look, Reply::getWritten);
+                });
         return repeatable
                 ? ReplyDecoder.abandonTogether(
                         last,

@@ -20,7 +20,6 @@ import kvstore.net.link.SingleShard;
 import kvstore.net.link.TtlChecksum;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.ReadPoint;
-import kvstore.net.v1.Reply;
 import kvstore.net.v1.Write;
 
 /**
@@ -42,11 +41,11 @@ public final class RemoteTransactions {
     private final KeyValueStore client;
     private final Route route;
     private final HandshakeState greeting;
-    private final NumberedWrites writes;
+    private final OrderedWrites writes;
     private final CallTimeout timeout;
 
     public RemoteTransactions(
-            KeyValueStore client, Route route, HandshakeState greeting, NumberedWrites writes, CallTimeout timeout) {
+            KeyValueStore client, Route route, HandshakeState greeting, OrderedWrites writes, CallTimeout timeout) {
         this.client = client;
         this.route = route;
         this.greeting = greeting;
@@ -131,7 +130,7 @@ public final class RemoteTransactions {
     private void commit(Write.Builder commit, String cluster) throws IOException {
         int refused;
         try {
-            refused = ReplyDecoder.await(timeout.limit(writes.send(commit, cluster, Reply::getWritten)))
+            refused = ReplyDecoder.await(timeout.limit(writes.send(commit.build(), cluster, CallStyle.BLOCKING)))
                     .getRefusedCondition();
         } catch (RefusedException e) {
             throw e.reason() == Reason.SNAPSHOT_GONE ? new ConflictException(e) : e;

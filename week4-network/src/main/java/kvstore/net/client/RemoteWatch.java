@@ -9,8 +9,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
-import kvstore.net.ConnectionLostException;
-import kvstore.net.RefusedException;
 import kvstore.net.StoreConnection;
 import kvstore.net.Watch;
 import kvstore.net.WatchNews;
@@ -152,9 +150,7 @@ public final class RemoteWatch implements Watch {
     }
 
     private static void giveUpIfHopeless(Throwable failure) throws IOException {
-        boolean passes = failure instanceof ConnectionLostException
-                || (failure instanceof RefusedException refused && refused.reason() == Reason.UNAVAILABLE);
-        if (!passes) {
+        if (!RetryLoop.isTransient(failure)) {
             throw ReplyDecoder.thrown(failure);
         }
     }

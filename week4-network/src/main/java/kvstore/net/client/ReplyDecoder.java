@@ -179,6 +179,20 @@ public final class ReplyDecoder {
         return dependent;
     }
 
+    /** Like {@code thenApply}, but does not wrap a failure, and {@linkplain #abandonTogether abandons} the source. */
+    public static <S, T extends @Nullable Object> CompletableFuture<T> map(
+            CompletableFuture<S> source, Function<S, T> read) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        Callbacks.whenDone(source, result, (value, failure) -> {
+            if (failure == null) {
+                result.complete(read.apply(value));
+            } else {
+                result.completeExceptionally(failure);
+            }
+        });
+        return abandonTogether(source, result);
+    }
+
     /**
      * Returns the result of a call with two steps. Unlike with {@code thenCompose}, abandoning the result {@linkplain
      * #abandonTogether abandons} whichever step is running.

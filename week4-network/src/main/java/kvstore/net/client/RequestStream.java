@@ -3,7 +3,6 @@ package kvstore.net.client;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
-import io.grpc.Context;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import java.time.Duration;
@@ -71,14 +70,7 @@ public final class RequestStream extends ClientCall.Listener<Replies> {
     private RequestStream(Channel channel, CallOptions options, Executor loop, Function<Status, String> onLost) {
         this.loop = loop;
         this.onLost = onLost;
-        // A server may open this stream while handling a call. Leave that call's context, or gRPC would cancel the
-        // stream when the call ends.
-        Context answering = Context.ROOT.attach();
-        try {
-            this.call = channel.newCall(StoreGrpc.getExchangeMethod(), options);
-        } finally {
-            Context.ROOT.detach(answering);
-        }
+        this.call = channel.newCall(StoreGrpc.getExchangeMethod(), options);
     }
 
     public CompletableFuture<Reply> ask(Request request) {

@@ -37,12 +37,13 @@ public final class RetryLoop<T extends @Nullable Object> {
             Route route,
             @Nullable ByteString key,
             boolean repeatable,
+            long endNanos,
             Function<StoreConnection, CompletableFuture<T>> operation) {
         this.route = route;
         this.key = key;
         this.operation = operation;
         this.repeatable = repeatable;
-        this.endNanos = System.nanoTime() + route.patience().toNanos();
+        this.endNanos = endNanos;
     }
 
     /**
@@ -57,9 +58,40 @@ public final class RetryLoop<T extends @Nullable Object> {
             @Nullable ByteString key,
             boolean repeatable,
             Function<StoreConnection, CompletableFuture<T>> operation) {
-        RetryLoop<T> attempts = new RetryLoop<>(route, key, repeatable, operation);
+        return until(route.retryDeadlineNanos(), route, key, repeatable, operation);
+    }
+
+    /** Like {@link #begin}, for an operation whose retry timeout has already started. */
+    static <T extends @Nullable Object> CompletableFuture<T> until(
+            long endNanos,
+            Route route,
+            @Nullable ByteString key,
+            boolean repeatable,
+            Function<StoreConnection, CompletableFuture<T>> operation) {
+        RetryLoop<T> attempts = new RetryLoop<>(route, key, repeatable, endNanos, operation);
         attempts.next();
         return attempts.result;
+    }
+
+    /** Makes a single attempt of an operation that is not idempotent, before this method returns. */
+    static <T extends @Nullable Object> CompletableFuture<T> once(
+            Route route,
+            Subchannel subchannel,
+            StoreConnection connection,
+            Function<StoreConnection, CompletableFuture<T>> operation) {
+        RetryLoop<T> single = new RetryLoop<>(route, null, false, System.nanoTime(), operation);
+        try {
+            single.attempt(subchannel, connection);
+        } catch (RuntimeException e) {
+            single.result.completeExceptionally(e);
+        }
+        return single.result;
+    }
+
+    /** Returns whether a failure is caused by an unreachable or unavailable server, and not by the request. */
+    static boolean isTransient(@Nullable Throwable failure) {
+        return failure instanceof ConnectionLostException
+                || (failure instanceof RefusedException refused && refused.reason() == Reason.UNAVAILABLE);
     }
 
     private void next() {
@@ -98,12 +130,11 @@ public final class RetryLoop<T extends @Nullable Object> {
     private void failed(Subchannel subchannel, Throwable thrown) {
         Throwable failure =
                 thrown instanceof CompletionException && thrown.getCause() != null ? thrown.getCause() : thrown;
-        boolean unavailable = failure instanceof RefusedException refused && refused.reason() == Reason.UNAVAILABLE;
-        if (!unavailable && !(failure instanceof ConnectionLostException)) {
+        if (!isTransient(failure)) {
             result.completeExceptionally(failure);
             return;
         }
-        boolean othersContinue = unavailable && route.refused(subchannel, key);
+        boolean othersContinue = failure instanceof RefusedException && route.refused(subchannel, key);
         if (!othersContinue) {
             route.failed(subchannel);
         }

@@ -54,6 +54,11 @@ public final class Route implements Closeable {
         return timeout;
     }
 
+    /** Returns the end of a retry timeout that starts now. */
+    long retryDeadlineNanos() {
+        return System.nanoTime() + timeout.toNanos();
+    }
+
     /** Returns the subchannel for requests without a key. */
     public Subchannel current() {
         return current;

@@ -80,6 +80,13 @@ public final class Subchannel {
         return present;
     }
 
+    /** Returns the connection if it is {@linkplain #ready ready} now. */
+    @Nullable
+    StoreConnection readyNow() {
+        CompletableFuture<StoreConnection> present = ready();
+        return present.isDone() && !present.isCompletedExceptionally() ? present.join() : null;
+    }
+
     /**
      * Whether the connection must be replaced: it is closed, or its server is in a cluster that the client has left.
      * The new handshake rejects that server if its cluster was superseded.

@@ -8,6 +8,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
+import kvstore.net.link.SerialExecutor;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.GroupRevision;

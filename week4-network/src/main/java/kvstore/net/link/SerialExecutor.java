@@ -1,6 +1,5 @@
-package kvstore.cluster.scatter;
+package kvstore.net.link;
 
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -10,9 +9,10 @@ import java.util.concurrent.atomic.AtomicInteger;
  * Runs tasks sequentially on the callers' threads: the first caller also runs the tasks that others submit meanwhile.
  * No caller ever blocks on another, whatever locks they hold.
  *
- * <p><b>Threads.</b> Thread-safe. Each task happens-before the next. Tasks must not throw.
+ * <p><b>Threads.</b> Thread-safe. Each task happens-before the next. A task's exception goes to the uncaught exception
+ * handler.
  */
-final class SerialExecutor implements Executor {
+public final class SerialExecutor implements Executor {
     private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
     private final AtomicInteger unfinished = new AtomicInteger();
 
@@ -21,7 +21,7 @@ final class SerialExecutor implements Executor {
         waiting.add(work);
         if (unfinished.getAndIncrement() == 0) {
             do {
-                Objects.requireNonNull(waiting.poll()).run();
+                Callbacks.run(waiting.remove());
             } while (unfinished.decrementAndGet() > 0);
         }
     }
