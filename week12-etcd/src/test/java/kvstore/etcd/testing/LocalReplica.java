@@ -158,9 +158,14 @@ public final class LocalReplica implements Replica, Closeable {
         return reads.get();
     }
 
+    /** Advances the clock of the next log entry. */
+    public void elapse(long millis) {
+        clockMillis += millis;
+    }
+
     /** Advances the clock, and applies one log entry without commands. */
     public void tick(long millis) throws IOException {
-        clockMillis += millis;
+        elapse(millis);
         var unused = entry(List.of());
     }
 

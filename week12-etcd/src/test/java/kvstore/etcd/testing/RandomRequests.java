@@ -48,11 +48,17 @@ public final class RandomRequests {
     private static final long LONG_TTL = 100_000;
 
     private final Random random;
+    private final List<ByteString> keys;
     private long revision = 1;
     private long compactRevision;
 
     public RandomRequests(long seed) {
+        this(seed, KEYS);
+    }
+
+    public RandomRequests(long seed, List<ByteString> keys) {
         this.random = new Random(seed);
+        this.keys = keys;
     }
 
     /** Follows the store's revision. Call with the revision of every response. */
@@ -108,7 +114,7 @@ public final class RandomRequests {
     }
 
     private ByteString key() {
-        return oneIn(200) ? ByteString.EMPTY : KEYS.get(random.nextInt(KEYS.size()));
+        return oneIn(200) ? ByteString.EMPTY : keys.get(random.nextInt(keys.size()));
     }
 
     private ByteString value() {
