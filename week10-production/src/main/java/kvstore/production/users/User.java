@@ -25,7 +25,7 @@ import kvstore.production.certs.CertificateDirectories;
 public record User(Rights rights, List<ByteString> passwords) {
     static final String SETTING = "user/";
 
-    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@-]{0,63}");
+    private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@:-]{0,63}");
     private static final Set<String> RESERVED =
             Set.of(Claim.NODE.name(), Claim.ADMIN.name(), CertificateDirectories.AUTHORITY);
 
@@ -51,10 +51,19 @@ public record User(Rights rights, List<ByteString> passwords) {
         }
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
-                    "a user's name has up to 64 letters, digits, dots, dashes, underscores and @, such as shop: name="
-                            + name);
+                    "a user's name has up to 64 letters, digits, dots, dashes, underscores, colons and @,"
+                            + " such as shop: name=" + name);
         }
         return name;
+    }
+
+    /** Returns advice for a certificate whose common name is not a user. */
+    static String howToAdd(String name) {
+        try {
+            return "'kv users add " + checkedName(name) + "' adds one";
+        } catch (IllegalArgumentException invalid) {
+            return "issue a certificate with another common name, because " + invalid.getMessage();
+        }
     }
 
     static String newPassword() {

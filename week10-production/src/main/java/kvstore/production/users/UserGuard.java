@@ -115,8 +115,8 @@ public final class UserGuard implements Guard {
                 claim instanceof Claim.Password
                         ? "there is no user " + claim.name()
                                 + " with this password; 'kv users password' makes a new one"
-                        : "the certificate is for " + claim.name() + ", who is no user of this cluster; 'kv users add "
-                                + claim.name() + "' adds one");
+                        : "the certificate is for " + claim.name() + ", who is no user of this cluster; "
+                                + User.howToAdd(claim.name()));
     }
 
     /** Returns the user that a password or certificate authenticates, according to this node's replica. */

@@ -65,6 +65,15 @@ class UserGuardTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"system:node, kv users add system:node", "*.example.com, another common name"})
+    void unknownCertificateGetsAdviceThatWorks(String name, String advice) {
+        guard.use(Map::of, () -> true);
+
+        assertThatThrownBy(() -> guard.rightsOf(new Caller("127.0.0.1", false, new Claim.Certificate(name))))
+                .hasMessageContaining(advice);
+    }
+
     private void takeSnapshot(Claim claim) {
         Snapshot snapshot = (Snapshot) Proxy.newProxyInstance(
                 Snapshot.class.getClassLoader(),

@@ -1,7 +1,9 @@
 package kvstore.etcd.server;
 
 import static kvstore.etcd.testing.Requests.bytes;
+import static kvstore.etcd.testing.Requests.get;
 import static kvstore.etcd.testing.Requests.put;
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Files;
@@ -142,6 +144,25 @@ class ClientCaIT {
                     client.call(AuthenticateRequest.newBuilder().setName("kube").setPassword(password));
 
             client.withHeader("token", login.getToken()).call(put("kube/a", "1"));
+        }
+    }
+
+    @Test
+    void userWithColonsInItsNameLogsInByCertificateOrPassword() throws Exception {
+        String name = "system:node:a";
+        AuthenticateRequest.Builder login = AuthenticateRequest.newBuilder().setName(name);
+        try (NodeClient admin = cluster.admin()) {
+            login.setPassword(new Users(new SettingsClient(admin))
+                    .add(new Rights(name, List.of(), List.of(), false, List.of(), List.of(bytes("node/")))));
+        }
+
+        try (EtcdClient named = EtcdClient.to(server.url(), issue("trusted", "/CN=" + name, "clientAuth"));
+                EtcdClient anonymous = EtcdClient.to(server.url(), issue("trusted", "/O=gateway", "clientAuth"))) {
+            named.call(put("node/a", "1"));
+            String token = ((AuthenticateResponse) anonymous.call(login)).getToken();
+
+            assertThat(anonymous.withHeader("token", token).range(get("node/a")).getCount())
+                    .isOne();
         }
     }
 }

@@ -12,10 +12,14 @@ public final class BasicLogin {
 
     private static final String SCHEME = "Basic ";
 
+    /** The first colon ends the name, so one within it is percent-encoded. No user's name has a percent sign. */
+    private static final String ESCAPED_COLON = "%3A";
+
     private BasicLogin() {}
 
     public static String header(String user, String password) {
-        return SCHEME + Base64.getEncoder().encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
+        String pair = user.replace(":", ESCAPED_COLON) + ":" + password;
+        return SCHEME + Base64.getEncoder().encodeToString(pair.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Combines the connection's claim with the header, which may be absent. */
@@ -29,7 +33,8 @@ public final class BasicLogin {
         int colon = pair.indexOf(':');
         return colon < 0
                 ? new Claim.Invalid("the header 'authorization' must be 'Basic', a blank, and user:password in Base64")
-                : Claim.withPassword(ofConnection, pair.substring(0, colon), pair.substring(colon + 1));
+                : Claim.withPassword(
+                        ofConnection, pair.substring(0, colon).replace(ESCAPED_COLON, ":"), pair.substring(colon + 1));
     }
 
     private static String decoded(String base64) {
