@@ -13,7 +13,8 @@ import java.util.List;
  * key     revision(8) '_' position(8)        KeyValue: a put
  *         revision(8) '_' position(8) 't'    KeyValue with only the key: a tombstone
  * lease   ID(8)                              SnapshotLease
- * meta    "finishedCompactRev"               revision(8) '_' 0(8)
+ * meta    "confState"                        the Raft membership, as JSON
+ *         "finishedCompactRev"               revision(8) '_' 0(8)
  *         "scheduledCompactRev"              likewise
  * </pre>
  *
@@ -29,6 +30,11 @@ final class SnapshotFormat {
 
     static final List<ByteString> COMPACTION_KEYS =
             List.of(ByteString.copyFromUtf8("finishedCompactRev"), ByteString.copyFromUtf8("scheduledCompactRev"));
+
+    /** etcd 3.6.0 to 3.6.4 cannot detect the storage version without this key. A restore defines the real members. */
+    static final ByteString MEMBERSHIP_KEY = ByteString.copyFromUtf8("confState");
+
+    static final ByteString NO_MEMBERS = ByteString.copyFromUtf8("{}");
 
     static final int REVISION_BYTES = 2 * Long.BYTES + 1;
     static final ByteString TOMBSTONE = ByteString.copyFromUtf8("t");

@@ -24,6 +24,7 @@ public final class SnapshotWriter {
         buckets.put(SnapshotFormat.KEYS, entries -> new Versions(entries).addAll(keys));
         buckets.put(SnapshotFormat.LEASES, entries -> BulkReader.leases(keys, (id, ttl) -> addLease(id, ttl, entries)));
         buckets.put(SnapshotFormat.META, entries -> {
+            entries.add(SnapshotFormat.MEMBERSHIP_KEY, SnapshotFormat.NO_MEMBERS);
             for (ByteString name : SnapshotFormat.COMPACTION_KEYS) {
                 entries.add(name, SnapshotFormat.revision(keys.revision(), 0));
             }

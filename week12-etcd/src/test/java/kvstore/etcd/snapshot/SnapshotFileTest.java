@@ -15,6 +15,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -176,5 +177,10 @@ class SnapshotFileTest {
                 .extracting(IOException::getMessage)
                 .allMatch(message -> message.contains("is corrupt or truncated"))
                 .anyMatch(message -> message.contains("do not form a tree"));
+    }
+
+    @Test
+    void fileHasTheMembershipKeyByWhichEtcdDetectsItsVersion() throws IOException {
+        assertThat(new String(snapshot(), StandardCharsets.ISO_8859_1)).contains("confState{}");
     }
 }
