@@ -1,8 +1,7 @@
 package kvstore.net;
 
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
+import kvstore.net.link.LimitLog;
 import kvstore.net.link.OpenFiles;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -13,12 +12,11 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClientLimit {
     private static final Logger LOG = LoggerFactory.getLogger(ClientLimit.class);
-    private static final long QUIET_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private final int most;
     private final String protocol;
     private final AtomicInteger clients = new AtomicInteger();
-    private final AtomicLong quietUntilNanos = new AtomicLong(System.nanoTime());
+    private final LimitLog log = new LimitLog(LOG::warn);
 
     /** @param protocol the protocol name for log messages */
     public ClientLimit(int most, String protocol) {
@@ -35,10 +33,7 @@ public final class ClientLimit {
             return true;
         }
         leave();
-        long now = System.nanoTime();
-        long quietUntil = quietUntilNanos.get();
-        if (now - quietUntil >= 0 && quietUntilNanos.compareAndSet(quietUntil, now + QUIET_NANOS)) {
-            LOG.warn("{} clients of {} are connected, which is the limit; more are refused", connected - 1, protocol);
+        if (log.warn("{} clients of {} are connected, which is the limit; more are refused", connected - 1, protocol)) {
             String trouble = OpenFiles.trouble();
             if (!trouble.isEmpty()) {
                 LOG.warn("{}", trouble);

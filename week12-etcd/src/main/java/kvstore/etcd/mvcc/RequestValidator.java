@@ -150,4 +150,9 @@ public final class RequestValidator {
         }
         return false;
     }
+
+    /** Returns whether any branch of a transaction has a put or a deletion. */
+    public static boolean mayWrite(TxnRequest txn) {
+        return anyOperation(txn, op -> op.hasRequestPut() || op.hasRequestDeleteRange());
+    }
 }

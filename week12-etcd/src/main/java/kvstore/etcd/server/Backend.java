@@ -178,7 +178,7 @@ final class Backend implements Replica, Closeable {
 
     /** Runs a transaction. One without puts and deletions stays out of the log. */
     CompletableFuture<TxnResponse> txn(TxnRequest request, Call<?> call) {
-        if (RequestValidator.anyOperation(request, op -> op.hasRequestPut() || op.hasRequestDeleteRange())) {
+        if (RequestValidator.mayWrite(request)) {
             return write(Command.newBuilder().setTxn(request), TxnResponse.parser(), call);
         }
         RequestValidator.check(request, limits());

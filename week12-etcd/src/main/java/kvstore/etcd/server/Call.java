@@ -10,7 +10,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.v3.ResponseHeader;
@@ -18,7 +17,9 @@ import kvstore.etcd.watch.Responder;
 import kvstore.net.Caller;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.link.LimitLog;
 import kvstore.net.link.Listeners;
+import kvstore.net.link.ReadThrottle;
 import kvstore.net.link.StreamMonitor;
 import org.jspecify.annotations.Nullable;
 
@@ -75,11 +76,18 @@ final class Call<R extends Message> implements Responder<R> {
 
     private void disconnectIfStalled() {
         boolean awaitsServer = transport.isReady() || (transport instanceof HttpCall<?, ?> http && http.isPrinting());
-        if (awaitsServer) {
+        if (awaitsServer || ReadThrottle.of(connection).isPaused()) { // a pause also delays window updates
             memory.recordProgress();
         } else if (memory.isStalled()) {
-            Listeners.abort(connection);
+            disconnectStalled(connection, dispatcher.log());
         }
+    }
+
+    static void disconnectStalled(Channel connection, LimitLog log) {
+        log.warn(
+                "a stalled etcd client was disconnected, because others need its memory: client={}",
+                connection.remoteAddress());
+        Listeners.abort(connection);
     }
 
     static Channel connectionOf(ServerCall<?, ?> transport) {
@@ -93,6 +101,10 @@ final class Call<R extends Message> implements Responder<R> {
     /** Returns the call's thread. Unlike {@link #execute}, it also runs tasks after the call has ended. */
     Executor networkThread() {
         return connection.eventLoop();
+    }
+
+    Channel connection() {
+        return connection;
     }
 
     Caller caller() {
@@ -219,7 +231,7 @@ final class Call<R extends Message> implements Responder<R> {
     }
 
     @Override
-    public Budget budget() {
+    public CallMemory.Reservation budget() {
         return memory;
     }
 

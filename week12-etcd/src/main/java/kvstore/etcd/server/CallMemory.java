@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
+import kvstore.net.link.LimitLog;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  * therefore starve the other. Small calls have a further reserve.
  *
  * <p>A read that does not fit drops its partial result, waits in a FIFO queue, and runs again. It holds no thread and
- * only its request meanwhile, so reads cannot deadlock. Other calls that do not fit are rejected.
+ * only its request meanwhile, so reads cannot deadlock. A watch that does not fit retries by itself.
+ *
+ * <p>Writes and other new requests cannot wait like that, and are rejected if they do not fit. They may therefore always
+ * use a quarter of the limit, however much the responses of reads and watches hold.
  *
  * <p>Thread-safe.
  */
@@ -43,6 +47,7 @@ final class CallMemory {
     private final long allowance;
 
     private final LongSupplier nanoTime;
+    private final LimitLog log;
 
     // Guarded by this.
     private final Set<Reservation> awaitingClients = new LinkedHashSet<>();
@@ -51,6 +56,9 @@ final class CallMemory {
     private long queuedRequestBytes;
     private long largeReadBytes;
     private long otherBytes;
+
+    /** The part of {@link #otherBytes} that belongs to calls that cannot wait. */
+    private long urgentBytes;
 
     /** The largest shortfall of a rejected call since the last {@link #reclaim}. */
     private long rejectedShortfall;
@@ -61,10 +69,11 @@ final class CallMemory {
     private record QueuedRead(
             Reservation call, Ticket ticket, long requestBytes, long bytes, CompletableFuture<Boolean> isAdmitted) {}
 
-    CallMemory(long limit, LongSupplier nanoTime) {
+    CallMemory(long limit, LongSupplier nanoTime, LimitLog log) {
         this.limit = limit;
         this.allowance = limit / 8;
         this.nanoTime = nanoTime;
+        this.log = log;
     }
 
     /**
@@ -83,6 +92,7 @@ final class CallMemory {
         synchronized (this) {
             long now = nanoTime.getAsLong();
             while (!queue.isEmpty() && now - queue.first().ticket.issuedNanos >= QUEUE_TIMEOUT.toNanos()) {
+                logRejection();
                 dequeue(queue.first(), false);
             }
             admitQueuedReads();
@@ -96,6 +106,10 @@ final class CallMemory {
             }
         }
         stalled.forEach(call -> call.disconnect.run());
+    }
+
+    private void logRejection() {
+        log.warn("an etcd request was rejected, because the memory for calls is full: limit={} MB", limit >> 20);
     }
 
     private static long shortfallOf(QueuedRead read) {
@@ -130,12 +144,21 @@ final class CallMemory {
         private long reserved;
 
         private long refused;
+        private boolean isDeferrable;
         private boolean isReading;
         private boolean isLargeRead;
         private @Nullable QueuedRead queued;
 
         private Reservation(Runnable disconnect) {
             this.disconnect = disconnect;
+        }
+
+        /** Declares that the call waits if memory is short, so that it must leave the reserve of the writes alone. */
+        void markDeferrable() {
+            synchronized (CallMemory.this) {
+                urgentBytes -= isDeferrable ? 0 : reserved;
+                isDeferrable = true;
+            }
         }
 
         /**
@@ -150,6 +173,7 @@ final class CallMemory {
         private <T> CompletableFuture<T> attempt(Supplier<T> read, Executor retries, @Nullable QueuedRead previous) {
             long requestBytes;
             synchronized (CallMemory.this) {
+                markDeferrable();
                 requestBytes = held;
                 isReading = true;
             }
@@ -182,6 +206,7 @@ final class CallMemory {
             synchronized (CallMemory.this) {
                 checkOpen();
                 if (queuedRequestBytes + requestBytes > allowance) {
+                    logRejection();
                     throw EtcdError.TOO_MANY_REQUESTS.exception();
                 }
                 Ticket ticket = previous == null ? new Ticket(tickets++, nanoTime.getAsLong()) : previous.ticket;
@@ -216,6 +241,9 @@ final class CallMemory {
                     return;
                 }
                 if (size > limit) {
+                    log.warn(
+                            "an etcd response was refused, because it exceeds the memory for calls: limit={} MB",
+                            limit >> 20);
                     throw new EtcdException(
                             Status.Code.RESOURCE_EXHAUSTED,
                             "etcdserver: the response needs more than this node's " + (limit >> 20)
@@ -224,11 +252,22 @@ final class CallMemory {
                 boolean becomesLargeRead = isReading && !isLargeRead && !maySkipQueue(size);
                 long shortfall = shortfall(size, isLargeRead || becomesLargeRead);
                 if (shortfall > 0 || (becomesLargeRead && !queue.isEmpty())) {
+                    logShortage();
                     refused = size;
                     rejectedShortfall = Math.max(rejectedShortfall, isReading ? 0 : shortfall);
                     throw EtcdError.TOO_MANY_REQUESTS.exception();
                 }
                 account(size, isLargeRead || becomesLargeRead);
+            }
+        }
+
+        private void logShortage() {
+            if (isDeferrable) {
+                log.warn(
+                        "etcd reads or watches are delayed, because the memory for calls is full: limit={} MB",
+                        limit >> 20);
+            } else {
+                logRejection();
             }
         }
 
@@ -239,6 +278,9 @@ final class CallMemory {
 
         /** Returns how many bytes other calls must release before this one may have a size; not positive if none. */
         private long shortfall(long size, boolean asLargeRead) {
+            if (!isDeferrable && urgentBytes - reserved + size <= limit / 4) {
+                return 0;
+            }
             long ofKind = (asLargeRead ? largeReadBytes : otherBytes) - (asLargeRead == isLargeRead ? reserved : 0);
             long ofAll = largeReadBytes + otherBytes - reserved;
             return Math.max(ofKind, ofAll - limit / 4) + size - limit - (size <= SMALL_BYTES ? allowance : 0);
@@ -247,6 +289,7 @@ final class CallMemory {
         private void account(long size, boolean asLargeRead) {
             largeReadBytes += (asLargeRead ? size : 0) - (isLargeRead ? reserved : 0);
             otherBytes += (asLargeRead ? 0 : size) - (isLargeRead ? 0 : reserved);
+            urgentBytes += isDeferrable ? 0 : size - reserved;
             reserved = size;
             isLargeRead = asLargeRead && size > 0;
         }

@@ -66,7 +66,10 @@ final class CallMetrics {
         for (OfMethod calls : methods) {
             Labels labels = calls.labels();
             started.put(labels, calls.started.sum());
-            durations.put(labels, List.of(calls.durations));
+            // etcd's alert on slow unary calls would fire for every contended lock.
+            if (!CallLimits.awaitsOtherClients(calls.method)) {
+                durations.put(labels, List.of(calls.durations));
+            }
             for (Status.Code code : Status.Code.values()) {
                 ended.put(labels.add("grpc_code", nameInGo(code)), calls.endedByCode.get(code.value()));
             }

@@ -28,6 +28,7 @@ import kvstore.net.Caller;
 import kvstore.net.Durations;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.link.LimitLog;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.production.metrics.RequestMetrics;
 import kvstore.production.node.Supervision;
@@ -47,15 +48,14 @@ final class Dispatcher extends HandlerRegistry {
 
     static final Metadata.Key<String> REQUIRE_LEADER = Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** The approximate heap size of a call in flight. */
-    private static final int CALL_BYTES = 2 << 10;
-
     private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
     private final Set<Call<?>> streams = ConcurrentHashMap.newKeySet();
     private final CallMetrics calls = new CallMetrics();
     private final Access access;
     private final Identity identity;
     private final CallMemory memory;
+    private final CallLimits limits;
+    private final LimitLog log;
     private final Executor printers;
     private final RequestMetrics metrics;
     private final RequestMetrics.OfProtocol latencies;
@@ -73,12 +73,16 @@ final class Dispatcher extends HandlerRegistry {
             Supervision supervision,
             Identity identity,
             CallMemory memory,
+            CallLimits limits,
+            LimitLog log,
             Executor printers,
             BooleanSupplier knowsLeader,
             BooleanSupplier isInContact) {
         this.access = new Access(supervision);
         this.identity = identity;
         this.memory = memory;
+        this.limits = limits;
+        this.log = log;
         this.printers = printers;
         this.metrics = supervision.requests();
         this.latencies = metrics.of("etcd");
@@ -92,6 +96,10 @@ final class Dispatcher extends HandlerRegistry {
 
     CallMetrics calls() {
         return calls;
+    }
+
+    LimitLog log() {
+        return log;
     }
 
     Identity identity() {
@@ -131,7 +139,7 @@ final class Dispatcher extends HandlerRegistry {
         public void onRequest(Q request) {
             hasRequest = true;
             long begun = System.nanoTime();
-            call.budget().hold(CALL_BYTES + 2L * request.getSerializedSize()); // a copy is in the log entry
+            limits.admitRequest(request, call);
             call.when(service.call(request, call), response -> {
                 call.holdAtLeast(response.getSerializedSize());
                 call.respond(response);
@@ -194,6 +202,7 @@ final class Dispatcher extends HandlerRegistry {
             throw EtcdError.NO_LEADER.exception();
         }
         Call<R> call = new Call<>(transport, this, caller, memory);
+        limits.admitCall(transport.getMethodDescriptor(), call);
         Call.Handler<Q> handler = service.apply(call);
         if (!type.serverSendsOneMessage()) {
             startStream(call, handler, requiresLeader);

@@ -26,6 +26,7 @@ import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.Failures;
 import kvstore.net.link.GrpcHttpPort;
+import kvstore.net.link.LimitLog;
 import kvstore.net.link.Workers;
 import kvstore.production.node.Supervision;
 import kvstore.production.settings.SettingsClient;
@@ -58,18 +59,26 @@ public final class EtcdServer implements Closeable {
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
     private final HistoryRetention retention = new HistoryRetention();
 
-    EtcdServer(ClusterNode clusterNode, Supervision supervision, int portNumber, Encryption encryption, long heapBytes)
+    EtcdServer(
+            ClusterNode clusterNode,
+            Supervision supervision,
+            int portNumber,
+            Encryption encryption,
+            long heapBytes,
+            LimitLog log)
             throws IOException {
         this.node = clusterNode.control();
         ExtensionHost host = node.extension();
         Identity identity = new Identity(clusterNode.status(), host::term);
-        CallMemory memory = new CallMemory(heapBytes / 4, System::nanoTime);
+        CallMemory memory = new CallMemory(heapBytes / 4, System::nanoTime, log);
         this.backend = new Backend(host, node::knowsSettings);
-        WatchHub hub = new WatchHub(backend, this::dispatchWatches, heapBytes / 8);
+        WatchHub hub = new WatchHub(backend, this::dispatchWatches, heapBytes / 8, log);
         this.dispatcher = new Dispatcher(
                 supervision,
                 identity,
                 memory,
+                new CallLimits(heapBytes / 4, log),
+                log,
                 backend.bulk(),
                 () -> host.leader().isPresent(),
                 node::hasRecentSettings);
@@ -81,7 +90,7 @@ public final class EtcdServer implements Closeable {
         EtcdMetrics metrics = new EtcdMetrics(clusterNode, dispatcher, backend.scans());
         ClientUrls urls = new ClientUrls(host, backend.scans());
         new AdminService(clusterNode, backend, identity, health, urls).addTo(dispatcher);
-        this.snapshots = new SnapshotService(backend);
+        this.snapshots = new SnapshotService(backend, log);
         snapshots.addTo(dispatcher);
         host.whenAdvanced(hub::advanced);
 
@@ -94,7 +103,9 @@ public final class EtcdServer implements Closeable {
                         dispatcher,
                         MAX_MESSAGE_BYTES,
                         Dispatcher.OPEN_METHODS,
-                        connection -> JsonGateway.serve(connection, dispatcher, memory, health, metrics)));
+                        connection -> JsonGateway.serve(connection, dispatcher, memory, health, metrics)),
+                heapBytes,
+                log);
         this.url = (encryption.certificates().isPresent() ? "https://" : "http://")
                 + new Address(Address.parse(clusterNode.address()).host(), port.port());
         node.servesEtcdAt(url);
@@ -119,7 +130,7 @@ public final class EtcdServer implements Closeable {
     public static EtcdServer start(ClusterNode node, Supervision supervision, int port, Encryption encryption)
             throws IOException {
         return new EtcdServer(
-                node, supervision, port, encryption, Runtime.getRuntime().maxMemory());
+                node, supervision, port, encryption, Runtime.getRuntime().maxMemory(), new LimitLog(LOG::warn));
     }
 
     /** Returns the URL for clients, such as {@code http://127.0.0.1:2379}. */

@@ -8,6 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kvstore.cluster.node.NodeControl;
 import kvstore.etcd.v3.AlarmType;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe; no method blocks.
  */
 final class Health {
+    private static final Pattern CHECKS_PATH = Pattern.compile("/(livez|readyz)(?:/(.+))?");
+
+    /** Always passes, because a restart restores neither a quorum nor free space. */
+    private static final Map<String, Boolean> LIVENESS = Map.of("serializable_read", true);
+
     private final NodeControl node;
 
     Health(NodeControl node) {
@@ -40,12 +49,18 @@ final class Health {
     FullHttpResponse probe(String uri) {
         String[] parts = uri.split("\\?", 2);
         List<String> options = parts.length == 1 ? List.of() : List.of(parts[1].split("&", -1));
-        return switch (parts[0]) {
-            case "/health" -> health(options);
-            case "/livez" -> text(List.of()); // a restart restores neither a quorum nor free space
-            case "/readyz" -> readiness(options);
-            default -> null;
-        };
+        if (parts[0].equals("/health")) {
+            return health(options);
+        }
+        Matcher path = CHECKS_PATH.matcher(parts[0]);
+        if (!path.matches()) {
+            return null;
+        }
+        Map<String, Boolean> passes = new TreeMap<>(path.group(1).equals("livez") ? LIVENESS : readiness());
+        if (path.group(2) != null) {
+            passes.keySet().retainAll(List.of(path.group(2)));
+        }
+        return passes.isEmpty() ? null : report(passes, options);
     }
 
     private FullHttpResponse health(List<String> options) {
@@ -65,24 +80,26 @@ final class Health {
     }
 
     /** Full disks leave a node ready, because clients must reach it to delete keys. */
-    private FullHttpResponse readiness(List<String> options) {
-        Map<String, Boolean> passes = Map.of(
+    private Map<String, Boolean> readiness() {
+        return Map.of(
                 "data_corruption",
                 !alarms().contains(AlarmType.CORRUPT),
                 "serializable_read",
                 node.knowsSettings() && node.extension().revision() > 0,
                 "linearizable_read",
                 node.notReady().isEmpty());
-        return text(passes.entrySet().stream()
-                .filter(check -> !check.getValue() && !options.contains("exclude=" + check.getKey()))
-                .map(check -> "[-]" + check.getKey() + " failed\n")
-                .sorted()
-                .toList());
     }
 
-    private static FullHttpResponse text(List<String> failures) {
-        FullHttpResponse response =
-                response(failures.isEmpty(), failures.isEmpty() ? "ok\n" : String.join("", failures));
+    private static FullHttpResponse report(Map<String, Boolean> passes, List<String> options) {
+        passes.keySet().removeIf(check -> options.contains("exclude=" + check));
+        boolean isVerbose = options.stream().anyMatch(option -> option.split("=", 2)[0].equals("verbose"));
+        String lines = passes.entrySet().stream()
+                .filter(check -> isVerbose || !check.getValue())
+                .map(check ->
+                        check.getValue() ? "[+]" + check.getKey() + " ok\n" : "[-]" + check.getKey() + " failed\n")
+                .collect(Collectors.joining());
+        boolean allPass = !passes.containsValue(false);
+        FullHttpResponse response = response(allPass, allPass ? lines + "ok\n" : lines);
         response.headers().set(HttpHeaderNames.CONTENT_TYPE, "text/plain; charset=utf-8");
         return response;
     }

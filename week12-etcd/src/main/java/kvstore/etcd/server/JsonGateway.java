@@ -99,7 +99,7 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         this.dispatcher = dispatcher;
         this.health = health;
         this.metrics = metrics;
-        this.bodyMemory = memory.open(() -> connection.close());
+        this.bodyMemory = memory.open(() -> Call.disconnectStalled(connection, dispatcher.log()));
     }
 
     static void serve(
@@ -134,6 +134,11 @@ final class JsonGateway extends SimpleChannelInboundHandler<HttpObject> {
         boolean isPipelined =
                 message instanceof HttpRequest && (call != null || isRenderingMetrics || !connection.isWritable());
         if (isPipelined) {
+            dispatcher
+                    .log()
+                    .warn(
+                            "an etcd client was disconnected for pipelining HTTP requests: client={}",
+                            connection.remoteAddress());
             connection.close(); // its responses could pile up without bound
         } else if (message.decoderResult().isFailure()) {
             reject(Status.INVALID_ARGUMENT.withDescription("this port serves etcd's API over gRPC and HTTP/1.1"));

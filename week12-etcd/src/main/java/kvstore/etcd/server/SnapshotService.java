@@ -23,6 +23,7 @@ import kvstore.etcd.v3.SnapshotRequest;
 import kvstore.etcd.v3.SnapshotResponse;
 import kvstore.net.Audit;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.LimitLog;
 import kvstore.net.link.Workers;
 
 /**
@@ -39,10 +40,12 @@ final class SnapshotService implements Closeable {
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(1);
 
     private final Backend backend;
+    private final LimitLog log;
     private final ExecutorService threads = Workers.atMost(MAX_TRANSFERS, "kv-etcd-snapshot");
 
-    SnapshotService(Backend backend) {
+    SnapshotService(Backend backend, LimitLog log) {
         this.backend = backend;
+        this.log = log;
     }
 
     void addTo(Dispatcher methods) {
@@ -76,6 +79,7 @@ final class SnapshotService implements Closeable {
                 try {
                     threads.execute(this::run);
                 } catch (RejectedExecutionException busy) {
+                    log.warn("an etcd snapshot was rejected, because {} are being sent", MAX_TRANSFERS);
                     call.fail(EtcdError.TOO_MANY_REQUESTS.exception());
                 }
             });

@@ -20,6 +20,7 @@ import kvstore.etcd.mvcc.History;
 import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.v3.Event;
+import kvstore.net.link.LimitLog;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,6 +42,7 @@ public final class WatchHub {
     private final Replica replica;
     private final Executor dispatcher;
     private final long maxSubscribedBytes;
+    private final LimitLog log;
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private volatile long subscribedBytes;
 
@@ -98,10 +100,11 @@ public final class WatchHub {
      * @param dispatcher runs one task at a time, and may block on the disk
      * @param maxSubscribedBytes the memory for all subscriptions
      */
-    public WatchHub(Replica replica, Executor dispatcher, long maxSubscribedBytes) {
+    public WatchHub(Replica replica, Executor dispatcher, long maxSubscribedBytes, LimitLog log) {
         this.replica = replica;
         this.dispatcher = dispatcher;
         this.maxSubscribedBytes = maxSubscribedBytes;
+        this.log = log;
     }
 
     /**
@@ -114,6 +117,7 @@ public final class WatchHub {
     public synchronized Subscription subscribe(KeySpan span, long from, Runnable listener) {
         Subscription subscription = new Subscription(span, from, listener);
         if (subscribedBytes + subscription.bytes() > maxSubscribedBytes) {
+            log.warn("an etcd watch was rejected, because the memory for watches is full: bytes={}", subscribedBytes);
             throw EtcdError.TOO_MANY_REQUESTS.exception();
         }
         boolean wasIdle = subscribedBytes == 0;

@@ -7,12 +7,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kvstore.etcd.mvcc.EtcdError;
+import kvstore.net.link.LimitLog;
 import kvstore.net.link.Workers;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +24,8 @@ class CallMemoryTest {
     private static final int LIMIT = 64 << 20;
 
     private final AtomicLong nanos = new AtomicLong();
-    private final CallMemory memory = new CallMemory(LIMIT, nanos::get);
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
+    private final CallMemory memory = new CallMemory(LIMIT, nanos::get, new LimitLog(warnings::add));
     private final AtomicBoolean isDisconnected = new AtomicBoolean();
     private final CallMemory.Reservation first = memory.open(() -> isDisconnected.set(true));
     private final CallMemory.Reservation second = memory.open(() -> {});
@@ -60,6 +64,7 @@ class CallMemoryTest {
         first.awaitClient();
 
         assertThatThrownBy(() -> second.hold(LIMIT / 2)).hasMessage(EtcdError.TOO_MANY_REQUESTS.text());
+        assertThat(warnings).singleElement().asString().contains("request was rejected");
         assertThat(isDisconnected).isFalse();
     }
 
@@ -190,5 +195,16 @@ class CallMemoryTest {
         first.close();
 
         assertThatThrownBy(() -> first.read(1)).hasMessage(EtcdError.CANCELED.text());
+    }
+
+    @Test
+    void manySmallResponsesLeaveABoundedReserveForWrites() {
+        List<CompletableFuture<Long>> reads =
+                Stream.generate(() -> read(LIMIT / 512)).limit(1_000).toList();
+        assertThat(reads.get(999)).isNotDone();
+
+        first.hold(LIMIT / 4);
+
+        assertThatThrownBy(() -> second.hold(1)).hasMessage(EtcdError.TOO_MANY_REQUESTS.text());
     }
 }

@@ -170,4 +170,28 @@ class HealthIT {
             assertThat(query).isNotDone();
         }
     }
+
+    @Test
+    void checksCanBeProbedSinglyAndListed() throws Exception {
+        try (EtcdCluster cluster = start(1)) {
+            EtcdCluster.Running node = cluster.leader();
+
+            assertThat(probe(node, "/readyz/linearizable_read")).isEqualTo("200 ok");
+            assertThat(probe(node, "/readyz/serializable_read")).isEqualTo("503 [-]serializable_read failed");
+            assertThat(probe(node, "/livez/serializable_read?verbose")).isEqualTo("200 [+]serializable_read ok\nok");
+            assertThat(probe(node, "/readyz?verbose=true&exclude=data_corruption"))
+                    .isEqualTo("503 [+]linearizable_read ok\n[-]serializable_read failed");
+            assertThat(probe(node, "/livez/linearizable_read")).startsWith("404");
+        }
+    }
+
+    @Test
+    void latencyHistogramOmitsCallsThatWaitForOtherClients() throws Exception {
+        try (EtcdCluster cluster = start(1).enable()) {
+            assertThat(probe(cluster.leader(), "/metrics"))
+                    .containsPattern("grpc_server_handling_seconds.*\"Unlock\"")
+                    .containsPattern("grpc_server_handled_total.*\"Lock\"")
+                    .doesNotContainPattern("grpc_server_handling_seconds.*\"(Lock|Campaign)\"");
+        }
+    }
 }

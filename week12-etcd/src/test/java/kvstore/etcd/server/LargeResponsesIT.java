@@ -29,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import kvstore.etcd.testing.EtcdClient;
@@ -43,6 +44,7 @@ import kvstore.etcd.v3.RangeResponse;
 import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.HttpClients;
+import kvstore.net.link.LimitLog;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterAll;
@@ -67,6 +69,7 @@ class LargeResponsesIT {
 
     private static EtcdCluster cluster;
 
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
     private final EtcdServer server;
 
     private final EtcdClient client;
@@ -88,7 +91,8 @@ class LargeResponsesIT {
 
     LargeResponsesIT() throws Exception {
         EtcdCluster.Running node = cluster.leader();
-        server = new EtcdServer(node.node(), node.supervision(), 0, Encryption.NONE, HEAP_BYTES);
+        server = new EtcdServer(
+                node.node(), node.supervision(), 0, Encryption.NONE, HEAP_BYTES, new LimitLog(warnings::add));
         client = EtcdClient.to(server.url());
     }
 
@@ -204,6 +208,7 @@ class LargeResponsesIT {
         call.sendHalfOf(2_000);
 
         assertThatThrownBy(call::readThroughHeaders).isInstanceOf(EOFException.class);
+        assertThat(warnings).anyMatch(line -> line.contains("oversized request"));
     }
 
     @Test
@@ -230,6 +235,7 @@ class LargeResponsesIT {
         assertListIsServed();
 
         assertThatThrownBy(stalled::readThroughHeaders).isInstanceOf(EOFException.class);
+        assertThat(warnings).anyMatch(line -> line.contains("stalled etcd client was disconnected"));
     }
 
     @Test

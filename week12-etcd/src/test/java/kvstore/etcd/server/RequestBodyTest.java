@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import kvstore.net.link.LimitLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -14,7 +15,7 @@ class RequestBodyTest {
     private static final int MAX_BYTES = 100;
     private static final int MEMORY_BYTES = 1 << 20;
 
-    private final CallMemory memory = new CallMemory(MEMORY_BYTES, () -> 0);
+    private final CallMemory memory = new CallMemory(MEMORY_BYTES, () -> 0, new LimitLog(warning -> {}));
     private final RequestBody stream = new RequestBody(true, MAX_BYTES, memory.open(() -> {}));
 
     private List<String> receive(String text, boolean isLast) {

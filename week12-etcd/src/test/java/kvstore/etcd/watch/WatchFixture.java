@@ -19,6 +19,7 @@ import kvstore.etcd.v3.ResponseHeader;
 import kvstore.etcd.v3.TxnRequest;
 import kvstore.etcd.v3.WatchRequest;
 import kvstore.etcd.v3.WatchResponse;
+import kvstore.net.link.LimitLog;
 import org.junit.jupiter.api.AutoClose;
 
 /** Watch streams, their hub and a replica, all on the test's thread. */
@@ -60,7 +61,8 @@ abstract class WatchFixture {
     final Queue<Runnable> tasks = new ArrayDeque<>();
     final Queue<Runnable> dispatches = new ArrayDeque<>();
     final Queue<Runnable> scans = new ArrayDeque<>();
-    final WatchHub hub = new WatchHub(observed, dispatches::add, 100_000);
+    final List<String> warnings = new ArrayList<>();
+    final WatchHub hub = new WatchHub(observed, dispatches::add, 100_000, new LimitLog(warnings::add));
     SharedScan scan = new SharedScan(observed, scans::add);
     final Client client = new Client();
 

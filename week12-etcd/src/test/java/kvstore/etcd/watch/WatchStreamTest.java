@@ -277,6 +277,7 @@ class WatchStreamTest extends WatchFixture {
         greedy.request(watch("k".repeat(99_000)));
         client.request(watch("k".repeat(1_000)));
         assertThat(client.last().getCancelReason()).isEqualTo(EtcdError.TOO_MANY_REQUESTS.text());
+        assertThat(warnings).singleElement().asString().contains("the memory for watches is full");
 
         greedy.stream.close();
         client.request(watch("k".repeat(1_000)));

@@ -14,6 +14,7 @@ import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.stub.MetadataUtils;
 import java.net.SocketAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
@@ -121,9 +122,10 @@ public final class Authentication implements ServerInterceptor {
     }
 
     /** Limits the memory that unauthenticated callers can consume, if TLS is enabled. */
-    ServerBuilder<?> limitStrangers(ServerBuilder<?> server) {
+    ServerBuilder<?> limitStrangers(ServerBuilder<?> server, LimitLog log) {
         return protection.encryption().isOn()
-                ? server.addStreamTracerFactory(new UnauthenticatedCallLimits(this::connectionOf))
+                ? server.addStreamTracerFactory(new UnauthenticatedCallLimits(
+                        this::connectionOf, List.of(), Runtime.getRuntime().maxMemory(), log))
                 : server;
     }
 

@@ -46,6 +46,8 @@ public final class GrpcHttpPort implements Closeable {
     private final Encryption encryption;
     private final ClientLimit limit;
     private final Consumer<Channel> http;
+    private final long heapBytes;
+    private final LimitLog log;
     private final Server server;
     private final HealthStatusManager health = new HealthStatusManager();
 
@@ -66,16 +68,20 @@ public final class GrpcHttpPort implements Closeable {
      * Starts listening.
      *
      * @param port 0 for any free port
+     * @param heapBytes the heap size, of which the limits are fractions
      */
-    public GrpcHttpPort(String host, int port, Encryption encryption, Protocol protocol) throws IOException {
+    public GrpcHttpPort(String host, int port, Encryption encryption, Protocol protocol, long heapBytes, LimitLog log)
+            throws IOException {
         InetSocketAddress address = Address.toListenOn(host, port);
         this.encryption = encryption;
         this.limit = new ClientLimit(MAX_CLIENTS, protocol.name);
         this.http = protocol.http;
+        this.heapBytes = heapBytes;
+        this.log = log;
         EventLoopGroup loops = NetworkThread.ofForwarding();
         // gRPC's handshake timeout and pings would close HTTP/1 connections.
         // HttpDetector and TCP keepalive replace them.
-        NettyServerBuilder builder = NettyServerBuilder.forAddress(address)
+        this.server = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
                 .channelFactory(() -> new ListeningChannel(limit, this::accepted))
@@ -87,14 +93,11 @@ public final class GrpcHttpPort implements Closeable {
                 .maxConcurrentCallsPerConnection(Listeners.MAX_CALLS)
                 .addTransportFilter(new ConnectionFilter())
                 .addService(health.getHealthService())
-                .addStreamTracerFactory(new UnauthenticatedCallLimits(call -> call.get(CONNECTION)))
+                .addStreamTracerFactory(new UnauthenticatedCallLimits(
+                        call -> call.get(CONNECTION), protocol.openMethods, heapBytes, log))
                 .fallbackHandlerRegistry(protocol.grpc)
-                .directExecutor();
-        for (String methods : protocol.openMethods) {
-            builder.addStreamTracerFactory(
-                    new UnauthenticatedCallLimits(call -> call.get(CONNECTION), methods, MAX_OPEN_REQUEST_BYTES));
-        }
-        this.server = builder.build();
+                .directExecutor()
+                .build();
         try {
             server.start();
         } catch (IOException e) {
@@ -105,7 +108,8 @@ public final class GrpcHttpPort implements Closeable {
     private void accepted(Channel connection) {
         Listeners.pingWhenSilent(connection, Timeouts.PING_CLIENT);
         TlsAcceptor.addTo(connection, encryption, PROTOCOLS);
-        connection.pipeline().addLast(new HttpDetector(http));
+        ReadThrottle.addTo(connection, heapBytes / 64, log);
+        connection.pipeline().addLast(new HttpDetector(http, log));
         List<@Nullable SocketAddress> ends = Arrays.asList(connection.localAddress(), connection.remoteAddress());
         connections.put(ends, connection);
         var unused = connection.closeFuture().addListener(closed -> connections.remove(ends, connection));

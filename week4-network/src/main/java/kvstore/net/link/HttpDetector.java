@@ -24,13 +24,15 @@ final class HttpDetector extends ChannelDuplexHandler {
     private static final int SILENT_SECONDS = 30;
 
     private final Consumer<Channel> http1;
+    private final LimitLog log;
     private @Nullable PendingWriteQueue held;
     private @Nullable Future<?> timeout;
     private ByteBuf received = Unpooled.EMPTY_BUFFER;
 
     /** @param http1 adds the handlers to an HTTP/1 connection, whose gRPC handlers have been removed */
-    HttpDetector(Consumer<Channel> http1) {
+    HttpDetector(Consumer<Channel> http1, LimitLog log) {
         this.http1 = http1;
+        this.log = log;
     }
 
     @Override
@@ -53,7 +55,7 @@ final class HttpDetector extends ChannelDuplexHandler {
         ByteBuf first = received;
         received = Unpooled.EMPTY_BUFFER;
         if (first.getByte(first.readerIndex()) == 'P' && first.getByte(first.readerIndex() + 1) == 'R') {
-            context.pipeline().addBefore(context.name(), null, new StreamMonitor());
+            context.pipeline().addBefore(context.name(), null, new StreamMonitor(log));
             Objects.requireNonNull(held).removeAndWriteAll();
             context.flush();
         } else {

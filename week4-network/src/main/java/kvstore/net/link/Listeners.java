@@ -21,6 +21,7 @@ import java.util.function.Consumer;
 import jdk.net.ExtendedSocketOptions;
 import kvstore.net.Address;
 import kvstore.net.ClientLimit;
+import org.slf4j.LoggerFactory;
 
 /** Factories for listening servers, with keepalive to detect dead clients. */
 public final class Listeners {
@@ -39,12 +40,13 @@ public final class Listeners {
      */
     public static ServerBuilder<?> forGrpc(
             InetSocketAddress address, EventLoopGroup loops, ClientLimit limit, Authentication authentication) {
+        LimitLog log = new LimitLog(LoggerFactory.getLogger(Listeners.class)::warn);
         ServerBuilder<?> server = NettyServerBuilder.forAddress(address)
                 .bossEventLoopGroup(loops)
                 .workerEventLoopGroup(loops)
                 .channelFactory(() -> new ListeningChannel(limit, connection -> {
                     authentication.accepted(connection);
-                    connection.pipeline().addLast(new StreamMonitor());
+                    connection.pipeline().addLast(new StreamMonitor(log));
                 }))
                 .maxInboundMessageSize(MessageSizes.MAX_MESSAGE_BYTES)
                 .keepAliveTime(Timeouts.PING_CLIENT.toMillis(), TimeUnit.MILLISECONDS)
@@ -53,7 +55,7 @@ public final class Listeners {
                 .permitKeepAliveWithoutCalls(true)
                 .maxConcurrentCallsPerConnection(MAX_CALLS)
                 .directExecutor();
-        return authentication.limitStrangers(server);
+        return authentication.limitStrangers(server, log);
     }
 
     /**

@@ -10,6 +10,7 @@ import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Connection;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionAdapter;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2ConnectionHandler;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameTypes;
+import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Settings;
 import io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2Stream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -17,13 +18,14 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the headers of a gRPC server's outgoing HTTP/2 frames, to deal with clients that do not read.
+ * Reads the headers of a gRPC server's outgoing HTTP/2 frames, for the flow control that gRPC does not expose.
  *
  * <ul>
  *   <li>It reports each call's progress. gRPC reports only whole messages, which cannot distinguish a slow client from a
  *       stalled one. A DATA frame is written only if both the stream's window and the socket accept data.
  *   <li>It frees the queued responses of a stream that is reset, as at its deadline. gRPC reports the cancellation at
  *       once, but Netty keeps the responses until the socket has accepted the reset.
+ *   <li>It warns when a connection has reached its limit of calls, because clients queue further ones silently.
  * </ul>
  *
  * <p><b>Threads.</b> Confined to the connection's network thread.
@@ -31,18 +33,41 @@ import org.jspecify.annotations.Nullable;
 public final class StreamMonitor extends ChannelOutboundHandlerAdapter {
     private static final int TYPE_OFFSET = 3;
     private static final int STREAM_OFFSET = 5;
+    private static final int EXTRA_CALLS_STEP = 1_000;
 
     private final Map<Integer, Runnable> listeners = new HashMap<>();
     private final ByteBuffer header = ByteBuffer.allocate(Http2CodecUtil.FRAME_HEADER_LENGTH);
+    private final LimitLog log;
+    private int extraCalls;
     private int remainingPayload;
     private @Nullable Http2Connection streams;
 
-    StreamMonitor() {}
+    StreamMonitor(LimitLog log) {
+        this.log = log;
+    }
 
     /** Reports the progress of the call that is starting on a connection. Call within {@code startCall}. */
     public static void track(Channel connection, Runnable onProgress) {
         StreamMonitor monitor = connection.pipeline().get(StreamMonitor.class);
         monitor.listeners.put(monitor.streamsOf(connection).remote().lastStreamCreated(), onProgress);
+    }
+
+    /**
+     * Raises a connection's limit of {@link Listeners#MAX_CALLS} by about its number of long-lived calls. A client would
+     * otherwise queue all further calls behind those forever. Does nothing for HTTP/1.
+     */
+    public static void exemptFromLimit(Channel connection, int longLivedCalls) {
+        StreamMonitor monitor = connection.pipeline().get(StreamMonitor.class);
+        if (monitor != null && longLivedCalls >= monitor.extraCalls + EXTRA_CALLS_STEP) {
+            monitor.extraCalls = longLivedCalls;
+            ChannelHandlerContext http2 = connection.pipeline().context(Http2ConnectionHandler.class);
+            Http2Settings raised =
+                    new Http2Settings().maxConcurrentStreams((long) Listeners.MAX_CALLS + longLivedCalls);
+            var unused = ((Http2ConnectionHandler) http2.handler())
+                    .encoder()
+                    .writeSettings(http2, raised, http2.newPromise());
+            http2.flush();
+        }
     }
 
     /** Resolves lazily, because gRPC adds its handler after this one. */
@@ -80,6 +105,12 @@ public final class StreamMonitor extends ChannelOutboundHandlerAdapter {
         Runnable listener = type == Http2FrameTypes.DATA ? listeners.get(streamId) : null;
         if (listener != null) {
             listener.run();
+        }
+        if (type == Http2FrameTypes.HEADERS && !streamsOf(connection).remote().canOpenStream()) {
+            log.warn(
+                    "a connection has reached its limit of concurrent calls, so further calls wait: client={}, calls={}",
+                    connection.remoteAddress(),
+                    streamsOf(connection).numActiveStreams());
         }
         Http2Stream reset = type == Http2FrameTypes.RST_STREAM ? streamsOf(connection).stream(streamId) : null;
         if (reset != null) {

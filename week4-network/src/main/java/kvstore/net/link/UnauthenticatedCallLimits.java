@@ -5,14 +5,15 @@ import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.util.AttributeKey;
+import java.util.List;
 import java.util.function.Function;
 import kvstore.net.Guard;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Limits the memory used by calls that need no credentials, such as health checks. gRPC has a single message size limit
- * for all calls, sized for the largest value. This class closes a connection if such calls are too large or too numerous.
+ * for all calls, sized for the largest value. This class closes a connection if such a call is too large, or exceeds
+ * the {@link CallQuota}. A burst is normal: some clients authenticate once for each call until they have a token.
  *
  * <p><b>Threads.</b> Any.
  */
@@ -20,73 +21,82 @@ final class UnauthenticatedCallLimits extends ServerStreamTracer.Factory {
     /** The limit on the wire. A health check holds only a name, but a compressed one may expand a thousandfold. */
     private static final int MAX_HEALTH_CHECK_BYTES = 128;
 
-    private static final int MAX_CALLS = 100;
-    private static final AttributeKey<Integer> CALLS = AttributeKey.valueOf("kvstore.unauthenticated-calls");
     private static final ServerStreamTracer NO_LIMIT = new ServerStreamTracer() {};
 
     private final Function<Attributes, @Nullable Channel> connections;
-    private final String methods;
-    private final int maxBytes;
+    private final List<String> openMethods;
+    private final CallQuota quota;
+    private final LimitLog log;
 
     /**
-     * Limits health checks.
-     *
      * @param connections returns the connection of a call, or {@code null} if it is closed
+     * @param openMethods the name prefixes of the methods that need no credentials, apart from health checks
      */
-    UnauthenticatedCallLimits(Function<Attributes, @Nullable Channel> connections) {
-        this(connections, Guard.HEALTH, MAX_HEALTH_CHECK_BYTES);
-    }
-
-    /** Limits the calls whose method names have the given prefix. */
-    UnauthenticatedCallLimits(Function<Attributes, @Nullable Channel> connections, String methods, int maxBytes) {
+    UnauthenticatedCallLimits(
+            Function<Attributes, @Nullable Channel> connections,
+            List<String> openMethods,
+            long heapBytes,
+            LimitLog log) {
         this.connections = connections;
-        this.methods = methods;
-        this.maxBytes = maxBytes;
+        this.openMethods = openMethods;
+        this.quota = new CallQuota(heapBytes / 8);
+        this.log = log;
     }
 
     @Override
     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
-        return method.startsWith(methods) ? new Check() : NO_LIMIT;
+        for (String prefix : openMethods) {
+            if (method.startsWith(prefix)) {
+                return new Check(GrpcHttpPort.MAX_OPEN_REQUEST_BYTES);
+            }
+        }
+        return method.startsWith(Guard.HEALTH) ? new Check(MAX_HEALTH_CHECK_BYTES) : NO_LIMIT;
     }
 
     /** The tracer of one call. Runs on the connection's network thread. */
     private final class Check extends ServerStreamTracer {
-        private @Nullable Channel connection;
+        private final int maxBytes;
+
+        /** The call's connection, while the call counts against the quota. */
+        private @Nullable Channel admitted;
+
         private long bytes;
+
+        Check(int maxBytes) {
+            this.maxBytes = maxBytes;
+        }
 
         @Override
         public void serverCallStarted(ServerCallInfo<?, ?> call) {
-            connection = connections.apply(call.getAttributes());
-            count(1);
-        }
-
-        @Override
-        public void streamClosed(Status status) {
-            count(-1);
-        }
-
-        private void count(int calls) {
-            if (connection != null) {
-                Integer before = connection.attr(CALLS).get();
-                int now = (before == null ? 0 : before) + calls;
-                connection.attr(CALLS).set(now);
-                if (now > MAX_CALLS) {
-                    closeConnection();
-                }
+            Channel connection = connections.apply(call.getAttributes());
+            if (connection == null || quota.tryAcquire(connection)) {
+                admitted = connection;
+                return;
             }
+            log.warn(
+                    "a client was disconnected for too many open calls that need no login: client={}, calls={}",
+                    connection.remoteAddress(),
+                    quota.callsOf(connection));
+            Listeners.abort(connection);
         }
 
         @Override
         public void inboundWireSize(long more) {
             bytes += more;
-            if (bytes > maxBytes) {
-                closeConnection();
+            if (bytes > maxBytes && admitted != null) {
+                log.warn(
+                        "a client was disconnected for an oversized request that needs no login: client={}, limit={}",
+                        admitted.remoteAddress(),
+                        maxBytes);
+                Listeners.abort(admitted);
             }
         }
 
-        private void closeConnection() {
-            if (connection != null) {
-                Listeners.abort(connection);
+        @Override
+        public void streamClosed(Status status) {
+            if (admitted != null) {
+                quota.release(admitted);
+                admitted = null;
             }
         }
     }
