@@ -38,13 +38,25 @@ final class FailureText {
      * @param maxLines the maximum number of message lines, counted before wrapping
      */
     static List<String> lines(String message, String indent, int maxLines) {
-        return message.lines()
+        List<String> all = message.lines()
                 .filter(line -> !FOR_MAINTAINERS.matcher(line).matches())
                 .filter(line -> !FRAMEWORK_FRAME.matcher(line).matches())
                 .map(line -> line.replace("\t", "  "))
                 .map(line -> ASSERTION.matcher(line).replaceFirst(""))
-                .limit(maxLines)
-                .flatMap(line -> wrapped(indent + line).stream())
+                .dropWhile(String::isBlank)
+                .toList();
+        List<String> lines = new ArrayList<>();
+        all.stream().limit(maxLines).forEach(line -> lines.addAll(wrapped(indent + line)));
+        if (all.size() > maxLines) {
+            lines.add(indent + "[more lines omitted]");
+        }
+        return lines;
+    }
+
+    /** Formats what a test printed. Control characters, as in binary keys, must not reach the terminal. */
+    static List<String> output(String printed) {
+        return printed.lines()
+                .map(line -> "  | " + abbreviated(line.replace("\t", "  ").replaceAll("\\p{Cc}", "?")))
                 .toList();
     }
 

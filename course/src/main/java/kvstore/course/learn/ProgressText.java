@@ -101,11 +101,11 @@ final class ProgressText {
     /** Reports a test that timed out or was skipped. It gets no cause and no hint, because the code may be correct. */
     private List<String> inconclusive(Verdict verdict) throws IOException {
         if (verdict.outcome() == Verdict.Outcome.SKIPPED) {
-            List<String> lines = testResult("Not run: ", verdict.test(), verdict.text());
+            List<String> lines = testResult("Not run: ", verdict);
             lines.addAll(item("note", "A test that was not run says nothing about your code."));
             return lines;
         }
-        List<String> lines = testResult("Timed out: ", verdict.test(), verdict.text());
+        List<String> lines = testResult("Timed out: ", verdict);
         lines.addAll(item(
                 "note",
                 "A busy machine can cause this, so check again. If the test stops at the same place,"
@@ -141,9 +141,10 @@ final class ProgressText {
         return lines;
     }
 
-    /** Shows the failure first, then only a small hint, so as not to spoil the exercise. */
+    /** Shows the failure first, and then the hint for the code that caused it. */
     private List<String> failed(Task task, String test) throws IOException {
-        List<String> lines = firstFailure(test, progress.failure(test));
+        List<String> lines =
+                firstFailure(progress.verdict(test).orElse(new Verdict(test, Verdict.Outcome.RED, Progress.MISSING)));
         if (!faultyWeeks.isEmpty()) {
             lines.addAll(earlierWeeks());
             return lines;
@@ -168,16 +169,20 @@ final class ProgressText {
                 .orElse(List.of());
     }
 
-    private List<String> firstFailure(String test, String message) throws IOException {
-        return testResult("First failing test: ", test, message);
+    private List<String> firstFailure(Verdict verdict) throws IOException {
+        return testResult("First failing test: ", verdict);
     }
 
-    private List<String> testResult(String heading, String test, String message) throws IOException {
+    private List<String> testResult(String heading, Verdict verdict) throws IOException {
         List<String> lines = new ArrayList<>();
-        lines.add(heading + shortName(test));
-        copy.placeOfTest(test).ifPresent(place -> lines.add("  " + place));
+        lines.add(heading + shortName(verdict.test()));
+        copy.placeOfTest(verdict.test()).ifPresent(place -> lines.add("  " + place));
         lines.addAll(FailureText.lines(
-                message.replace(ClusterText.OWN_NODES, ClusterText.command(copy)), "  ", MAX_FAILURE_LINES));
+                verdict.text().replace(ClusterText.OWN_NODES, ClusterText.command(copy)), "  ", MAX_FAILURE_LINES));
+        if (!verdict.output().isBlank()) {
+            lines.addAll(List.of("", "  Printed during this test:"));
+            lines.addAll(FailureText.output(verdict.output()));
+        }
         lines.add("");
         return lines;
     }
@@ -195,7 +200,7 @@ final class ProgressText {
         if (result.failure().isPresent()) {
             Verdict failure = result.failure().get();
             lines.add("");
-            lines.addAll(firstFailure(failure.test(), failure.text()));
+            lines.addAll(firstFailure(failure));
             lines.addAll(faultyWeeks.isEmpty() ? attribution() : earlierWeeks());
             lines.addAll(item("hint", result.test().hint()));
             if (culprit.isPresent()) {

@@ -12,7 +12,7 @@ import kvstore.lab.Promise;
  * @param title a short description
  * @param chapter the path of its chapter, relative to the repository root
  * @param step its number in the chapter's "Steps" section
- * @param hint the hint; its first sentence is shown for a failed test without a hint of its own
+ * @param hint the hint, which is also shown for a failed test without a hint of its own
  * @param promise the promise that the store violates without this code
  * @param tests the tests that fail until this and all earlier tasks are done, as {@code class#method}, most instructive
  *     first
@@ -42,10 +42,9 @@ record Task(
         this(name, title, chapter, step, hint, promise, tests, Map.of(), false, Track.MAIN);
     }
 
-    /** Returns the hint for a failed test: its own, or else the first sentence of the task's hint. */
+    /** Returns the hint for a failed test: its own, or else the task's. */
     String hintFor(String test) {
-        int end = hint.indexOf(". ");
-        return testHints.getOrDefault(test, end < 0 ? hint : hint.substring(0, end + 1));
+        return testHints.getOrDefault(test, hint);
     }
 
     /** The chapter and step that describe the task. */

@@ -16,7 +16,7 @@ import kvstore.lab.Promise;
  * title Who gets a vote
  * chapter docs/week7/01-elections.md
  * step 1
- * hint The whole hint. Its first sentence is shown for a failed test that has no hint of its own.
+ * hint The hint of the task. It is also shown for a failed test that has no hint of its own.
  * promise P20
  * tests
  *   kvstore.raft.ElectionTest#secondCandidateGetsNoVote

@@ -72,6 +72,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
         private final List<Verdict> lost = new ArrayList<>();
         private @Nullable String running;
         private @Nullable Verdict last;
+        private String output = "";
         private int timeouts;
         private boolean done;
     }
@@ -197,14 +198,18 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
             case "long" -> listener.takesLong(words.get(1));
             case "late" -> hearing.timeouts++;
             case "begin" -> hearing.running = words.get(1);
+            case "output" -> hearing.output = decoded(words.get(1));
             case "end" -> {
-                String text = new String(Base64.getDecoder().decode(words.get(3)), UTF_8);
                 Verdict.Outcome outcome = Verdict.Outcome.valueOf(words.get(2).toUpperCase(Locale.ROOT));
-                hear(hearing, new Verdict(words.get(1), outcome, text), listener);
+                hear(hearing, new Verdict(words.get(1), outcome, decoded(words.get(3)), hearing.output), listener);
             }
             case "done" -> hearing.done = true;
             default -> {} // not a protocol line
         }
+    }
+
+    private static String decoded(String base64) {
+        return new String(Base64.getDecoder().decode(base64), UTF_8);
     }
 
     private static void hear(Hearing hearing, Verdict verdict, Listener listener) {

@@ -6,8 +6,13 @@ package kvstore.course.learn;
  * @param test class and method, such as {@code kvstore.wal.LogFormatTest#theBytesOfARecordAreThoseOfThePage}
  * @param outcome the combined outcome of all its invocations
  * @param text the failure message; empty if there is none
+ * @param output the end of what a failed test printed
  */
-public record Verdict(String test, Outcome outcome, String text) {
+public record Verdict(String test, Outcome outcome, String text, String output) {
+    public Verdict(String test, Outcome outcome, String text) {
+        this(test, outcome, text, "");
+    }
+
     /** The outcome of a test. A skipped test counts as neither passed nor failed. */
     public enum Outcome {
         GREEN,

@@ -51,4 +51,14 @@ class FailureTextTest {
 
         assertThat(FailureText.lines(message, "", 10)).containsExactly("failed", "  at kvstore.A.b(A.java:1)");
     }
+
+    @Test
+    void truncationIsVisible() {
+        assertThat(FailureText.lines("a\nb\nc", "", 1)).containsExactly("a", "[more lines omitted]");
+    }
+
+    @Test
+    void printedControlCharactersAreReplaced() {
+        assertThat(FailureText.output("key\033[2J\nnext")).containsExactly("  | key?[2J", "  | next");
+    }
 }

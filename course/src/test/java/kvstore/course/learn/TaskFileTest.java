@@ -130,4 +130,21 @@ class TaskFileTest {
                 .extracting(FinalTest::title)
                 .containsExactly("Simple", "Tuned");
     }
+
+    @Test
+    void testWithoutItsOwnHintShowsEverySentenceOfTheTasks() {
+        Task task = new Task("one", "One", "a.md", 1, "Flush first. Recover last.", Promise.P5, List.of("a.BTest#c"));
+
+        assertThat(task.hintFor("a.BTest#c")).isEqualTo("Flush first. Recover last.");
+    }
+
+    @Test
+    void everyTestOfTheSimpleEnginesHasItsOwnHint() throws IOException {
+        for (Week week : List.of(Week.WEEK1, Week.WEEK2, Week.WEEK3)) {
+            assertThat(TaskFile.of(week))
+                    .filteredOn(task -> task.name().startsWith("simple-"))
+                    .isNotEmpty()
+                    .allSatisfy(task -> assertThat(task.testHints()).containsOnlyKeys(task.tests()));
+        }
+    }
 }

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,6 +56,22 @@ class TestRunTest {
         @ValueSource(ints = {1, 2, 3})
         void greenForAll(int number) {
             assertThat(number).isPositive();
+        }
+    }
+
+    static class Printing {
+        @ParameterizedTest
+        @ValueSource(ints = {1, 2, 3})
+        void failsOnce(int number) {
+            System.out.println("out " + number);
+            System.err.print("err " + number);
+            assertThat(number).isNotEqualTo(2);
+        }
+
+        @Test
+        void fillsTheHeap() {
+            IntStream.range(0, 10_000).forEach(System.out::println);
+            assertThat(new long[1 << 30]).isEmpty();
         }
     }
 
@@ -164,6 +181,26 @@ class TestRunTest {
     @Test
     void bytesAreShownAsTextIfTheyAreText() throws Exception {
         assertThat(text(run(Sample.class.getName()), "otherBytes")).contains("\"fig\"", "[102, 105, 0]");
+    }
+
+    @Test
+    void verdictHasTheOutputOfOnlyTheFailedInvocation() throws Exception {
+        assertThat(run(Printing.class.getName())).extracting(Verdict::output).contains("out 2\nerr 2");
+    }
+
+    @Test
+    void longOutputKeepsItsEnd() throws Exception {
+        assertThat(run(Printing.class.getName()))
+                .anySatisfy(verdict -> assertThat(verdict.output())
+                        .startsWith("[earlier output omitted]\n9980\n")
+                        .endsWith("9999"));
+    }
+
+    @Test
+    void exhaustedHeapIsExplainedWithItsPlace() throws Exception {
+        assertThat(text(run(Printing.class.getName()), "fillsTheHeap"))
+                .startsWith("the test ran out of memory")
+                .contains("Printing.fillsTheHeap(");
     }
 
     @Test

@@ -29,10 +29,15 @@ final class EventReporter implements TestExecutionListener {
     private static final long LONG_MILLIS = 10_000;
 
     private final PrintStream said;
+    private final OutputTail output;
     private final long limitMillis;
     private final Thread tests;
 
     private final Map<String, String> failures = new HashMap<>();
+
+    /** What each failed test printed in its first failed invocation. */
+    private final Map<String, String> outputs = new HashMap<>();
+
     private final Set<String> planned = new LinkedHashSet<>();
     private final Set<String> ended = new HashSet<>();
     private final Set<String> timedOut = new HashSet<>();
@@ -45,8 +50,9 @@ final class EventReporter implements TestExecutionListener {
     private long sinceNanos;
     private boolean saidThatItIsLong;
 
-    EventReporter(PrintStream said, long limitMillis, Thread tests) {
+    EventReporter(PrintStream said, OutputTail output, long limitMillis, Thread tests) {
         this.said = said;
+        this.output = output;
         this.limitMillis = limitMillis;
         this.tests = tests;
     }
@@ -73,6 +79,7 @@ final class EventReporter implements TestExecutionListener {
                 say("begin\t" + test);
                 saidThatItIsLong = false;
             }
+            output.clear();
             running = test;
             sinceNanos = System.nanoTime();
         });
@@ -97,6 +104,7 @@ final class EventReporter implements TestExecutionListener {
         }
         if (failure != null && !failures.containsKey(test.get())) {
             failures.put(test.get(), failure);
+            outputs.put(test.get(), output.text());
             if (result.getThrowable().orElse(null) instanceof TimeoutException) { // the test's own, shorter limit
                 timedOut.add(test.get());
             }
@@ -134,8 +142,22 @@ final class EventReporter implements TestExecutionListener {
         boolean isNew = ended.add(test);
         boolean isWorse = verdict.equals("red") && red.add(test);
         if (isNew || isWorse) {
-            say("end\t" + test + "\t" + verdict + "\t" + Base64.getEncoder().encodeToString(text.getBytes(UTF_8)));
+            String printed = verdict.equals("green") ? "" : outputs.getOrDefault(test, output.text());
+            say("output\t" + base64(printed));
+            say(String.join("\t", "end", test, verdict, base64(text)));
         }
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+
+    /** Fails the running test, or rethrows the error if there is none. */
+    synchronized void heapExhausted(OutOfMemoryError error) {
+        if (running == null) {
+            throw error;
+        }
+        end(running, "red", FailureText.ofExhaustedHeap(error));
     }
 
     /** Returns the name of the test method; for a dynamic test, that of the method that created it. */

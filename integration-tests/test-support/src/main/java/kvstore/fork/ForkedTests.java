@@ -14,10 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import org.assertj.core.presentation.StandardRepresentation;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestDescriptor;
 import org.junit.platform.engine.support.descriptor.MethodSource;
-import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
 import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -25,25 +25,27 @@ import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
  * Main class of a forked test JVM. Runs tests and reports their results line by line on standard output. The tests' own
- * output is redirected to standard error.
+ * output is captured.
  *
  * <p><b>Input</b> lines: {@code limit MILLIS}, {@code class
  * NAME}, {@code method NAME#METHOD} (restricts that class to the listed methods), and {@code skip NAME#METHOD}.
  *
  * <p><b>Output</b> lines, tab-separated: {@code plan TEST} for each discovered test, {@code begin TEST}, {@code long
  * TEST} after 10 s, {@code late TEST} on timeout, {@code end TEST green|red|timed_out|skipped TEXT}, and finally {@code done}.
- * TEXT is the failure message in Base64. All invocations of a method count as one test.
+ * TEXT is the failure message in Base64. Before {@code end}, {@code output TEXT} has the last lines that a failed test
+ * printed. All invocations of a method count as one test.
  *
  * <p><b>Errors.</b> A test that times out terminates this process, because its threads are in an unknown
  * state. The parent starts a new process for the remaining tests. The same applies to a test that terminates the
- * process itself.
+ * process itself, or exhausts the heap.
  */
 public final class ForkedTests {
+    private static final int MAX_PRINTED_ELEMENTS = 200_000;
+
     private ForkedTests() {}
 
     public static void main(String[] args) throws IOException {
         PrintStream said = System.out;
-        System.setOut(System.err);
         long limitMillis = 0;
         Set<String> classes = new TreeSet<>();
         Map<String, Set<String>> methods = new HashMap<>();
@@ -64,10 +66,21 @@ public final class ForkedTests {
                 default -> throw new IllegalArgumentException("asked for something unknown: line=" + line);
             }
         }
-        Launcher launcher = LauncherFactory.create();
-        launcher.execute(
-                request(classes, methods, skipped), new EventReporter(said, limitMillis, Thread.currentThread()));
-        said.println("done");
+        // FirstDifference needs whole lists; FailureText abbreviates them afterwards.
+        StandardRepresentation.setMaxElementsForPrinting(MAX_PRINTED_ELEMENTS);
+        OutputTail output = new OutputTail();
+        PrintStream errors = System.err;
+        System.setOut(new PrintStream(output, true, UTF_8));
+        System.setErr(System.out);
+        EventReporter reporter = new EventReporter(said, output, limitMillis, Thread.currentThread());
+        try {
+            LauncherFactory.create().execute(request(classes, methods, skipped), reporter);
+            said.println("done");
+        } catch (OutOfMemoryError e) { // JUnit does not treat it as a test's failure
+            reporter.heapExhausted(e);
+        } finally {
+            System.setErr(errors); // for a failure of JUnit itself
+        }
         said.flush();
         Runtime.getRuntime().halt(0); // do not wait for threads that tests have leaked
     }

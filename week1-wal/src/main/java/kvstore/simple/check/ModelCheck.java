@@ -57,6 +57,7 @@ public final class ModelCheck {
                             scan(store, KeyRange.of(key, null)));
                 }
             }
+            requireNoOpenFiles(disk);
         }
     }
 
@@ -78,6 +79,7 @@ public final class ModelCheck {
                     }
                 }
             }
+            requireNoOpenFiles(disk);
             durableBatchesAt.put(disk.operationCount(), afterBatch.size() - 1);
         }
         DiskHistory history = disk.history();
@@ -85,7 +87,8 @@ public final class ModelCheck {
         for (int cut = 0; cut <= disk.operationCount(); cut++) {
             durable = durableBatchesAt.getOrDefault(cut, durable);
             for (CrashState state : history.statesAfter(cut, 1)) {
-                try (KeyValueStore store = open(state.disk(), durability)) {
+                SimulatedDisk crashed = state.disk();
+                try (KeyValueStore store = open(crashed, durability)) {
                     int survived = afterBatch.lastIndexOf(scan(store, KeyRange.all()));
                     if (survived < durable) {
                         String found = survived < 0 ? "no prefix of the" : survived + " of " + durable + " durable";
@@ -94,6 +97,7 @@ public final class ModelCheck {
                 } catch (IOException e) {
                     throw new AssertionError("recovery failed with " + e + ": " + state.describe(), e);
                 }
+                requireNoOpenFiles(crashed);
             }
         }
     }
@@ -128,6 +132,13 @@ public final class ModelCheck {
         try (Cursor cursor = store.scan(range)) {
             EntryIterator entries = () -> cursor.next() ? new KeyValue(cursor.key(), cursor.value()) : null;
             return entries.toList();
+        }
+    }
+
+    private static void requireNoOpenFiles(SimulatedDisk disk) {
+        if (disk.openFiles() > 0) {
+            throw new AssertionError("files left open after the store was closed: " + disk.openFiles()
+                    + ". Open each file once, and close it before you delete or replace it.");
         }
     }
 

@@ -56,7 +56,8 @@ public final class EtcdClient implements Closeable {
 
     /** Connects with TLS. */
     public static EtcdClient to(String url, Login login) {
-        ManagedChannel channel = Channels.toStore(addressOf(url), login, NetworkThread.ofClients());
+        ManagedChannel channel = Channels.toStore(
+                addressOf(url), login, NetworkThread.ofForwarding().next());
         return new EtcdClient(channel, channel);
     }
 

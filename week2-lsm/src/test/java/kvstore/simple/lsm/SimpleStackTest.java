@@ -17,7 +17,8 @@ import kvstore.simple.EntryIterator;
 import org.junit.jupiter.api.Test;
 
 class SimpleStackTest {
-    private final DataDirectory directory = directory(new SimulatedDisk());
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final DataDirectory directory = directory(disk);
     private final TableStack stack = new TableStack(directory);
 
     @Test
@@ -52,6 +53,17 @@ class SimpleStackTest {
         directory.delete(FileNames.table(1));
 
         assertThatThrownBy(new TableStack(directory)::recover).isInstanceOf(CorruptionException.class);
+    }
+
+    @Test
+    void closeLeavesNoTableOpen() throws IOException {
+        addTables(2);
+        TableStack recovered = new TableStack(directory);
+        recovered.recover();
+
+        recovered.close();
+
+        assertThat(disk.openFiles()).as("files left open").isZero();
     }
 
     private void addTables(int count) throws IOException {

@@ -63,6 +63,16 @@ class SimpleCommitTest {
         assertThat(SSTable.numbersIn(directory)).contains(9L);
     }
 
+    @Test
+    void deletedTableIsClosed() throws IOException {
+        tables.addToLevel0(oneEntry());
+        ManifestFile.write(directory, Map.of());
+
+        tables.recover(); // commits a version without the open table, as a compaction will
+
+        assertThat(disk.openFiles()).as("files left open").isZero();
+    }
+
     private static EntryIterator oneEntry() {
         return EntryIterator.of(List.of(put("a", "1")));
     }

@@ -64,7 +64,9 @@ class LearnCommandTest {
         learn("start", "week1");
         Path format = Path.of(copy, "week1-wal/src/main/java/kvstore/wal/LogFormat.java");
         String begun = Files.readString(format)
-                .replaceFirst("throw new Unsupported[^;]*file-header[^;]*;", "return new byte[FILE_HEADER_BYTES];");
+                .replaceFirst(
+                        "throw new Unsupported[^;]*file-header[^;]*;",
+                        "System.out.println(42); return new byte[FILE_HEADER_BYTES];");
         Files.writeString(format, begun);
 
         learn("check", "week1", "file-header");
@@ -73,6 +75,8 @@ class LearnCommandTest {
                 .containsSubsequence(
                         "First failing test: LogFormatTest#theBytesOfAFileHeaderArePinned",
                         "LogFormatTest.java:",
+                        "Printed during this test:",
+                        "| 42",
                         "hint   Write each field",
                         "more   ./kv learn hint week1 file-header",
                         "Next: file-header")
