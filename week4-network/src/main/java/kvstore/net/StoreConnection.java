@@ -5,7 +5,6 @@ import io.grpc.Channel;
 import io.grpc.ClientInterceptor;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.Closeable;
@@ -31,7 +30,7 @@ import kvstore.net.client.SnapshotLeases;
 import kvstore.net.client.WatchStream;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Channels;
-import kvstore.net.link.NetworkThread;
+import kvstore.net.link.ClientLoop;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.OpenSnapshot;
@@ -63,7 +62,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
 
     private final Address address;
     private final Duration timeout;
-    private final EventLoop loop;
+    private final ClientLoop loop;
     private final ManagedChannel transport;
     private final Channel channel;
     private final CallOptions options;
@@ -86,14 +85,19 @@ public final class StoreConnection implements Closeable, ReadConnection {
     private volatile String cluster = "";
 
     private StoreConnection(
-            Address address, Login login, Duration timeout, EventLoop loop, ClientInterceptor... interceptors) {
+            Address address, Login login, Duration timeout, ClientLoop loop, ClientInterceptor... interceptors) {
         this.address = address;
         this.timeout = timeout;
         this.loop = loop;
-        this.transport = Channels.toStore(address, login, loop, interceptors);
+        try {
+            this.transport = Channels.toStore(address, login, loop.eventLoop(), interceptors);
+        } catch (RuntimeException | Error e) {
+            loop.releaseAndAwaitStop();
+            throw e;
+        }
         this.channel = new RootContextChannel(transport);
         Executor inLoop = work -> {
-            if (loop.inEventLoop()) {
+            if (loop.eventLoop().inEventLoop()) {
                 work.run();
             } else {
                 loop.execute(work);
@@ -128,17 +132,12 @@ public final class StoreConnection implements Closeable, ReadConnection {
 
     /** Like {@link #open(String)}, with a login and interceptors. */
     public static StoreConnection open(String address, Login login, ClientInterceptor... interceptors) {
-        return new StoreConnection(Address.parse(address), login, TIMEOUT, NetworkThread.ofClients(), interceptors);
+        return new StoreConnection(Address.parse(address), login, TIMEOUT, ClientLoop.acquire(), interceptors);
     }
 
     /** Like {@link #open(String, Login, ClientInterceptor...)}, for a server that forwards its clients' requests. */
     public static StoreConnection openForForwarding(String address, Login login, ClientInterceptor interceptor) {
-        return new StoreConnection(
-                Address.parse(address),
-                login,
-                TIMEOUT,
-                NetworkThread.ofForwarding().next(),
-                interceptor);
+        return new StoreConnection(Address.parse(address), login, TIMEOUT, ClientLoop.forForwarding(), interceptor);
     }
 
     public static StoreConnection open(Address address, Duration timeout) {
@@ -146,7 +145,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
     }
 
     public static StoreConnection open(Address address, Login login, Duration timeout) {
-        return new StoreConnection(address, login, timeout, NetworkThread.ofClients());
+        return new StoreConnection(address, login, timeout, ClientLoop.acquire());
     }
 
     /**
@@ -290,6 +289,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
         closedHere = true;
         closed = true;
         stream.end(Status.CANCELLED.withDescription("this client has closed it"));
+        loop.releaseAndDrain(transport);
     }
 
     /** Returns the leases of the snapshots that were opened on this connection. */
@@ -310,7 +310,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
     /** Runs a task periodically on the network thread, until it returns {@code false} or the connection is closed. */
     @Override
     public void repeat(long everyMillis, BooleanSupplier work) {
-        Callbacks.later(loop, TimeUnit.MILLISECONDS.toNanos(everyMillis), () -> {
+        loop.later(TimeUnit.MILLISECONDS.toNanos(everyMillis), () -> {
             if (!closed && work.getAsBoolean()) {
                 repeat(everyMillis, work);
             }
@@ -335,6 +335,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
         lostBecause = status; // set before the shutdown, which fails all other calls with its own status
         closed = true;
         transport.shutdownNow();
+        loop.releaseAndDrain(transport);
         return reason;
     }
 

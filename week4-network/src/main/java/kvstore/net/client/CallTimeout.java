@@ -3,10 +3,8 @@ package kvstore.net.client;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import kvstore.net.link.Callbacks;
-import kvstore.net.link.NetworkThread;
+import kvstore.net.link.ClientLoop;
 import org.jspecify.annotations.Nullable;
 
 /** An upper bound on the duration of each call of a client, including reconnects and retries. Immutable. */
@@ -43,8 +41,7 @@ public final class CallTimeout {
             long millis = TimeUnit.MILLISECONDS.convert(timeout);
             Runnable expire = () -> call.completeExceptionally(new SocketTimeoutException(
                     "no response within the timeout of " + millis + " ms; " + ReplyDecoder.OUTCOME_UNKNOWN));
-            Future<?> timer = NetworkThread.ofClients().schedule(expire, millis, TimeUnit.MILLISECONDS);
-            Callbacks.whenDone(call, (value, failure) -> timer.cancel(false));
+            ClientLoop.onTimeout(call, TimeUnit.NANOSECONDS.convert(timeout), expire);
         }
         return call;
     }

@@ -12,7 +12,7 @@ import kvstore.net.ConnectionLostException;
 import kvstore.net.RefusedException;
 import kvstore.net.StoreConnection;
 import kvstore.net.link.Callbacks;
-import kvstore.net.link.NetworkThread;
+import kvstore.net.link.ClientLoop;
 import kvstore.net.v1.Failure.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -147,7 +147,7 @@ public final class RetryLoop<T extends @Nullable Object> {
         } else if (System.nanoTime() - endNanos >= 0) {
             result.completeExceptionally(failure);
         } else if (othersContinue) {
-            CompletableFuture<@Nullable Void> pause = Callbacks.pause(NetworkThread.ofClients(), ownPauseNanos());
+            CompletableFuture<@Nullable Void> pause = ClientLoop.pause(ownPauseNanos());
             Callbacks.whenDone(pause, result, (over, none) -> next());
         } else {
             next();

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import kvstore.net.Address;
 import kvstore.net.Slots;
+import kvstore.net.link.ClientLoop;
 import kvstore.net.v1.Reply;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ public final class Route implements Closeable {
     private final List<Address> given;
     private final HandshakeState greeting;
     private final Duration timeout;
+
+    /** Keeps the network threads running between connections. */
+    private final ClientLoop loop = ClientLoop.acquire();
 
     // Guarded by this.
     private final Map<Address, Subchannel> subchannels = new LinkedHashMap<>();
@@ -159,9 +163,12 @@ public final class Route implements Closeable {
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        subchannels.values().forEach(Subchannel::close);
+    public void close() {
+        synchronized (this) {
+            closed = true;
+            subchannels.values().forEach(Subchannel::close);
+        }
+        loop.releaseAndAwaitStop(); // outside the lock, which the callbacks of failing requests need
     }
 
     private Subchannel subchannel(Address address) {

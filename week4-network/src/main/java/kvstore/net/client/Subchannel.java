@@ -1,6 +1,5 @@
 package kvstore.net.client;
 
-import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -9,8 +8,8 @@ import kvstore.net.Address;
 import kvstore.net.ConnectionLostException;
 import kvstore.net.StoreConnection;
 import kvstore.net.link.Callbacks;
+import kvstore.net.link.ClientLoop;
 import kvstore.net.link.Failures;
-import kvstore.net.link.NetworkThread;
 import kvstore.net.v1.HelloReply;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +36,6 @@ public final class Subchannel {
     private final Address address;
     private final HandshakeState greeting;
     private final Duration timeout;
-    private final EventLoop timer = NetworkThread.ofClients();
 
     // Guarded by this.
     private @Nullable CompletableFuture<StoreConnection> ready;
@@ -155,7 +153,7 @@ public final class Subchannel {
 
     private CompletableFuture<@Nullable Void> afterPause() {
         long nanos = pauseNanos();
-        return nanos == 0 ? CompletableFuture.completedFuture(null) : Callbacks.pause(timer, nanos);
+        return nanos == 0 ? CompletableFuture.completedFuture(null) : ClientLoop.pause(nanos);
     }
 
     private synchronized CompletableFuture<StoreConnection> connect() {
