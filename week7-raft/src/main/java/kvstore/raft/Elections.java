@@ -37,6 +37,7 @@ final class Elections {
 
     /** Advances the election timer, and starts a pre-vote if it has expired. */
     void tick() {
+        // exercise week7/campaign
         elapsedTicks++;
         // A removed node campaigns until its removal is committed, because it may be the only node with that entry.
         boolean isMember = state.log.members().contains(state.self)
@@ -45,9 +46,11 @@ final class Elections {
             state.leader = null;
             campaign(Role.PRE_CANDIDATE);
         }
+        // exercise ends
     }
 
     private void campaign(Role role) {
+        // exercise week7/campaign
         restartTimer();
         state.role = role;
         voters.clear();
@@ -58,10 +61,12 @@ final class Elections {
             }
         }
         count(state.self);
+        // exercise ends
     }
 
     /** Counts a vote. A majority turns a pre-candidate into a candidate, and a candidate into the leader. */
     private void count(String voter) {
+        // exercise week7/lead
         boolean won = state.applies(Rule.MAJORITY, isMajorityWith(voter));
         if (won && state.applies(Rule.PRE_VOTE, state.role == Role.PRE_CANDIDATE)) {
             state.term++;
@@ -71,6 +76,7 @@ final class Elections {
             state.role = Role.LEADER;
             state.leader = state.self;
         }
+        // exercise ends
     }
 
     /** Records a vote for this node, and returns whether the votes now form a majority. */
@@ -92,6 +98,7 @@ final class Elections {
 
     /** Handles another node's vote or pre-vote request. */
     void vote(Vote request) {
+        // exercise week7/vote
         boolean granted = !state.applies(Rule.ONE_VOTE, hasVotedForAnother(request))
                 && !state.applies(Rule.UP_TO_DATE, isLogOlder(request));
         if (!request.pre()) {
@@ -99,6 +106,7 @@ final class Elections {
         }
         long term = Math.max(state.term, request.term()); // a pre-vote's term may be newer than ours
         state.send(request.from(), new Voted(state.self, term, request.pre(), granted));
+        // exercise ends
     }
 
     /** Returns whether this term's vote went to another node. False for a pre-vote, which is for the next term. */

@@ -59,6 +59,7 @@ final class Leader {
     }
 
     private void tick() {
+        // exercise week7/replicate
         tick++;
         long heard = state.reachedByMajority(node -> node.equals(state.self) ? tick : progress(node).heardTick);
         if (state.applies(Rule.QUORUM_LOST, tick - heard > state.settings.electionTicks())) {
@@ -67,11 +68,14 @@ final class Leader {
             recentCommit = state.commit;
             heartbeat();
         }
+        // exercise ends
     }
 
     private void heartbeat() {
+        // exercise week7/replicate
         round++;
         receivers().forEach(node -> send(node, List.of()));
+        // exercise ends
     }
 
     /** Returns the nodes to replicate to. Includes joining nodes, which receive the log before they can vote. */
@@ -87,10 +91,12 @@ final class Leader {
     }
 
     private void append(@Nullable Command command, @Nullable Members members) {
+        // exercise week7/replicate
         state.because(Rule.ONLY_APPEND);
         log.append(new Entry(log.lastIndex() + 1, state.term, command, members));
         receivers().forEach(this::replicate);
         advance();
+        // exercise ends
     }
 
     /** Sends the next batch of entries, if there is one, or the snapshot if those entries are compacted. */
@@ -194,11 +200,13 @@ final class Leader {
     }
 
     private void read(Request request) {
+        // exercise week8/read
         reads.add(waiting(request));
         if (reads.size() == 1) {
             heartbeat(); // reads that arrive during this round share the next one
         }
         answerReads();
+        // exercise ends
     }
 
     /** Chooses a read's round and index. The commit index may be stale until an entry of this term is committed. */
@@ -220,6 +228,7 @@ final class Leader {
     }
 
     private void answerReads() {
+        // exercise week8/read
         long answered = state.reachedByMajority(node -> node.equals(state.self) ? round : progress(node).round);
         int waiting = reads.size();
         while (!reads.isEmpty() && isOver(reads.element(), answered)) {
@@ -229,6 +238,7 @@ final class Leader {
         if (reads.size() < waiting && !reads.isEmpty()) {
             heartbeat();
         }
+        // exercise ends
     }
 
     /** Responds to pending requests on stepping down. The next leader may commit or delete their entries. */

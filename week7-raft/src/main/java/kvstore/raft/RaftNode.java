@@ -68,6 +68,7 @@ public final class RaftNode {
     }
 
     private void receive(Message message) {
+        // exercise week7/vote
         if (message instanceof Vote && state.applies(Rule.LEADER_HEARD, elections.hearsLeader())) {
             return; // ignore its term too, or a removed node could depose every leader
         }
@@ -80,6 +81,7 @@ public final class RaftNode {
         } else {
             handle(message);
         }
+        // exercise ends
     }
 
     /** Adopts a newer term seen in a message. */
@@ -111,6 +113,7 @@ public final class RaftNode {
 
     /** Compacts the log, unless a newer snapshot has arrived meanwhile or the members at that index are unknown. */
     private void compact(Event.Compact compact) {
+        // exercise week8/snapshot
         long index = compact.index();
         boolean isNewer = index > state.log.snapshot().index() && index <= state.commit;
         // The initial members are not in the log, so a joining node knows no members before a configuration entry.
@@ -119,5 +122,6 @@ public final class RaftNode {
             state.log.replaceBeginning(
                     new Snapshot(index, state.log.termAt(index), state.log.membersAt(index), compact.state()));
         }
+        // exercise ends
     }
 }

@@ -68,14 +68,18 @@ final class State {
     }
 
     private static long reached(List<String> voters, ToLongFunction<String> number) {
+        // exercise week7/lead
         long[] numbers = voters.stream().mapToLong(number).sorted().toArray();
         return numbers[(numbers.length - 1) / 2]; // this value and all higher ones form a majority
+        // exercise ends
     }
 
     /** Emits an effect. Persists pending changes first, because the effect may reveal state that depends on them. */
     void then(Effect effect) {
+        // exercise week7/save
         save();
         effects.add(effect);
+        // exercise ends
     }
 
     void send(String to, Message message) {
@@ -83,6 +87,7 @@ final class State {
     }
 
     private void save() {
+        // exercise week7/save
         boolean voted = applies(Rule.VOTE_SAVED, term != savedTerm || !Objects.equals(vote, savedVote));
         boolean changed = applies(Rule.ENTRIES_SAVED, log.isChanged());
         if (voted || changed) {
@@ -90,6 +95,7 @@ final class State {
             savedTerm = term;
             savedVote = vote;
         }
+        // exercise ends
     }
 
     /** Commits and applies entries up to an index, which may be committed already. A leader responds to clients. */
@@ -108,9 +114,11 @@ final class State {
 
     /** Installs a newer snapshot received from the leader. */
     void restore(Snapshot snapshot) {
+        // exercise week8/snapshot
         log.replaceBeginning(snapshot);
         commit = snapshot.index();
         then(new Effect.Restore(snapshot));
+        // exercise ends
     }
 
     /** Returns and clears the collected effects, with a final save if any changes are not yet persisted. */

@@ -36,7 +36,9 @@ public final class LogStore implements Storage {
     private static final String ENTRY = "entry ";
 
     private final KeyValueStore store;
-    private long firstIndex;
+    
+// The indexes of the stored entries, which save needs in order to delete them.
+private long firstIndex;
     private long lastIndex;
 
     /**
@@ -56,6 +58,7 @@ public final class LogStore implements Storage {
 
     @Override
     public Stored load() throws IOException {
+        // exercise week7/persist
         List<Entry> entries = new ArrayList<>();
         try (Cursor cursor = store.scan(KeyRange.prefix(ENTRY.getBytes(UTF_8)))) {
             while (cursor.next()) {
@@ -71,6 +74,7 @@ public final class LogStore implements Storage {
                 vote == null ? null : new String(vote, UTF_8),
                 snapshot,
                 entries);
+        // exercise ends
     }
 
     private byte[] required(byte[] key) throws IOException {
@@ -83,6 +87,7 @@ public final class LogStore implements Storage {
 
     @Override
     public void save(Effect.Save save) throws IOException {
+        // exercise week7/persist
         WriteBatch batch = new WriteBatch().put(TERM, Long.toString(save.term()).getBytes(UTF_8));
         if (save.vote() == null) {
             batch.delete(VOTE);
@@ -103,6 +108,7 @@ public final class LogStore implements Storage {
             }
         }
         store.write(batch);
+        // exercise ends
     }
 
     private static byte[] key(long index) {

@@ -27,7 +27,15 @@ public final class StateMachine {
     /** A client's last request number and its response, which is the index of the entry that executed the request. */
     private record Answered(long number, long index) {}
 
-    private final KeyValueStore store;
+    /** Executes commands whose payload is not a batch. It must be deterministic. */
+@FunctionalInterface
+public interface Interpreter {
+/** Applies a committed command to the store, or returns false if its payload is a batch. */
+boolean tryApply(Command command) throws IOException;
+}
+
+private final KeyValueStore store;
+private final Interpreter interpreter;
     private final Consumer<Rule> because;
     private final SortedMap<String, Answered> answers = new TreeMap<>();
 
@@ -37,7 +45,12 @@ public final class StateMachine {
      * @param because notified of the rules that this state machine applies
      */
     public StateMachine(KeyValueStore store, Consumer<Rule> because) {
-        this.store = store;
+        this(store, command -> false, because); }
+
+/** Creates a state machine that also executes the commands of an interpreter. */
+public StateMachine(KeyValueStore store, Interpreter interpreter, Consumer<Rule> because) {
+this.store = store;
+this.interpreter = interpreter;
         this.because = because;
     }
 
@@ -51,7 +64,7 @@ public final class StateMachine {
     public void apply(Entry entry) throws IOException {
         Command command = entry.command();
         if (command != null && !isRepeated(command.request())) {
-            store.write(batch(command.change()));
+            if (!interpreter.tryApply(command)) { store.write(batch(command.change())); }
             answers.put(
                     command.request().client(), new Answered(command.request().number(), entry.index()));
         }

@@ -1,5 +1,6 @@
 package kvstore.raft.store;
 
+import kvstore.simple.map.SimpleMapEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -33,7 +34,7 @@ class LogStoreTest {
 
     private static LogStore open(SimulatedDisk disk) throws IOException {
         KeyValueStore store =
-                new MapEngine().open(Path.of("/log"), StoreOptions.defaults().withDisk(disk));
+                new SimpleMapEngine().open(Path.of("/log"), StoreOptions.defaults().withDisk(disk));
         return new LogStore(store, MEMBERS);
     }
 
@@ -86,7 +87,20 @@ class LogStoreTest {
         assertThat(stored.snapshot().state()).containsExactly(5);
     }
 
-    @Test
+    @Test void logIsTruncatedAndCompactedAfterARestart() throws IOException {
+try (KeyValueStore store = new SimpleMapEngine().open(Path.of("/log"), StoreOptions.defaults().withDisk(disk))) {
+LogStore before = new LogStore(store, MEMBERS);
+before.load();
+before.save(new Save(2, "n2", 2, List.of(COMMAND, JOINT), new Snapshot(1, 1, Members.of(MEMBERS), new byte[0])));
+}
+LogStore log = open();
+log.load();
+
+log.save(new Save(3, null, 3, List.of(), new Snapshot(2, 1, Members.of(MEMBERS), new byte[0])));
+
+assertThat(log.load().entries()).isEmpty(); }
+
+@Test
     void powerLossLeavesEachSaveWholeOrNotAtAll() throws IOException {
         LogStore log = open();
         List<String> states = new ArrayList<>(List.of(describe(log.load())));

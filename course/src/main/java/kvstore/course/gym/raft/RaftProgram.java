@@ -76,7 +76,7 @@ public final class RaftProgram implements Replica.Outside {
         try (NodeFiles files = NodeFiles.open(directory, members, engine)) {
             NodeThread thread = new NodeThread();
             RaftProgram program = new RaftProgram(self, out, files, thread);
-            Replica replica = files.replica(self, program);
+            Replica replica = files.replica(self, command -> false, program);
             program.send(init.answer(Workload.body("init_ok")));
             Thread reader = new Thread(() -> program.read(lines, thread), "raft-lines");
             reader.setDaemon(true);

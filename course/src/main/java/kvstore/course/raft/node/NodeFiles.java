@@ -79,11 +79,11 @@ public final class NodeFiles implements Closeable {
     }
 
     /** Restores the node from its persistent state. */
-    public Replica replica(String self, Replica.Outside outside) throws IOException {
+    public Replica replica(String self, StateMachine.Interpreter interpreter, Replica.Outside outside) throws IOException {
         return new Replica(
                 self,
                 storage,
-                new StateMachine(state, rule -> {}),
+                new StateMachine(state, interpreter, rule -> {}),
                 (term, attempt) -> timeout(self, term, attempt),
                 SETTINGS,
                 outside);

@@ -1,5 +1,8 @@
 package kvstore.course.raft.node;
 
+import kvstore.raft.Role;
+import kvstore.raft.Status;
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -24,7 +27,9 @@ public final class NodeThread {
 
     private final BlockingQueue<Work> waiting = new LinkedBlockingQueue<>();
 
-    // Confined to the node's thread.
+    private volatile @Nullable String followedLeader;
+
+// Confined to the node's thread.
     private long nextTick = System.nanoTime();
     private boolean tickWaits;
     private boolean ends;
@@ -39,7 +44,10 @@ public final class NodeThread {
         execute(replica -> replica.step(event));
     }
 
-    /** Makes {@link #run} return after the work already queued. */
+    /** Returns the leader that this node follows, if any. */
+@Nullable String followedLeader() { return followedLeader; }
+
+/** Makes {@link #run} return after the work already queued. */
     public void end() {
         execute(replica -> ends = true);
     }
@@ -62,7 +70,9 @@ public final class NodeThread {
                 tickWaits = true;
                 execute(this::tick);
             }
-            long committed = replica.status().commit();
+            Status status = replica.status();
+followedLeader = status.role() == Role.FOLLOWER ? status.leader() : null;
+long committed = status.commit();
             if (committed - compacted >= ENTRIES_BETWEEN_SNAPSHOTS) {
                 replica.compact();
                 compacted = committed;

@@ -1,5 +1,6 @@
 package kvstore.course.raft.node;
 
+import kvstore.simple.server.Server;
 import java.io.IOException;
 import java.nio.file.Path;
 import kvstore.directory.DataDirectory;
@@ -20,18 +21,20 @@ final class RaftServer {
      * @param directory the cluster's directory
      * @throws kvstore.CorruptionException if the node has lost its log, and therefore the record of its votes
      */
-    @SuppressWarnings("try") // the server is never referenced in the try body
+    @SuppressWarnings("try") // the servers are never referenced in the try body
     static void run(Path directory, ClusterFile cluster, String self) throws IOException, InterruptedException {
         Path own = directory.resolve(self);
         Path log = own.resolve(NodeFiles.LOG).resolve(FileNames.STORE);
         if (!RealDisk.instance().exists(log)) {
             throw DataDirectory.missing(log);
         }
-        NodeThread thread = new NodeThread();
-        try (NodeFiles files = NodeFiles.open(own, cluster.names(), NodeFiles.engineOf(own));
+        String engine = NodeFiles.engineOf(own);
+NodeThread thread = new NodeThread();
+        try (NodeFiles files = NodeFiles.open(own, cluster.names(), engine);
                 PeerTransport peers = new PeerTransport(cluster, self, thread)) {
             RaftService service = new RaftService(cluster, files.state(), thread);
-            Replica replica = files.replica(self, new Replica.Outside() {
+            RedisService redis = new RedisService(cluster, files.state(), thread);
+Replica replica = files.replica(self, redis::tryApply, new Replica.Outside() {
                 @Override
                 public void send(String to, Message message) {
                     peers.send(to, message);
@@ -39,11 +42,12 @@ final class RaftServer {
 
                 @Override
                 public void answer(Answer answer) {
-                    service.answer(answer);
+                    if (service.isOrigin(answer.request())) { service.answer(answer); } else { redis.answer(answer); }
                 }
             });
             try (KvServer server = KvServer.start(
-                    service, cluster.address(self).host(), cluster.address(self).port())) {
+                    service, cluster.address(self).host(), cluster.address(self).port());
+Server redisServer = engine.equals(NodeFiles.SIMPLE_ENGINE) ? Server.start(cluster.redisPort(self), redis) : null) {
                 thread.run(replica);
             }
         }

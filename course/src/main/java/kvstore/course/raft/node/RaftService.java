@@ -39,10 +39,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The client API of a Raft node. Each read or write becomes one event and is answered when the node completes it. */
 final class RaftService implements StoreService {
-    /** Values and state are capped because each peer message, even a full snapshot, is one line held in memory. */
+    /** Values are capped because each peer message is one line held in memory. */
     private static final int MAX_VALUE_BYTES = 64 << 10;
 
-    private static final long MAX_STATE_BYTES = 16L << 20;
+    
     private static final String LESSON = "this is a lesson's store; for your data, there is 'kv cluster start'";
 
     /** Completion callback for a request. */
@@ -53,6 +53,7 @@ final class RaftService implements StoreService {
     private final ClusterFile cluster;
     private final KeyValueStore state;
     private final NodeThread node;
+private final Capacity capacity;
 
     /** Raft client ID. The node acts as the client, with a new ID after each restart. */
     private final String self = UUID.randomUUID().toString();
@@ -65,6 +66,7 @@ final class RaftService implements StoreService {
         this.cluster = cluster;
         this.state = state;
         this.node = node;
+this.capacity = new Capacity(state);
     }
 
     @Override
@@ -133,11 +135,14 @@ final class RaftService implements StoreService {
         return request;
     }
 
-    /** Handles the Raft node's result for a request. The store must be in the state that the request observed. */
+    /** Returns whether this service submitted a request. */
+boolean isOrigin(kvstore.raft.Request request) { return request.client().equals(self); }
+
+/** Handles the Raft node's result for a request. The store must be in the state that the request observed. */
     void answer(Answer answer) {
         Waiting end = waiting.remove(answer.request());
         try {
-            if (end != null) { // null for a request that was logged before a restart
+            if (end != null) { // null if the request was already reported as in doubt
                 end.end(answer.result());
             }
         } catch (IOException e) {
@@ -158,7 +163,7 @@ final class RaftService implements StoreService {
                 : Failures.of(Reason.FAILED, "the leader was replaced; perhaps it is done: look before you repeat it");
     }
 
-    private @Nullable String refusal(Write write) {
+    private @Nullable String refusal(Write write) throws IOException {
         boolean plain = write.getConditionsCount() == 0
                 && write.getChangesList().stream()
                         .allMatch(change -> change.getKind() != Change.Kind.TOUCH
@@ -169,8 +174,7 @@ final class RaftService implements StoreService {
         if (!plain) {
             return "it knows no conditions and no times to live: " + LESSON;
         }
-        return puts && stateBytes() > MAX_STATE_BYTES
-                ? "it is full, with " + (MAX_STATE_BYTES >> 20) + " MiB; delete something: " + LESSON
+        return puts && !capacity.admits(write.getSerializedSize()) ? Capacity.FULL + ": " + LESSON
                 : null;
     }
 
@@ -186,12 +190,10 @@ final class RaftService implements StoreService {
         return batch;
     }
 
-    private long stateBytes() {
-        return state.stats().value("memtable_size").orElse(0);
-    }
+    
 
     private StoreStats stats(Status status) {
-        return StoreStats.of(stateBytes(), 0)
+        return StoreStats.of(state.stats().value("memtable_size").orElse(0), 0)
                 .with(RaftCluster.LEADS, status.role() == Role.LEADER ? 1 : 0, "")
                 .with(RaftCluster.TERM, status.term(), "")
                 .with(RaftCluster.COMMITTED, status.commit(), "entries");
