@@ -147,6 +147,8 @@ class LayersIT {
             .definedBy("kvstore.codec..")
             // The teaching gRPC service implements the generated protocol, and uses nothing else of "net".
             .ignoreDependency(resideInAPackage("kvstore.simple.server"), resideInAPackage("kvstore.net.v1"))
+            // The handler of week 8 connects the teaching server to the Raft node.
+            .ignoreDependency(resideInAPackage("kvstore.simple.raft"), resideInAPackage("kvstore.raft"))
             .whereLayer("course")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("cli")

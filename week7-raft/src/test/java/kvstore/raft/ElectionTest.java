@@ -310,26 +310,35 @@ class ElectionTest {
         assertThat(leader.node.status().leader()).isNull();
     }
 
-    @Test @DisplayName("rule 10: a leader stays while it and one follower are a majority")
-void leaderWithOneRespondingFollowerStays() { NodeHarness leader = NodeHarness.leader();
-leader.ticks(8);
-leader.receive(new Appended("n2", 1, 1, true, 0));
+    @Test
+    @DisplayName("rule 10: a leader stays while it and one follower are a majority")
+    void leaderWithOneRespondingFollowerStays() {
+        NodeHarness leader = NodeHarness.leader();
+        leader.ticks(8);
+        leader.receive(new Appended("n2", 1, 1, true, 0));
 
-leader.ticks(8);
+        leader.ticks(8);
 
-assertThat(leader.node.status().role()).isEqualTo(Role.LEADER); }
+        assertThat(leader.node.status().role()).isEqualTo(Role.LEADER);
+    }
 
-@Test @DisplayName("rule 8: granting a pre-vote does not use up the vote")
-void preVoteIsNotRecorded() { bench.receive(new Vote("n2", 0, true, 0, 0));
+    @Test
+    @DisplayName("rule 8: granting a pre-vote does not use up the vote")
+    void preVoteIsNotRecorded() {
+        bench.receive(new Vote("n2", 0, true, 0, 0));
 
-assertThat(bench.node.status().vote()).isNull(); }
+        assertThat(bench.node.status().vote()).isNull();
+    }
 
-@Test @DisplayName("rule 9: a vote request does not change the term of a node with a live leader")
-void candidateDoesNotDeposeALiveLeader() { bench.receive(new Install("n2", 1, 1, Snapshot.first(List.of("n1", "n2", "n3"))));
+    @Test
+    @DisplayName("rule 9: a vote request does not change the term of a node with a live leader")
+    void candidateDoesNotDeposeALiveLeader() {
+        bench.receive(new Install("n2", 1, 1, Snapshot.first(List.of("n1", "n2", "n3"))));
 
-assertThat(bench.receive(new Vote("n3", 2, false, 9, 1))).isEmpty(); }
+        assertThat(bench.receive(new Vote("n3", 2, false, 9, 1))).isEmpty();
+    }
 
-@Test
+    @Test
     void nodeAloneElectsItselfAtOnce() {
         NodeHarness alone = NodeHarness.of("n1");
 

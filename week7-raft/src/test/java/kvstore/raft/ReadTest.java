@@ -117,19 +117,28 @@ class ReadTest {
         assertThat(leader.last(Answer.class)).containsExactly(new Answer(second, Result.DONE));
     }
 
-    @Test void oneRoundServesAllReadsThatWaitForIt() {
-leader.receive(new Appended("n2", 1, 0, true, 1));
-leader.step(new Event.Read(first)); leader.step(new Event.Read(second)); leader.ticks(3);
+    @Test
+    void oneRoundServesAllReadsThatWaitForIt() {
+        leader.receive(new Appended("n2", 1, 0, true, 1));
+        leader.step(new Event.Read(first));
+        leader.step(new Event.Read(second));
+        leader.ticks(3);
 
-leader.receive(new Appended("n2", 1, 2, true, 1));
+        leader.receive(new Appended("n2", 1, 2, true, 1));
 
-assertThat(leader.last(Answer.class)).containsExactly(new Answer(first, Result.DONE), new Answer(second, Result.DONE)); }
+        assertThat(leader.last(Answer.class))
+                .containsExactly(new Answer(first, Result.DONE), new Answer(second, Result.DONE));
+    }
 
-@Test void singleNodeServesAReadImmediately() { NodeHarness alone = NodeHarness.of("n1"); alone.timeout();
+    @Test
+    void singleNodeServesAReadImmediately() {
+        NodeHarness alone = NodeHarness.of("n1");
+        alone.timeout();
 
-assertThat(alone.step(new Event.Read(first))).containsExactly(new Answer(first, Result.DONE)); }
+        assertThat(alone.step(new Event.Read(first))).containsExactly(new Answer(first, Result.DONE));
+    }
 
-@Test
+    @Test
     void readsOfALostLeaderAreNotDone() {
         leader.step(new Event.Read(first));
 

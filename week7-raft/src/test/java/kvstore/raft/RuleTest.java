@@ -38,7 +38,9 @@ class RuleTest {
 
     @Test
     void nodeIsShortEnoughToBeReadInAnEvening() throws IOException {
-        assertThat(lines(CODE, 1)).filteredOn(line -> !line.contains("// exercise ")).hasSizeLessThanOrEqualTo(1158);
+        assertThat(lines(CODE, 1))
+                .filteredOn(line -> !line.contains("// exercise "))
+                .hasSizeLessThanOrEqualTo(1158);
     }
 
     private static List<String> lines(Path directory, int depth) throws IOException {

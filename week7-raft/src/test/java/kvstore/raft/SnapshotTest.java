@@ -182,11 +182,19 @@ class SnapshotTest {
                 .satisfies(append -> assertThat(append.entries()).hasSize(1));
     }
 
-    @Test void uncommittedEntriesAreNotCompacted() { assertThat(NodeHarness.withLog(1, 1, 1).step(new Event.Compact(2, STATE))).isEmpty(); }
+    @Test
+    void uncommittedEntriesAreNotCompacted() {
+        assertThat(NodeHarness.withLog(1, 1, 1).step(new Event.Compact(2, STATE)))
+                .isEmpty();
+    }
 
-@Test void compactionBeforeTheSnapshotIsIgnored() { assertThat(NodeHarness.withSnapshot(3, 1).step(new Event.Compact(2, STATE))).isEmpty(); }
+    @Test
+    void compactionBeforeTheSnapshotIsIgnored() {
+        assertThat(NodeHarness.withSnapshot(3, 1).step(new Event.Compact(2, STATE)))
+                .isEmpty();
+    }
 
-@Test
+    @Test
     void entriesInTheSnapshotAreNoConflict() {
         NodeHarness follower = NodeHarness.withLog(1, 1, 1, 1);
         follower.receive(NodeHarness.append("n2", 1, 3, 1, 3));

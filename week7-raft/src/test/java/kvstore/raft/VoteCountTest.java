@@ -1,9 +1,9 @@
 package kvstore.raft;
 
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import kvstore.raft.Message.Voted;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -47,22 +47,34 @@ class VoteCountTest {
         assertThat(campaign.state.role).isEqualTo(Role.LEADER);
     }
 
-    @Test @DisplayName("rule 8: a majority of pre-votes starts the next term, with the node's own vote")
-void candidateVotesForItselfInTheNextTerm() { Campaign campaign = new Campaign("n1", "n2", "n3");
+    @Test
+    @DisplayName("rule 8: a majority of pre-votes starts the next term, with the node's own vote")
+    void candidateVotesForItselfInTheNextTerm() {
+        Campaign campaign = new Campaign("n1", "n2", "n3");
 
-campaign.preVotes("n2");
+        campaign.preVotes("n2");
 
-assertThat(campaign.state.takeEffects()).containsSubsequence(new Effect.Save(1, "n1", 1, List.of(), null), new Effect.Send("n2", new Message.Vote("n1", 1, false, 0, 0))); }
+        assertThat(campaign.state.takeEffects())
+                .containsSubsequence(
+                        new Effect.Save(1, "n1", 1, List.of(), null),
+                        new Effect.Send("n2", new Message.Vote("n1", 1, false, 0, 0)));
+    }
 
-@Test void winnerKnowsThatItIsTheLeader() { assertThat(new Campaign("n1").state.leader).isEqualTo("n1"); }
+    @Test
+    void winnerKnowsThatItIsTheLeader() {
+        assertThat(new Campaign("n1").state.leader).isEqualTo("n1");
+    }
 
-@Test void majorityHasReachedTheLowerMedian() {
-State state = new Campaign("n1", "n2", "n3", "n4").state;
-Map<String, Long> indexes = Map.of("n1", 7L, "n2", 9L, "n3", 2L, "n4", 5L);
+    @Test
+    void majorityHasReachedTheLowerMedian() {
+        State state = new Campaign("n1", "n2", "n3", "n4").state;
+        Map<String, Long> indexes = Map.of("n1", 7L, "n2", 9L, "n3", 2L, "n4", 5L);
 
-assertThat(state.reachedByMajority(node -> indexes.getOrDefault(node, 0L))).isEqualTo(5); }
+        assertThat(state.reachedByMajority(node -> indexes.getOrDefault(node, 0L)))
+                .isEqualTo(5);
+    }
 
-@Test
+    @Test
     @DisplayName("rule 6: a vote that arrives twice counts once")
     void voteThatArrivesTwiceCountsOnce() {
         Campaign campaign = new Campaign("n1", "n2", "n3", "n4", "n5");

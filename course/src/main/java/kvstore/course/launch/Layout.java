@@ -8,12 +8,15 @@ import kvstore.course.learn.Week;
 import kvstore.course.raft.node.NodeFiles;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.course.raft.node.RaftNodeMain;
+import kvstore.simple.replication.ReplicaMain;
+import kvstore.simple.server.ServerMain;
+import kvstore.simple.sharding.RouterMain;
 
 /** The names, ports and arguments of each week's processes. */
 final class Layout {
-    private static final String SERVER = "kvstore.simple.server.ServerMain";
-    private static final String ROUTER = "kvstore.simple.sharding.RouterMain";
-    private static final String REPLICA = "kvstore.simple.replication.ReplicaMain";
+    private static final String SERVER = ServerMain.class.getName();
+    private static final String ROUTER = RouterMain.class.getName();
+    private static final String REPLICA = ReplicaMain.class.getName();
 
     private final Path directory;
 

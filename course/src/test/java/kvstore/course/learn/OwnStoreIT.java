@@ -1,147 +1,211 @@
 package kvstore.course.learn;
 
-import static kvstore.course.learn.Week.WEEK8;
-import static kvstore.course.learn.Week.WEEK7;
-import static kvstore.course.learn.Week.WEEK6;
-import static kvstore.course.learn.Week.WEEK5;
-import static kvstore.course.learn.Week.WEEK4;
-import static kvstore.course.learn.Week.WEEK3;
-import static kvstore.course.learn.Week.WEEK2;
-import static kvstore.course.learn.Week.WEEK1;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static kvstore.course.learn.Week.WEEK1;
+import static kvstore.course.learn.Week.WEEK2;
+import static kvstore.course.learn.Week.WEEK3;
+import static kvstore.course.learn.Week.WEEK4;
+import static kvstore.course.learn.Week.WEEK7;
+import static kvstore.course.learn.Week.WEEK8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import kvstore.cli.Run;
+import kvstore.ports.FreePorts;
+import kvstore.repeat.LongTest;
+import kvstore.simple.server.Client;
+import kvstore.simple.server.Command;
+import kvstore.simple.server.Reply;
+import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import java.util.stream.Stream;
-import java.nio.file.Path;
-import java.io.IOException;
-import java.util.Optional;
-import java.util.List;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import kvstore.simple.server.Reply;
-import kvstore.simple.server.Command;
-import kvstore.simple.server.Client;
-import kvstore.waiting.Eventually;
-import kvstore.ports.FreePorts;
-import kvstore.cli.Run;
-import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs working copies of weeks 4 to 8 as processes. */
 @LongTest
 class OwnStoreIT {
-/** Enough for a snapshot, and for flushes of both stores. */
-private static final int KEYS = 1100;
+    /** Enough for a snapshot, and for flushes of both stores. */
+    private static final int KEYS = 1100;
 
-private static final String PADDING = "x".repeat(300);
+    private static final String PADDING = "x".repeat(300);
 
-private final Student student;
-private final Path data;
-private final Run run;
-private final List<ProcessHandle> unrelated = ProcessHandle.current().children().toList();
-private final int port = FreePorts.firstOf(203) + 100;
+    private final Student student;
+    private final Path data;
+    private final Run run;
+    private final List<ProcessHandle> unrelated =
+            ProcessHandle.current().children().toList();
+    private final int port = FreePorts.firstOf(203) + 100;
 
-OwnStoreIT(@TempDir Path directory) throws IOException {
-student = new Student(directory);
-data = directory.resolve("run");
-run = new Run(directory.resolve("unused")).variable("KV_JAVA_OPTS", "-XX:TieredStopAtLevel=1"); }
+    OwnStoreIT(@TempDir Path directory) throws IOException {
+        student = new Student(directory);
+        data = directory.resolve("run");
+        run = new Run(directory.resolve("unused")).variable("KV_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+    }
 
-@AfterEach void killProcesses() {
-for (ProcessHandle process : processes()) { process.destroyForcibly(); process.onExit().join(); } }
+    @AfterEach
+    void killProcesses() {
+        for (ProcessHandle process : processes()) {
+            process.destroyForcibly();
+            process.onExit().join();
+        }
+    }
 
-@Test void redisWritesThroughOwnServerRaftAndEngineSurviveTheLeader() throws Exception {
-student.solve(WEEK1, WEEK2, WEEK3, WEEK4, WEEK7, WEEK8);
-trace(WEEK1, "simple/log/WriteAheadLog", "simple-append");
-trace(WEEK2, "simple/lsm/SimpleLsm", "simple-flush");
-trace(WEEK3, "simple/leveled/Bloom", "simple-bloom");
-trace(WEEK4, "simple/server/Server", "simple-server");
-trace(WEEK7, "raft/Follower", "append");
-trace(WEEK8, "raft/Follower", "snapshot");
-assertThat(start(WEEK8, "n1", "n2")).as(run::errors).isZero();
-try (Client client = new Client(port)) {
-for (int key = 0; key < KEYS; key++) {
-Command set = Command.of("SET", key, key + PADDING);
-Eventually.isTrue(() -> client.handle(set).equals(Reply.OK)); // a busy machine causes elections
-}}
-assertThat(kv("learn", "run", "week8", "n3")).as(run::errors).isZero();
+    @Test
+    void redisWritesThroughOwnServerRaftAndEngineSurviveTheLeader() throws Exception {
+        student.solve(WEEK1, WEEK2, WEEK3, WEEK4, WEEK7, WEEK8);
+        trace(WEEK1, "simple/log/WriteAheadLog", "simple-append");
+        trace(WEEK2, "simple/lsm/SimpleLsm", "simple-flush");
+        trace(WEEK3, "simple/leveled/Bloom", "simple-bloom");
+        trace(WEEK4, "simple/server/Server", "simple-server");
+        trace(WEEK7, "raft/Follower", "append");
+        trace(WEEK8, "raft/Follower", "snapshot");
+        assertThat(start(WEEK8, "n1", "n2")).as(run::errors).isZero();
+        try (Client client = new Client(port)) {
+            for (int key = 0; key < KEYS; key++) {
+                Command set = Command.of("SET", key, key + PADDING);
+                Eventually.isTrue(() -> client.handle(set).equals(Reply.ok())); // a busy machine causes elections
+            }
+        }
+        assertThat(kv("learn", "run", "week8", "n3")).as(run::errors).isZero();
 
-Eventually.isTrue(() -> kv("learn", "stop", "week8", "leader") == 0);
+        Eventually.isTrue(() -> kv("learn", "stop", "week8", "leader") == 0);
 
-assertThat(processes()).hasSize(2);
-try (Client client = new Client(run.output().contains("n3") ? port : port + 2)) {
-for (int key = 0; key < KEYS; key++) { assertThat(get(client, key)).isEqualTo(key + PADDING); } }
-assertThat(data.resolve("n3/log.txt")).content().contains("my week1", "my week2", "my week3", "my week4", "my week7", "my week8");
-assertThat(kv("learn", "stop", "week8")).isZero();
-assertThat(processes()).isEmpty(); }
+        assertThat(processes()).hasSize(2);
+        try (Client client = new Client(run.output().contains("n3") ? port : port + 2)) {
+            for (int key = 0; key < KEYS; key++) {
+                assertThat(get(client, key)).isEqualTo(key + PADDING);
+            }
+        }
+        assertThat(data.resolve("n3/log.txt"))
+                .content()
+                .contains("my week1", "my week2", "my week3", "my week4", "my week7", "my week8");
+        assertThat(kv("learn", "stop", "week8")).isZero();
+        assertThat(processes()).isEmpty();
+    }
 
-@Test void gymFindsOwnNodesLinearizableUnderFaults() throws IOException {
-student.solve(WEEK7);
-trace(WEEK7, "raft/State", "save");
-run.variable("KV_WORKING_COPY", student.copy(WEEK7).toString());
+    @Test
+    void gymFindsOwnNodesLinearizableUnderFaults() throws IOException {
+        student.solve(WEEK7);
+        trace(WEEK7, "raft/State", "save");
+        run.variable("KV_WORKING_COPY", student.copy(WEEK7).toString());
 
-int status = run.kv("gym", "--mine", "-w", "lin-kv", "--node-count=3", "--time-limit=15", "--rate=20", "--nemesis=partition,pause,kill", "--nemesis-interval=2", "--log-stderr", "--into=" + data);
+        int status = run.kv(
+                "gym",
+                "--mine",
+                "-w",
+                "lin-kv",
+                "--node-count=3",
+                "--time-limit=15",
+                "--rate=20",
+                "--nemesis=partition,pause,kill",
+                "--nemesis-interval=2",
+                "--log-stderr",
+                "--into=" + data);
 
-assertThat(status).as(() -> run.output() + run.errors()).isZero();
-assertThat(run.errors()).contains("week3: our code", "n0: my week7"); }
+        assertThat(status).as(() -> run.output() + run.errors()).isZero();
+        assertThat(run.errors()).contains("week3: our code", "n0: my week7");
+    }
 
-@Test void crashDuringStartShowsItsStackTraceAndLeavesNoProcess() throws IOException {
-student.solve(WEEK7);
-student.prepend(WEEK7, "raft/Leader", "commit", "if (saved > 0) throw new IllegalStateException(\"marker\");");
-run.variable("KV_WORKING_COPY", student.copy(WEEK7).toString());
+    @Test
+    void crashDuringStartShowsItsStackTraceAndLeavesNoProcess() throws IOException {
+        student.solve(WEEK7);
+        student.prepend(WEEK7, "raft/Leader", "commit", "if (saved > 0) throw new IllegalStateException(\"marker\");");
+        run.variable("KV_WORKING_COPY", student.copy(WEEK7).toString());
 
-assertThat(kv("raft", "start", "--mine", "--port=" + (port - 100))).isEqualTo(4);
+        assertThat(kv("raft", "start", "--mine", "--port=" + (port - 100))).isEqualTo(4);
 
-assertThat(run.errors()).containsPattern("n\\d crashed.*marker\\s+at kvstore.raft.Leader.commit");
-assertThat(processes()).isEmpty(); }
+        assertThat(run.errors()).containsPattern("n\\d crashed.*marker\\s+at kvstore.raft.Leader.commit");
+        assertThat(processes()).isEmpty();
+    }
 
-@ParameterizedTest
-@CsvSource({"{}, endless loop", "System.out.println(key);, endless loop", "all.add(new byte[1 << 20]);, OutOfMemoryError"})
-void endlessLoopEndsItsProcessAndIsLocated(String body, String reason) throws Exception {
-student.solve(WEEK4);
-student.prepend(WEEK4, "simple/server/Commands", "simple-commands", "var all = new java.util.ArrayList<byte[]>(); while (key != null) " + body);
-run.variable("KV_JAVA_OPTS", "-Xmx64m -Dkv.loop.seconds=2");
-assertThat(start(WEEK4)).as(run::errors).isZero();
+    @ParameterizedTest
+    @CsvSource({
+        "{}, endless loop",
+        "System.out.println(key);, endless loop",
+        "all.add(new byte[1 << 20]);, OutOfMemoryError"
+    })
+    void endlessLoopEndsItsProcessAndIsLocated(String body, String reason) throws Exception {
+        student.solve(WEEK4);
+        student.prepend(
+                WEEK4,
+                "simple/server/Commands",
+                "simple-commands",
+                "var all = new java.util.ArrayList<byte[]>(); while (key != null) " + body);
+        run.variable("KV_JAVA_OPTS", "-Xmx64m -Dkv.loop.seconds=2");
+        assertThat(start(WEEK4)).as(run::errors).isZero();
 
-try (Client client = new Client(port)) { assertThatThrownBy(() -> client.handle(Command.of("SET", "a", 1))).isInstanceOf(IOException.class); }
+        try (Client client = new Client(port)) {
+            assertThatThrownBy(() -> client.handle(Command.of("SET", "a", 1))).isInstanceOf(IOException.class);
+        }
 
-Eventually.isTrue(() -> processes().isEmpty());
-assertThat(kv("learn", "stop", "week4")).isZero();
-assertThat(run.errors()).contains("server crashed", reason, "Commands.set(Commands.java:"); }
+        Eventually.isTrue(() -> processes().isEmpty());
+        assertThat(kv("learn", "stop", "week4")).isZero();
+        assertThat(run.errors()).contains("server crashed", reason, "Commands.set(Commands.java:");
+    }
 
-@Test void runningReferenceProcessIsNotReportedAsTheStudents() throws IOException {
-student.solve(WEEK4);
-assertThat(kv("learn", "run", "week4", "--port=" + port)).as(run::errors).isZero();
+    @Test
+    void runningReferenceProcessIsNotReportedAsTheStudents() throws IOException {
+        student.solve(WEEK4);
+        assertThat(kv("learn", "run", "week4", "--port=" + port))
+                .as(run::errors)
+                .isZero();
 
-assertThat(start(WEEK4)).isEqualTo(2);
+        assertThat(start(WEEK4)).isEqualTo(2);
 
-assertThat(run.errors()).contains("running other code"); }
+        assertThat(run.errors()).contains("running other code");
+    }
 
-@ParameterizedTest
-@CsvSource({"week5, s3, 4", "week6, c, 3"})
-void addedProcessIsRestartedWithTheOthers(String week, String added, int count) throws Exception {
-assertThat(kv("learn", "run", week, added, "--port=" + port)).as(run::errors).isZero();
-assertThat(kv("learn", "stop", week)).isZero();
+    @ParameterizedTest
+    @CsvSource({"week5, s3, 4", "week6, c, 3"})
+    void addedProcessIsRestartedWithTheOthers(String week, String added, int count) throws Exception {
+        assertThat(kv("learn", "run", week, added, "--port=" + port))
+                .as(run::errors)
+                .isZero();
+        assertThat(kv("learn", "stop", week)).isZero();
 
-assertThat(kv("learn", "run", week)).as(run::errors).isZero();
+        assertThat(kv("learn", "run", week)).as(run::errors).isZero();
 
-assertThat(processes()).hasSize(count);
-try (Client client = new Client(port)) { Eventually.isTrue(() -> client.handle(Command.of("SET", "a", 1)).equals(Reply.OK)); } }
+        assertThat(processes()).hasSize(count);
+        try (Client client = new Client(port)) {
+            Eventually.isTrue(() -> client.handle(Command.of("SET", "a", 1)).equals(Reply.ok()));
+        }
+    }
 
-/** Makes a solution print its week, to show that the copy's code runs. */
-private void trace(Week week, String name, String task) throws IOException { student.prepend(week, name, task, "System.out.println(\"my " + week + "\");"); }
+    /** Makes a solution print its week, to show that the copy's code runs. */
+    private void trace(Week week, String name, String task) throws IOException {
+        student.prepend(week, name, task, "System.out.println(\"my " + week + "\");");
+    }
 
-private int start(Week week, String... names) {
-Stream<String> command = Stream.of("learn", "run", "--mine", "--into=" + student.copy(week), "--port=" + port, week.toString());
-return kv(Stream.concat(command, Stream.of(names)).toArray(String[]::new)); }
+    private int start(Week week, String... names) {
+        Stream<String> command =
+                Stream.of("learn", "run", "--mine", "--into=" + student.copy(week), "--port=" + port, week.toString());
+        return kv(Stream.concat(command, Stream.of(names)).toArray(String[]::new));
+    }
 
-private int kv(String... arguments) { return run.kv(Stream.concat(Stream.of(arguments), Stream.of("--data=" + data)).toArray(String[]::new)); }
+    private int kv(String... arguments) {
+        return run.kv(
+                Stream.concat(Stream.of(arguments), Stream.of("--data=" + data)).toArray(String[]::new));
+    }
 
-private static String get(Client client, int key) throws Exception {
-Reply reply = Eventually.present(() -> Optional.of(client.handle(Command.of("GET", key))).filter(Reply.Bulk.class::isInstance));
-byte[] value = reply.as(Reply.Bulk.class).value();
-return value == null ? "absent" : new String(value, UTF_8); }
+    private static String get(Client client, int key) throws Exception {
+        Reply reply = Eventually.present(
+                () -> Optional.of(client.handle(Command.of("GET", key))).filter(Reply.Bulk.class::isInstance));
+        byte[] value = reply.as(Reply.Bulk.class).value();
+        return value == null ? "absent" : new String(value, UTF_8);
+    }
 
-private List<ProcessHandle> processes() { return ProcessHandle.current().children().filter(ProcessHandle::isAlive).filter(child -> !unrelated.contains(child)).toList(); }
+    private List<ProcessHandle> processes() {
+        return ProcessHandle.current()
+                .children()
+                .filter(ProcessHandle::isAlive)
+                .filter(child -> !unrelated.contains(child))
+                .toList();
+    }
 }

@@ -1,82 +1,83 @@
 package kvstore.course.learn;
 
-import static kvstore.course.learn.Week.WEEK8;
 import static kvstore.course.learn.Week.WEEK7;
-import static kvstore.course.learn.Week.WEEK6;
-import static kvstore.course.learn.Week.WEEK5;
-import static kvstore.course.learn.Week.WEEK4;
-import static kvstore.course.learn.Week.WEEK3;
-import static kvstore.course.learn.Week.WEEK2;
-import static kvstore.course.learn.Week.WEEK1;
+import static kvstore.course.learn.Week.WEEK8;
 import static org.assertj.core.api.Assertions.assertThat;
-import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import kvstore.simple.server.Reply;
-import kvstore.simple.server.Command;
-import kvstore.simple.server.Client;
-import kvstore.waiting.Eventually;
-import kvstore.ports.FreePorts;
-import kvstore.cli.Run;
 import kvstore.repeat.LongTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests how copies of weeks 7 and 8 follow each other and the repository. */
 @LongTest
 class SharedModuleTest {
-private static final String LEADER = "raft/Leader";
+    private static final String LEADER = "raft/Leader";
 
-private final Student student;
-private final List<String> notes = new ArrayList<>();
+    private final Student student;
+    private final List<String> notes = new ArrayList<>();
 
-SharedModuleTest(@TempDir Path directory) { student = new Student(directory); }
+    SharedModuleTest(@TempDir Path directory) {
+        student = new Student(directory);
+    }
 
-@Test void newWeek8HasTheStudentsWeek7AndItsOwnStubs() throws IOException {
-student.solve(WEEK7);
-student.prepend(WEEK7, LEADER, "commit", "// my commit");
+    @Test
+    void newWeek8HasTheStudentsWeek7AndItsOwnStubs() throws IOException {
+        student.solve(WEEK7);
+        student.prepend(WEEK7, LEADER, "commit", "// my commit");
 
-List<String> lines = Learning.of(WEEK8, StarterHarness.root()).start(student.copy(WEEK8));
+        List<String> lines = Learning.of(WEEK8, StarterHarness.root()).start(student.copy(WEEK8));
 
-assertThat(lines).anyMatch(line -> line.startsWith("week7: your code"));
-assertThat(student.source(WEEK8, LEADER)).content().contains("// my commit", Task.notDone(WEEK8, "read"));
-assertThat(student.copy(WEEK8).resolve("backup")).doesNotExist(); }
+        assertThat(lines).anyMatch(line -> line.startsWith("week7: your code"));
+        assertThat(student.source(WEEK8, LEADER)).content().contains("// my commit", Task.notDone(WEEK8, "read"));
+        assertThat(student.copy(WEEK8).resolve("backup")).doesNotExist();
+    }
 
-@Test void laterChangesOfWeek7AreMergedWithTheSolutionsOfWeek8() throws IOException {
-student.solve(WEEK7, WEEK8);
-student.prepend(WEEK8, LEADER, "read", "// my read");
-student.prepend(WEEK7, LEADER, "commit", "new Extra();");
-Files.writeString(student.source(WEEK7, "raft/Extra"), "package kvstore.raft; class Extra {}");
+    @Test
+    void laterChangesOfWeek7AreMergedWithTheSolutionsOfWeek8() throws IOException {
+        student.solve(WEEK7, WEEK8);
+        student.prepend(WEEK8, LEADER, "read", "// my read");
+        student.prepend(WEEK7, LEADER, "commit", "new Extra();");
+        Files.writeString(student.source(WEEK7, "raft/Extra"), "package kvstore.raft; class Extra {}");
 
-update(WEEK8);
+        update(WEEK8);
 
-assertThat(student.source(WEEK8, LEADER)).content().contains("new Extra();", "// my read");
-assertThat(student.source(WEEK8, "raft/Extra")).exists(); }
+        assertThat(student.source(WEEK8, LEADER)).content().contains("new Extra();", "// my read");
+        assertThat(student.source(WEEK8, "raft/Extra")).exists();
+    }
 
-@Test void unfinishedWeek7IsReplacedByOurs() throws IOException {
-student.solve(WEEK7);
-student.prepend(WEEK7, LEADER, "commit", "// my commit");
-student.solve(WEEK8);
-Learning.of(WEEK7, StarterHarness.root()).start("vote", student.copy(WEEK7));
+    @Test
+    void unfinishedWeek7IsReplacedByOurs() throws IOException {
+        student.solve(WEEK7);
+        student.prepend(WEEK7, LEADER, "commit", "// my commit");
+        student.solve(WEEK8);
+        Learning.of(WEEK7, StarterHarness.root()).start("vote", student.copy(WEEK7));
 
-update(WEEK8);
+        update(WEEK8);
 
-assertThat(student.source(WEEK8, LEADER)).content().doesNotContain("// my commit", Task.NOT_DONE); }
+        assertThat(student.source(WEEK8, LEADER)).content().doesNotContain("// my commit", Task.NOT_DONE);
+    }
 
-@Test void copyFromBeforeAnExerciseGrewKeepsItsSolutions() throws IOException {
-student.solve(WEEK7);
-student.prepend(WEEK7, LEADER, "commit", "// my commit");
-Path file = student.source(WEEK7, LEADER);
-String solved = Files.readString(file);
-Student.edit(file, "(?s) *// exercise week7/replicate\n(.*?\n) *// exercise ends\n", "$1");
-Student.edit(student.copy(WEEK7).resolve(Checksums.FILE), "\\w+( .*/Leader.java)", "0$1");
+    @Test
+    void copyFromBeforeAnExerciseGrewKeepsItsSolutions() throws IOException {
+        student.solve(WEEK7);
+        student.prepend(WEEK7, LEADER, "commit", "// my commit");
+        Path file = student.source(WEEK7, LEADER);
+        String solved = Files.readString(file);
+        Student.edit(file, "(?s) *// exercise week7/replicate\n(.*?\n) *// exercise ends\n", "$1");
+        Student.edit(student.copy(WEEK7).resolve(Checksums.FILE), "\\w+( .*/Leader.java)", "0$1");
 
-update(WEEK7);
+        update(WEEK7);
 
-assertThat(file).hasContent(solved);
-assertThat(notes).anyMatch(note -> note.contains("keeps our code: replicate")); }
+        assertThat(file).hasContent(solved);
+        assertThat(notes).anyMatch(note -> note.contains("keeps our code: replicate"));
+    }
 
-private void update(Week week) throws IOException { CopyUpdate.open(Exercises.of(week, StarterHarness.root()), student.copy(week), notes::add); }
+    private void update(Week week) throws IOException {
+        CopyUpdate.open(Exercises.of(week, StarterHarness.root()), student.copy(week), notes::add);
+    }
 }

@@ -36,9 +36,9 @@ public final class LogStore implements Storage {
     private static final String ENTRY = "entry ";
 
     private final KeyValueStore store;
-    
-// The indexes of the stored entries, which save needs in order to delete them.
-private long firstIndex;
+
+    // The indexes of the stored entries, which save needs in order to delete them.
+    private long firstIndex;
     private long lastIndex;
 
     /**

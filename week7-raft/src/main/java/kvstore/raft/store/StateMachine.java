@@ -28,14 +28,14 @@ public final class StateMachine {
     private record Answered(long number, long index) {}
 
     /** Executes commands whose payload is not a batch. It must be deterministic. */
-@FunctionalInterface
-public interface Interpreter {
-/** Applies a committed command to the store, or returns false if its payload is a batch. */
-boolean tryApply(Command command) throws IOException;
-}
+    @FunctionalInterface
+    public interface Interpreter {
+        /** Applies a committed command to the store, or returns false if its payload is a batch. */
+        boolean tryApply(Command command) throws IOException;
+    }
 
-private final KeyValueStore store;
-private final Interpreter interpreter;
+    private final KeyValueStore store;
+    private final Interpreter interpreter;
     private final Consumer<Rule> because;
     private final SortedMap<String, Answered> answers = new TreeMap<>();
 
@@ -45,12 +45,13 @@ private final Interpreter interpreter;
      * @param because notified of the rules that this state machine applies
      */
     public StateMachine(KeyValueStore store, Consumer<Rule> because) {
-        this(store, command -> false, because); }
+        this(store, command -> false, because);
+    }
 
-/** Creates a state machine that also executes the commands of an interpreter. */
-public StateMachine(KeyValueStore store, Interpreter interpreter, Consumer<Rule> because) {
-this.store = store;
-this.interpreter = interpreter;
+    /** Creates a state machine that also executes the commands of an interpreter. */
+    public StateMachine(KeyValueStore store, Interpreter interpreter, Consumer<Rule> because) {
+        this.store = store;
+        this.interpreter = interpreter;
         this.because = because;
     }
 
@@ -64,7 +65,9 @@ this.interpreter = interpreter;
     public void apply(Entry entry) throws IOException {
         Command command = entry.command();
         if (command != null && !isRepeated(command.request())) {
-            if (!interpreter.tryApply(command)) { store.write(batch(command.change())); }
+            if (!interpreter.tryApply(command)) {
+                store.write(batch(command.change()));
+            }
             answers.put(
                     command.request().client(), new Answered(command.request().number(), entry.index()));
         }

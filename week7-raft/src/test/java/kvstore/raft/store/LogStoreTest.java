@@ -1,6 +1,5 @@
 package kvstore.raft.store;
 
-import kvstore.simple.map.SimpleMapEngine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,7 +10,6 @@ import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
 import kvstore.io.sim.CrashState;
 import kvstore.io.sim.SimulatedDisk;
-import kvstore.map.MapEngine;
 import kvstore.raft.Command;
 import kvstore.raft.Effect.Save;
 import kvstore.raft.Entry;
@@ -19,6 +17,7 @@ import kvstore.raft.Members;
 import kvstore.raft.Request;
 import kvstore.raft.Snapshot;
 import kvstore.raft.Stored;
+import kvstore.simple.map.SimpleMapEngine;
 import org.junit.jupiter.api.Test;
 
 class LogStoreTest {
@@ -33,8 +32,8 @@ class LogStoreTest {
     }
 
     private static LogStore open(SimulatedDisk disk) throws IOException {
-        KeyValueStore store =
-                new SimpleMapEngine().open(Path.of("/log"), StoreOptions.defaults().withDisk(disk));
+        KeyValueStore store = new SimpleMapEngine()
+                .open(Path.of("/log"), StoreOptions.defaults().withDisk(disk));
         return new LogStore(store, MEMBERS);
     }
 
@@ -87,20 +86,24 @@ class LogStoreTest {
         assertThat(stored.snapshot().state()).containsExactly(5);
     }
 
-    @Test void logIsTruncatedAndCompactedAfterARestart() throws IOException {
-try (KeyValueStore store = new SimpleMapEngine().open(Path.of("/log"), StoreOptions.defaults().withDisk(disk))) {
-LogStore before = new LogStore(store, MEMBERS);
-before.load();
-before.save(new Save(2, "n2", 2, List.of(COMMAND, JOINT), new Snapshot(1, 1, Members.of(MEMBERS), new byte[0])));
-}
-LogStore log = open();
-log.load();
+    @Test
+    void logIsTruncatedAndCompactedAfterARestart() throws IOException {
+        try (KeyValueStore store = new SimpleMapEngine()
+                .open(Path.of("/log"), StoreOptions.defaults().withDisk(disk))) {
+            LogStore before = new LogStore(store, MEMBERS);
+            before.load();
+            before.save(new Save(
+                    2, "n2", 2, List.of(COMMAND, JOINT), new Snapshot(1, 1, Members.of(MEMBERS), new byte[0])));
+        }
+        LogStore log = open();
+        log.load();
 
-log.save(new Save(3, null, 3, List.of(), new Snapshot(2, 1, Members.of(MEMBERS), new byte[0])));
+        log.save(new Save(3, null, 3, List.of(), new Snapshot(2, 1, Members.of(MEMBERS), new byte[0])));
 
-assertThat(log.load().entries()).isEmpty(); }
+        assertThat(log.load().entries()).isEmpty();
+    }
 
-@Test
+    @Test
     void powerLossLeavesEachSaveWholeOrNotAtAll() throws IOException {
         LogStore log = open();
         List<String> states = new ArrayList<>(List.of(describe(log.load())));

@@ -79,7 +79,8 @@ public final class NodeFiles implements Closeable {
     }
 
     /** Restores the node from its persistent state. */
-    public Replica replica(String self, StateMachine.Interpreter interpreter, Replica.Outside outside) throws IOException {
+    public Replica replica(String self, StateMachine.Interpreter interpreter, Replica.Outside outside)
+            throws IOException {
         return new Replica(
                 self,
                 storage,

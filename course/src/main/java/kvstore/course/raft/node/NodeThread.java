@@ -1,14 +1,14 @@
 package kvstore.course.raft.node;
 
-import kvstore.raft.Role;
-import kvstore.raft.Status;
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import kvstore.raft.Event;
+import kvstore.raft.Role;
+import kvstore.raft.Status;
 import kvstore.raft.store.Replica;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The single-threaded event loop of a Raft node. Executes queued work in order and ticks every 10 ms.
@@ -29,7 +29,7 @@ public final class NodeThread {
 
     private volatile @Nullable String followedLeader;
 
-// Confined to the node's thread.
+    // Confined to the node's thread.
     private long nextTick = System.nanoTime();
     private boolean tickWaits;
     private boolean ends;
@@ -45,9 +45,12 @@ public final class NodeThread {
     }
 
     /** Returns the leader that this node follows, if any. */
-@Nullable String followedLeader() { return followedLeader; }
+    @Nullable
+    String followedLeader() {
+        return followedLeader;
+    }
 
-/** Makes {@link #run} return after the work already queued. */
+    /** Makes {@link #run} return after the work already queued. */
     public void end() {
         execute(replica -> ends = true);
     }
@@ -71,8 +74,8 @@ public final class NodeThread {
                 execute(this::tick);
             }
             Status status = replica.status();
-followedLeader = status.role() == Role.FOLLOWER ? status.leader() : null;
-long committed = status.commit();
+            followedLeader = status.role() == Role.FOLLOWER ? status.leader() : null;
+            long committed = status.commit();
             if (committed - compacted >= ENTRIES_BETWEEN_SNAPSHOTS) {
                 replica.compact();
                 compacted = committed;

@@ -1,6 +1,5 @@
 package kvstore.course.raft.node;
 
-import kvstore.simple.server.Server;
 import java.io.IOException;
 import java.nio.file.Path;
 import kvstore.directory.DataDirectory;
@@ -10,6 +9,7 @@ import kvstore.net.KvServer;
 import kvstore.raft.Effect.Answer;
 import kvstore.raft.Message;
 import kvstore.raft.store.Replica;
+import kvstore.simple.server.Server;
 
 /** A Raft node as a server process: the core of week 7 wired to a disk, a clock and a network. */
 final class RaftServer {
@@ -29,12 +29,12 @@ final class RaftServer {
             throw DataDirectory.missing(log);
         }
         String engine = NodeFiles.engineOf(own);
-NodeThread thread = new NodeThread();
+        NodeThread thread = new NodeThread();
         try (NodeFiles files = NodeFiles.open(own, cluster.names(), engine);
                 PeerTransport peers = new PeerTransport(cluster, self, thread)) {
             RaftService service = new RaftService(cluster, files.state(), thread);
             RedisService redis = new RedisService(cluster, files.state(), thread);
-Replica replica = files.replica(self, redis::tryApply, new Replica.Outside() {
+            Replica replica = files.replica(self, redis::tryApply, new Replica.Outside() {
                 @Override
                 public void send(String to, Message message) {
                     peers.send(to, message);
@@ -42,12 +42,20 @@ Replica replica = files.replica(self, redis::tryApply, new Replica.Outside() {
 
                 @Override
                 public void answer(Answer answer) {
-                    if (service.isOrigin(answer.request())) { service.answer(answer); } else { redis.answer(answer); }
+                    if (service.isOrigin(answer.request())) {
+                        service.answer(answer);
+                    } else {
+                        redis.answer(answer);
+                    }
                 }
             });
             try (KvServer server = KvServer.start(
-                    service, cluster.address(self).host(), cluster.address(self).port());
-Server redisServer = engine.equals(NodeFiles.SIMPLE_ENGINE) ? Server.start(cluster.redisPort(self), redis) : null) {
+                            service,
+                            cluster.address(self).host(),
+                            cluster.address(self).port());
+                    Server redisServer = engine.equals(NodeFiles.SIMPLE_ENGINE)
+                            ? Server.start(cluster.redisPort(self), redis)
+                            : null) {
                 thread.run(replica);
             }
         }

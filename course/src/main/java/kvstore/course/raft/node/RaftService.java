@@ -42,7 +42,6 @@ final class RaftService implements StoreService {
     /** Values are capped because each peer message is one line held in memory. */
     private static final int MAX_VALUE_BYTES = 64 << 10;
 
-    
     private static final String LESSON = "this is a lesson's store; for your data, there is 'kv cluster start'";
 
     /** Completion callback for a request. */
@@ -53,7 +52,7 @@ final class RaftService implements StoreService {
     private final ClusterFile cluster;
     private final KeyValueStore state;
     private final NodeThread node;
-private final Capacity capacity;
+    private final Capacity capacity;
 
     /** Raft client ID. The node acts as the client, with a new ID after each restart. */
     private final String self = UUID.randomUUID().toString();
@@ -66,7 +65,7 @@ private final Capacity capacity;
         this.cluster = cluster;
         this.state = state;
         this.node = node;
-this.capacity = new Capacity(state);
+        this.capacity = new Capacity(state);
     }
 
     @Override
@@ -136,9 +135,11 @@ this.capacity = new Capacity(state);
     }
 
     /** Returns whether this service submitted a request. */
-boolean isOrigin(kvstore.raft.Request request) { return request.client().equals(self); }
+    boolean isOrigin(kvstore.raft.Request request) {
+        return request.client().equals(self);
+    }
 
-/** Handles the Raft node's result for a request. The store must be in the state that the request observed. */
+    /** Handles the Raft node's result for a request. The store must be in the state that the request observed. */
     void answer(Answer answer) {
         Waiting end = waiting.remove(answer.request());
         try {
@@ -174,8 +175,7 @@ boolean isOrigin(kvstore.raft.Request request) { return request.client().equals(
         if (!plain) {
             return "it knows no conditions and no times to live: " + LESSON;
         }
-        return puts && !capacity.admits(write.getSerializedSize()) ? Capacity.FULL + ": " + LESSON
-                : null;
+        return puts && !capacity.admits(write.getSerializedSize()) ? Capacity.FULL + ": " + LESSON : null;
     }
 
     private static WriteBatch batch(Write write) {
@@ -189,8 +189,6 @@ boolean isOrigin(kvstore.raft.Request request) { return request.client().equals(
         }
         return batch;
     }
-
-    
 
     private StoreStats stats(Status status) {
         return StoreStats.of(state.stats().value("memtable_size").orElse(0), 0)
