@@ -9,6 +9,7 @@ import kvstore.Durability;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.cli.command.Engines;
 import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
 import kvstore.raft.Settings;
@@ -52,7 +53,7 @@ public final class NodeFiles implements Closeable {
      * @param members the initial membership, used only for a new node
      */
     public static NodeFiles open(Path directory, Collection<String> members, String engineName) throws IOException {
-        StorageEngine engine = StorageEngine.named(engineName);
+        StorageEngine engine = Engines.named(engineName);
         StoreOptions options = engineName.equals(SIMPLE_ENGINE)
                 ? StoreOptions.defaults().withMemtableBytes(SIMPLE_MEMTABLE_BYTES)
                 : StoreOptions.defaults();
