@@ -1,6 +1,5 @@
 package kvstore.net.link;
 
-import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
@@ -13,8 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * would receive it.
  */
 public final class NetworkThread extends FastThreadLocalThread {
-    private static final int CLIENT_THREADS = 2;
-
     private NetworkThread(Runnable work, String name) {
         super(work, name);
         setDaemon(true);
@@ -37,11 +34,6 @@ public final class NetworkThread extends FastThreadLocalThread {
         }
         throw new IllegalStateException(
                 "not in a network thread: thread=" + Thread.currentThread().getName());
-    }
-
-    /** Returns one of the daemon event loops shared by all clients in this process. */
-    public static EventLoop ofClients() {
-        return Clients.GROUP.next();
     }
 
     /**
@@ -70,10 +62,5 @@ public final class NetworkThread extends FastThreadLocalThread {
     private static final class Forwarding {
         private static final EventLoopGroup GROUP =
                 group(Math.max(1, Runtime.getRuntime().availableProcessors() / 2), "kv-forward");
-    }
-
-    /** Started when the first client connects. */
-    private static final class Clients {
-        private static final EventLoopGroup GROUP = group(CLIENT_THREADS, "kv-client");
     }
 }
