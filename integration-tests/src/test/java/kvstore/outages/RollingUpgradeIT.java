@@ -68,7 +68,7 @@ class RollingUpgradeIT {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @ParameterizedTest
-    @ValueSource(strings = {"327ff945", "ffe21a13"})
+    @ValueSource(strings = {"327ff945", "ffe21a13", "fde75ba2"})
     void noRequestFailsAndNothingIsLostOnTheWayThereAndBack(String commit) throws Exception {
         Path released = jarOf(commit);
         LocalCluster cluster = beginWithTheReleasedProgram(released);
