@@ -93,6 +93,9 @@
     <progressbar.version>0.10.2</progressbar.version>
     <prometheus.version>1.10.0</prometheus.version>
     <protobuf.version>4.36.2</protobuf.version>
+    <!-- Generated code rejects a runtime older than its compiler, so this is the oldest protobuf-java that an application can use with
+         kvstore-client. See docs/install.md before raising it. -->
+    <protoc.version>4.32.1</protoc.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.17</slf4j.version>
     <zstd.version>1.5.7-28</zstd.version>
@@ -568,7 +571,7 @@
           <artifactId>protobuf-maven-plugin</artifactId>
           <version>3.10.3</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protocVersion>${protoc.version}</protocVersion>
             <binaryMavenPlugins>
               <binaryMavenPlugin>
                 <groupId>io.grpc</groupId>

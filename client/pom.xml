@@ -65,7 +65,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- For the server of the test. -->
+    <!-- For the server of the tests, and its certificates. -->
     <dependency>
       <groupId>io.grpc</groupId>
       <artifactId>grpc-services</artifactId>
@@ -74,6 +74,11 @@
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>week1-wal</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week10-production</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -174,6 +179,7 @@
                 <filter>
                   <artifact>kvstore:week4-network</artifact>
                   <excludes>
+                    <exclude>kvstore/simple/**</exclude>
                     <exclude>kvstore/net/redis/**</exclude>
                     <exclude>kvstore/net/resp/**</exclude>
                     <exclude>kvstore/net/server/**</exclude>
@@ -236,6 +242,7 @@
           <workingDirectory>${maven.multiModuleProjectDirectory}/client</workingDirectory>
           <systemPropertyVariables>
             <client.jar>${project.build.directory}/${project.build.finalName}.jar</client.jar>
+            <maven.home>${maven.home}</maven.home>
           </systemPropertyVariables>
         </configuration>
         <executions>

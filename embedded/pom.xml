@@ -208,6 +208,7 @@
           <workingDirectory>${maven.multiModuleProjectDirectory}/embedded</workingDirectory>
           <systemPropertyVariables>
             <embedded.jar>${project.build.directory}/${project.build.finalName}.jar</embedded.jar>
+            <maven.home>${maven.home}</maven.home>
           </systemPropertyVariables>
         </configuration>
         <executions>
