@@ -65,40 +65,40 @@
     <archunit.version>1.4.2</archunit.version>
     <asm.version>9.9.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <aws-sdk.version>2.61.7</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <caffeine.version>3.2.4</caffeine.version>
+    <caffeine.version>3.3.1</caffeine.version>
     <commonmark.version>0.32.0</commonmark.version>
     <commons-rng.version>1.6</commons-rng.version>
     <errorprone.version>2.42.0</errorprone.version>
-    <errorprone-annotations.version>2.49.0</errorprone-annotations.version>
+    <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
     <fastcsv.version>4.4.0</fastcsv.version>
-    <gson.version>2.13.2</gson.version>
-    <grpc.version>1.85.1</grpc.version>
+    <gson.version>2.15.0</gson.version>
+    <grpc.version>1.86.0</grpc.version>
     <guava-testlib.version>33.8.0-jre</guava-testlib.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.24.0</jazzer.version>
     <jedis.version>7.0.0</jedis.version>
-    <jline.version>4.5.0</jline.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jline.version>4.6.0</jline.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
     <kafka.version>4.4.0</kafka.version>
     <lettuce.version>7.5.0.RELEASE</lettuce.version>
     <lincheck.version>3.7</lincheck.version>
-    <lz4.version>1.14.1</lz4.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <lz4.version>1.17.1</lz4.version>
+    <netty.version>4.2.22.Final</netty.version>
     <nullaway.version>0.14.3</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <!-- Generated code rejects a runtime older than its compiler, so this is the oldest protobuf-java that an application can use with
          kvstore-client. See docs/install.md before raising it. -->
     <protoc.version>4.32.1</protoc.version>
     <ratis.version>3.3.0</ratis.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
   <dependencyManagement>
