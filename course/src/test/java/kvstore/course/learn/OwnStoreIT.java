@@ -77,7 +77,7 @@ class OwnStoreIT {
 
         Eventually.isTrue(() -> kv("learn", "stop", "week8", "leader") == 0);
 
-        assertThat(processes()).hasSize(2);
+        Eventually.isTrue(() -> processes().size() == 2);
         try (Client client = new Client(run.output().contains("n3") ? port : port + 2)) {
             for (int key = 0; key < KEYS; key++) {
                 assertThat(get(client, key)).isEqualTo(key + PADDING);
@@ -87,7 +87,7 @@ class OwnStoreIT {
                 .content()
                 .contains("my week1", "my week2", "my week3", "my week4", "my week7", "my week8");
         assertThat(kv("learn", "stop", "week8")).isZero();
-        assertThat(processes()).isEmpty();
+        Eventually.isTrue(() -> processes().isEmpty());
     }
 
     @Test
@@ -114,7 +114,7 @@ class OwnStoreIT {
     }
 
     @Test
-    void crashDuringStartShowsItsStackTraceAndLeavesNoProcess() throws IOException {
+    void crashDuringStartShowsItsStackTraceAndLeavesNoProcess() throws Exception {
         student.solve(WEEK7);
         student.prepend(WEEK7, "raft/Leader", "commit", "if (saved > 0) throw new IllegalStateException(\"marker\");");
         run.variable("KV_WORKING_COPY", student.copy(WEEK7).toString());
@@ -122,7 +122,7 @@ class OwnStoreIT {
         assertThat(kv("raft", "start", "--mine", "--port=" + (port - 100))).isEqualTo(4);
 
         assertThat(run.errors()).containsPattern("n\\d crashed.*marker\\s+at kvstore.raft.Leader.commit");
-        assertThat(processes()).isEmpty();
+        Eventually.isTrue(() -> processes().isEmpty());
     }
 
     @ParameterizedTest
