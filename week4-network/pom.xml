@@ -9,6 +9,12 @@
   <artifactId>week4-network</artifactId>
   <name>Week 4: server and client</name>
 
+  <properties>
+    <!-- The client's messages are compiled against the oldest supported runtime. With a newer one, javac links them to methods that older
+         runtimes lack. Dependent modules, and therefore all shipped jars, still get the newest version. -->
+    <protobuf.version>${protoc.version}</protobuf.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
