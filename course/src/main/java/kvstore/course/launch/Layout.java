@@ -8,6 +8,7 @@ import kvstore.course.learn.Week;
 import kvstore.course.raft.node.NodeFiles;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.course.raft.node.RaftNodeMain;
+import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.replication.ReplicaMain;
 import kvstore.simple.server.ServerMain;
 import kvstore.simple.sharding.RouterMain;
@@ -71,8 +72,10 @@ final class Layout {
 
     private LocalProcess process(String name, String main, boolean isOptional, List<Integer> ports, int... peers) {
         Path store = directory.resolve(name).resolve("store");
-        List<String> arguments = new ArrayList<>(
-                List.of(main, NodeFiles.SIMPLE_ENGINE, store.toAbsolutePath().toString()));
+        List<String> arguments = new ArrayList<>(List.of(
+                main,
+                SimpleLeveledEngine.class.getName(),
+                store.toAbsolutePath().toString()));
         ports.forEach(port -> arguments.add(port.toString()));
         IntStream.of(peers).forEach(port -> arguments.add(Integer.toString(port)));
         return new LocalProcess(name, store, ports, arguments, isOptional);

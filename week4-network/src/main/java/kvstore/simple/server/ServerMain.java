@@ -16,7 +16,7 @@ public final class ServerMain {
 
     public static void main(String[] args) throws IOException {
         if (args.length < 3 || args.length > 4) {
-            throw new IllegalArgumentException("usage: ServerMain ENGINE DIRECTORY PORT [GRPC_PORT]");
+            throw new IllegalArgumentException("usage: ServerMain ENGINE_CLASS DIRECTORY PORT [GRPC_PORT]");
         }
         Handler commands = new Commands(openStore(args[0], args[1]));
         if (args.length == 4) {
@@ -25,10 +25,18 @@ public final class ServerMain {
         Server.start(Integer.parseInt(args[2]), commands);
     }
 
-    /** Opens a store that fsyncs every write. */
-    public static KeyValueStore openStore(String engine, String directory) throws IOException {
+    /** Opens a store that fsyncs every write. The engine is loaded by name, because this module depends on none. */
+    public static KeyValueStore openStore(String engineClass, String directory) throws IOException {
         StoreOptions options =
                 StoreOptions.defaults().withDurability(Durability.SYNC).withMemtableBytes(MEMTABLE_BYTES);
-        return StorageEngine.named(engine).open(Path.of(directory), options);
+        try {
+            StorageEngine engine = Class.forName(engineClass)
+                    .asSubclass(StorageEngine.class)
+                    .getConstructor()
+                    .newInstance();
+            return engine.open(Path.of(directory), options);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalArgumentException("cannot load the engine: class=" + engineClass, e);
+        }
     }
 }

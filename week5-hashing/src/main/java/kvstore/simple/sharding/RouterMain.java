@@ -16,7 +16,7 @@ public final class RouterMain {
 
     public static void main(String[] args) throws IOException {
         if (args.length < 4) {
-            throw new IllegalArgumentException("usage: RouterMain ENGINE DIRECTORY PORT SERVER_PORT...");
+            throw new IllegalArgumentException("usage: RouterMain ENGINE_CLASS DIRECTORY PORT SERVER_PORT...");
         }
         List<Integer> ports = Stream.of(args).skip(3).map(Integer::valueOf).toList();
         Map<Integer, Client> clients = new ConcurrentHashMap<>();

@@ -18,7 +18,7 @@ public final class ReplicaMain {
 
     public static void main(String[] args) throws IOException, InterruptedException {
         if (args.length < 3 || args.length > 4) {
-            throw new IllegalArgumentException("usage: ReplicaMain ENGINE DIRECTORY PORT [STANDBY_PORT]");
+            throw new IllegalArgumentException("usage: ReplicaMain ENGINE_CLASS DIRECTORY PORT [STANDBY_PORT]");
         }
         int standbyPort = args.length == 4 ? Integer.parseInt(args[3]) : ReplicaLog.NO_STANDBY;
         Map<Integer, Client> clients = new ConcurrentHashMap<>();
