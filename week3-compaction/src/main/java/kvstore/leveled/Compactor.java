@@ -110,6 +110,7 @@ final class Compactor {
         DELETION_FLUSH,
         TABLE_DROP,
         MERGE,
+        PREPOPULATION,
         RANGE_RECLAIM,
         EXPIRY
     }
@@ -317,6 +318,7 @@ final class Compactor {
         return plan(Kind.TABLE_DROP, () -> reclaimer.dropCovered(current))
                 .or(() -> plan(Kind.RANGE_RECLAIM, () -> reclaimer.urgent(current)))
                 .or(() -> plan(Kind.MERGE, () -> picker.pick(current.levels()).map(this::merging)))
+                .or(() -> plan(Kind.PREPOPULATION, () -> forPrepopulation(current)))
                 .or(() -> plan(Kind.MERGE, () -> forRequests(current)))
                 .or(() -> plan(Kind.RANGE_RECLAIM, () -> reclaimer.next(current)))
                 .or(() -> plan(Kind.EXPIRY, this::forExpiry))
@@ -327,6 +329,11 @@ final class Compactor {
     private Optional<Work> plan(Kind kind, Supplier<Optional<Work>> planner) {
         currentKind = kind;
         return retryAtNanos.containsKey(kind) ? Optional.empty() : planner.get();
+    }
+
+    private Optional<Work> forPrepopulation(LevelSet current) {
+        return current.awaitingPrepopulation()
+                .map(table -> new Work(() -> table.resumePrepopulation(() -> stopping), "caching a new table"));
     }
 
     private Optional<Work> forRequests(LevelSet current) {

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import kvstore.KeyRange;
@@ -117,6 +118,16 @@ final class LevelSet implements TableSet {
             }
         }
         return byStart.values();
+    }
+
+    /** Returns a new table with uncached blocks for which the cache now has space. */
+    Optional<BlockTable> awaitingPrepopulation() {
+        for (TableInfo info : levels.tables()) {
+            if (handle(info).table() instanceof BlockTable table && table.canResumePrepopulation()) {
+                return Optional.of(table);
+            }
+        }
+        return Optional.empty();
     }
 
     /** Returns a handle whose table omits hidden entries. The original handle keeps the file open. */

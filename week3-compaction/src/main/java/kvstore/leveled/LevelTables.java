@@ -300,6 +300,7 @@ final class LevelTables implements TableLayer {
     @Override
     public void beginWork(StoreCallbacks store) {
         callbacks = store;
+        files.startPrepopulating();
         if (compacting) {
             compactor.start();
         } else {

@@ -141,10 +141,10 @@ final class Merge {
         return false;
     }
 
-    /** Returns an estimate: blocks served from the cache are not counted. */
     private int percentRead() {
         long read = iterators.stream()
-                .mapToLong(iterator -> iterator.tally().bytesRead())
+                .map(EntryCursor::tally)
+                .mapToLong(counts -> counts.bytesRead() + counts.bytesCached())
                 .sum();
         return (int) Math.min(99, 100 * read / Math.max(1, compaction.inputBytes()));
     }

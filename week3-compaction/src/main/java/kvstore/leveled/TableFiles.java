@@ -30,6 +30,7 @@ import kvstore.table.BlockCache;
 import kvstore.table.BlockTable;
 import kvstore.table.BlockTableVerifier;
 import kvstore.table.BlockTableWriter;
+import kvstore.table.CachePrepopulation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -49,6 +50,7 @@ final class TableFiles {
     private final AtomicLong nextNumber;
     private final List<Long> abandoned = new ArrayList<>();
     private boolean closed;
+    private volatile boolean prepopulating;
 
     /** Supplies the entries of a new table. */
     @FunctionalInterface
@@ -73,6 +75,11 @@ final class TableFiles {
 
     BlockCache cache() {
         return cache;
+    }
+
+    /** Caches the blocks of the tables written from now on. Recovery omits this, so that the store opens sooner. */
+    void startPrepopulating() {
+        prepopulating = true;
     }
 
     /** Returns the next table number. Every table started so far has a smaller number, and no future table does. */
@@ -191,14 +198,26 @@ final class TableFiles {
      */
     TableHandle write(int level, long maxEntries, Content content) throws IOException {
         long number = nextNumber.getAndIncrement();
+        CachePrepopulation blocks = prepopulating ? new CachePrepopulation(cache) : null;
+        TableHandle handle = null;
         try {
             directory.publish(FileNames.table(number), file -> {
-                BlockTableWriter writer = new BlockTableWriter(file, options, maxEntries);
+                BlockTableWriter writer = new BlockTableWriter(file, options, maxEntries, blocks);
                 content.writeTo(writer);
                 writer.finish();
             });
-            return open(number, level);
+            handle = open(number, level);
+            if (blocks != null && handle.table() instanceof BlockTable table) {
+                table.prepopulate(blocks);
+            }
+            return handle;
         } catch (IOException | RuntimeException | Error e) {
+            if (blocks != null) {
+                blocks.release();
+            }
+            if (handle != null) {
+                handle.closeAfter(e);
+            }
             remove(number); // otherwise every retry of a compaction would leave a file behind
             throw e;
         }

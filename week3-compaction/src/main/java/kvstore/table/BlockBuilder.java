@@ -123,6 +123,13 @@ final class BlockBuilder {
         return valuesBytes;
     }
 
+    /** Copies the content of the finished block to the start of an array. */
+    void copyTo(byte[] target) {
+        System.arraycopy(head(), 0, target, 0, headBytes());
+        System.arraycopy(keys, 0, target, headBytes(), keysBytes);
+        System.arraycopy(values, valuesOffset, target, headBytes() + keysBytes, valuesBytes);
+    }
+
     /** Resets the builder for the next block. */
     void clear() {
         keysBytes = 0;

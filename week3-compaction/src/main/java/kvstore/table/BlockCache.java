@@ -29,6 +29,8 @@ import org.slf4j.LoggerFactory;
  * soon, and blocks read once or twice rarely are. This helps when the data exceeds the cache, and in a new process,
  * where caching a block is most expensive.
  *
+ * <p>New tables bypass admission while the cache has free space: see {@link CachePrepopulation}.
+ *
  * <p>The indexes and filters of open tables are pinned in memory and count against the budget.
  *
  * <p><b>Threads.</b> Thread-safe.
@@ -46,6 +48,9 @@ public final class BlockCache {
 
     /** Blocks larger than the budget divided by this value are not cached. */
     private static final int LARGEST_PART = 16;
+
+    /** Prepopulation leaves this fraction (1/n) of the budget free, for reads and for the indexes of new tables. */
+    private static final int HEADROOM_PART = 16;
 
     private static final int HITS = 0;
     private static final int MISSES = 1;
@@ -74,6 +79,12 @@ public final class BlockCache {
     private final StripedCounters counters = new StripedCounters();
     private final AtomicLong pinned = new AtomicLong();
 
+    /** The space set aside for the blocks of tables that are being written. */
+    private final AtomicLong reserved = new AtomicLong();
+
+    /** The space that all blocks of all open tables would need. */
+    private final AtomicLong tableBytes = new AtomicLong();
+
     /** Whether a block was evicted since the last explicit removal. */
     private volatile boolean full;
 
@@ -88,7 +99,7 @@ public final class BlockCache {
     private void start() {
         try {
             blocks = create(maxBytes);
-            fitToPinned();
+            resize();
         } catch (OutOfMemoryError withoutCache) { // reads continue uncached; logging would need memory too
             full = true;
         } catch (RuntimeException | Error e) { // for example, a class that is missing from a minimized jar
@@ -116,7 +127,12 @@ public final class BlockCache {
     /** Returns the current usage and counters. */
     public CacheStats stats() {
         return new CacheStats(
-                maxBytes, usedBytes(), pinned.get(), counters.sum(HITS), counters.sum(MISSES), counters.sum(EVICTIONS));
+                maxBytes,
+                usedBytes() + reserved.get(),
+                pinned.get(),
+                counters.sum(HITS),
+                counters.sum(MISSES),
+                counters.sum(EVICTIONS));
     }
 
     /** Returns whether a block of this size is eligible for caching. */
@@ -154,9 +170,13 @@ public final class BlockCache {
         return (number * GOLDEN) >>> (Long.SIZE - Integer.numberOfTrailingZeros(lots)) == 0;
     }
 
-    /** Reports a sampled hit to Caffeine. It also represents the hits that were not sampled. */
+    /**
+     * Reports a sampled hit to Caffeine. It also represents the hits that were not sampled. While all blocks fit, there
+     * is no eviction to inform, so readers save this work.
+     */
     void recordUse(TableBlocks table, int block) {
-        Cache<BlockKey, byte[]> cache = isEnabled() ? blocks() : null;
+        boolean mayEvict = isEnabled() && tableBytes.get() + reserved.get() > prepopulationLimit();
+        Cache<BlockKey, byte[]> cache = mayEvict ? blocks() : null;
         if (cache != null) {
             var unused = cache.getIfPresent(new BlockKey(table, block));
         }
@@ -181,19 +201,54 @@ public final class BlockCache {
         }
     }
 
-    /** Accounts for memory that an open table pins. A negative amount releases it. */
-    void pin(long bytes) {
-        pinned.addAndGet(bytes);
+    /** Returns whether the cache could hold every block of every open table. */
+    boolean fitsAllTables() {
+        return isEnabled() && tableBytes.get() <= prepopulationLimit();
+    }
+
+    /** Returns whether this many bytes can be added without an eviction, and without using the headroom. */
+    boolean hasFree(long bytes) {
+        return usedBytes() + reserved.get() + bytes <= prepopulationLimit();
+    }
+
+    private long prepopulationLimit() {
+        return maxBytes - maxBytes / HEADROOM_PART - pinned.get();
+    }
+
+    /** Sets free space aside. Returns false if there is too little. */
+    synchronized boolean reserve(long bytes) {
+        if (!hasFree(bytes)) {
+            return false;
+        }
+        reserved.addAndGet(bytes);
+        resize();
+        return true;
+    }
+
+    void unreserve(long bytes) {
+        reserved.addAndGet(-bytes);
+        resize();
+    }
+
+    /**
+     * Accounts for a table that is opened or, with negative amounts, closed.
+     *
+     * @param pinnedBytes the memory that the table pins
+     * @param blockBytes the space that all its blocks would need
+     */
+    void account(long pinnedBytes, long blockBytes) {
+        pinned.addAndGet(pinnedBytes);
+        tableBytes.addAndGet(blockBytes);
         if (isEnabled() && begun.compareAndSet(false, true)) {
             startBeside();
         }
-        fitToPinned();
+        resize();
     }
 
-    private synchronized void fitToPinned() {
+    private synchronized void resize() {
         Cache<BlockKey, byte[]> cache = blocks;
         if (cache != null) {
-            long left = Math.max(0, maxBytes - pinned.get());
+            long left = Math.max(0, maxBytes - pinned.get() - reserved.get());
             cache.policy().eviction().ifPresent(eviction -> eviction.setMaximum(left));
         }
     }

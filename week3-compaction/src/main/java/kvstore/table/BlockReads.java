@@ -52,6 +52,7 @@ final class BlockReads {
     private int fromCache;
     private long blocksRead;
     private long bytesRead;
+    private long bytesCached;
 
     /**
      * The readahead buffer, with the on-disk bytes of blocks {@link #pieceFirst} up to {@link #pieceEnd}. Initially
@@ -102,7 +103,7 @@ final class BlockReads {
 
     /** Returns the read statistics so far. */
     ReadCounts tally() {
-        return new ReadCounts(blocksRead, fromCache, bytesRead);
+        return new ReadCounts(blocksRead, fromCache, bytesRead, bytesCached);
     }
 
     /** Releases the buffers. */
@@ -118,10 +119,12 @@ final class BlockReads {
     private void load(int block, boolean forward) throws IOException {
         if (block < pieceFirst || block >= pieceEnd) {
             byte[] cached = loaded < FROM_CACHE || blocks.areCompressed() ? blocks.cached(block) : null;
-            fromCache += cached == null ? 0 : 1;
-            if (cached == null && blocks.file().isCold()) {
+            if (cached != null) {
+                fromCache++;
+                bytesCached += index.storedBytes(block);
+            } else if (blocks.file().isCold()) {
                 pieceBytes = piece.length == 0 ? FIRST_COLD_PIECE_BYTES : pieceBytes;
-            } else if (cached == null && loaded < THROUGH_CACHE) {
+            } else if (loaded < THROUGH_CACHE) {
                 cached = blocks.load(block);
                 count(1, index.storedBytes(block));
             }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.zip.DataFormatException;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
@@ -44,6 +45,9 @@ public final class BlockTable implements SortedTable {
     private final long pinnedBytes;
     private final AtomicBoolean closed = new AtomicBoolean();
 
+    /** Set by the thread that wrote the table, before other threads see it. */
+    private @Nullable CachePrepopulation prepopulation;
+
     private BlockTable(TableFile file, TableFile once, BlockCache cache, ReadCounters counters) throws IOException {
         this.file = file;
         this.properties = once.readProperties();
@@ -53,7 +57,7 @@ public final class BlockTable implements SortedTable {
         byte[] filterBytes = once.readFilter();
         this.filter = filterBytes.length == 0 ? null : filter(filterBytes);
         this.pinnedBytes = index.memoryBytes() + blocks.memoryBytes() + filterBytes.length;
-        cache.pin(pinnedBytes);
+        cache.account(pinnedBytes, cacheableBytes());
     }
 
     /**
@@ -83,6 +87,24 @@ public final class BlockTable implements SortedTable {
     public static boolean recognises(Disk disk, Path path) throws IOException {
         try (ReadFile file = disk.openRead(path)) {
             return TableFooter.isThere(file);
+        }
+    }
+
+    /** Caches the blocks that this table's writer offered. Call it before sharing the table with other threads. */
+    public void prepopulate(CachePrepopulation written) {
+        prepopulation = written;
+        written.transferTo(blocks);
+    }
+
+    /** Returns whether {@link #prepopulate} skipped blocks for which the cache now has space. */
+    public boolean canResumePrepopulation() {
+        return prepopulation != null && prepopulation.canResume();
+    }
+
+    /** Reads the blocks that {@link #prepopulate} skipped into the cache. Only one thread may call this. */
+    public void resumePrepopulation(BooleanSupplier cancelled) throws IOException {
+        if (prepopulation != null) {
+            prepopulation.resume(blocks, cancelled);
         }
     }
 
@@ -185,7 +207,10 @@ public final class BlockTable implements SortedTable {
     public void close() throws IOException {
         if (closed.compareAndSet(false, true)) {
             blocks.clear();
-            cache.pin(-pinnedBytes);
+            cache.account(-pinnedBytes, -cacheableBytes());
+            if (prepopulation != null) {
+                prepopulation.release();
+            }
             file.close();
         }
     }
@@ -218,6 +243,10 @@ public final class BlockTable implements SortedTable {
         return properties.entries == 0
                 || Arrays.compareUnsigned(key, properties.largest) > 0
                 || Arrays.compareUnsigned(key, properties.smallest) < 0;
+    }
+
+    private long cacheableBytes() {
+        return properties.contentBytes + (long) index.blocks() * (TableFormat.TRAILER_BYTES + BlockCache.ENTRY_BYTES);
     }
 
     private BloomFilter filter(byte[] bytes) throws CorruptionException {

@@ -37,6 +37,7 @@ public final class BlockTableWriter {
     private final BlockWriter blocks;
     private final @Nullable BloomFilterBuilder filter;
     private final long maxEntries;
+    private final @Nullable CachePrepopulation prepopulation;
     private final BlockBuilder block = new BlockBuilder();
     private final IndexBuilder index = new IndexBuilder();
     private final TableProperties.Totals totals = new TableProperties.Totals();
@@ -50,11 +51,18 @@ public final class BlockTableWriter {
      * @param mostEntries the maximum number of entries, which bounds the memory needed for the filter
      */
     public BlockTableWriter(AppendFile file, TableOptions options, long mostEntries) {
+        this(file, options, mostEntries, null);
+    }
+
+    /** Creates a writer that also offers each block to {@code prepopulation}, unless that is null. */
+    public BlockTableWriter(
+            AppendFile file, TableOptions options, long mostEntries, @Nullable CachePrepopulation prepopulation) {
         if (file.size() != 0) {
             throw new IllegalArgumentException("a table begins at the start of its file: sizeBytes=" + file.size());
         }
         this.out = new TableOutput(file);
         this.options = options;
+        this.prepopulation = prepopulation;
         this.blocks = new BlockWriter(out, options.compression());
         int bits = options.filterBitsPerKey();
         this.maxEntries = bits == 0 ? mostEntries : Math.min(mostEntries, MAX_FILTER_BYTES * Byte.SIZE / bits);
@@ -190,6 +198,9 @@ public final class BlockTableWriter {
         totals.blocks++;
         totals.contentBytes += block.contentBytes();
         index.end(blocks.write(block));
+        if (prepopulation != null) {
+            prepopulation.offer(block);
+        }
         block.clear();
     }
 

@@ -64,11 +64,7 @@ final class BlockWriter {
     /** Compresses and writes a block. Returns false, without writing anything, if compression saves too little. */
     private boolean writeCompressed(BlockBuilder block, int raw) throws IOException {
         content = sized(content, raw);
-        int at = block.headBytes();
-        System.arraycopy(block.head(), 0, content, 0, at);
-        System.arraycopy(block.keys(), 0, content, at, block.keysBytes());
-        at += block.keysBytes();
-        System.arraycopy(block.values(), block.valuesOffset(), content, at, block.valuesBytes());
+        block.copyTo(content);
         boolean pays = writeIfItPays(raw);
         if (raw > KEPT_BYTES) {
             content = NOTHING;

@@ -149,6 +149,25 @@ final class TableBlocks {
         // exercise ends
     }
 
+    boolean isCached(int block) {
+        return kept.get(block) != null;
+    }
+
+    /** Reads a block for {@link #cacheIfFree}. */
+    byte[] read(int block) throws IOException {
+        counters.read(1, index.storedBytes(block));
+        return StoredBlock.ofThread().read(file, index.offset(block), index.storedBytes(block), compression);
+    }
+
+    /** Caches a block that no reader has requested. Returns false if the cache has no free space for it. */
+    boolean cacheIfFree(int block, byte[] bytes) {
+        boolean free = cache.hasFree(bytes.length + BlockCache.ENTRY_BYTES);
+        if (free && kept.compareAndSet(block, null, bytes)) {
+            cache.put(this, block, bytes);
+        }
+        return free;
+    }
+
     /** Called when the cache has evicted a block. */
     void evicted(int block, byte[] bytes) {
         kept.compareAndSet(block, bytes, null);

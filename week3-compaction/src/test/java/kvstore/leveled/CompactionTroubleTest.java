@@ -41,7 +41,7 @@ class CompactionTroubleTest {
 
     @Test
     void manualCompactionReportsFailureOfAPendingOne() throws IOException {
-        try (KeyValueStore store = open(DIRECTORY, disk)) {
+        try (KeyValueStore store = openUncached(DIRECTORY, disk)) {
             flush(store, "0");
             disk.inject(Fault.at(1)
                     .on(OperationKind.READ)
@@ -64,7 +64,8 @@ class CompactionTroubleTest {
 
     @Test
     void writersAreNotStalledAfterCompactionHasStopped(@TempDir Path directory) throws IOException {
-        try (KeyValueStore store = open(directory, StoreOptions.defaults().disk())) {
+        try (KeyValueStore store =
+                openUncached(directory, StoreOptions.defaults().disk())) {
             flush(store, "0");
             damage(directory.resolve(FileNames.table(0)));
             for (int table = 1; table < 5; table++) {
@@ -81,6 +82,19 @@ class CompactionTroubleTest {
             }
             assertThat(value(store, "level_0_tables")).isEqualTo(24);
             assertThat(value(store, "write_pressure")).isZero();
+        }
+    }
+
+    @Test
+    void verifyFindsCorruptionThatTheCacheHides(@TempDir Path directory) throws IOException {
+        try (KeyValueStore store = open(directory, SMALL.disk())) {
+            flush(store, "0");
+            damage(directory.resolve(FileNames.table(0)));
+
+            assertThat(store.get(key(7))).isEqualTo("0".getBytes(UTF_8));
+            assertThat(TableFiles.verify(SMALL.disk(), directory.resolve(FileNames.table(0)))
+                            .damage())
+                    .isPresent();
         }
     }
 
@@ -179,6 +193,12 @@ class CompactionTroubleTest {
             enough.set(true);
             writer.get();
         }
+    }
+
+    /** Opens a store whose compactions must read their inputs from the files. */
+    private static KeyValueStore openUncached(Path directory, Disk disk) throws IOException {
+        return StorageEngine.named("leveled")
+                .open(directory, SMALL.withDisk(disk).withBlockCacheBytes(0));
     }
 
     private static KeyValueStore open(Path directory, Disk on) throws IOException {

@@ -61,7 +61,7 @@ class LeveledScanTest {
     @LongTest
     void reverseScansMatchTheModel(CompactionStrategy strategy, long seed) throws IOException {
         Random random = new Random(seed);
-        try (KeyValueStore store = open(strategy)) {
+        try (KeyValueStore store = open(SMALL.withCompaction(strategy))) {
             fillAllLevels(store, random);
             assertThat(store.picture().memtables().get(0).entries()).isPositive();
             assertThat(tablesOf(store, true)).as("tables of level 0").isGreaterThan(1);
@@ -84,7 +84,7 @@ class LeveledScanTest {
     @EnumSource
     @DisplayName("a prefix scan in either direction skips the tables that have no matching key")
     void aScanWithAPrefixReadsNothingOfTablesThatCannotMatch(CompactionStrategy strategy) throws IOException {
-        try (KeyValueStore store = open(strategy)) {
+        try (KeyValueStore store = open(SMALL.withCompaction(strategy).withBlockCacheBytes(0))) {
             for (String group : List.of("a", "b", "c", "d")) {
                 for (int i = 0; i < 500; i++) {
                     put(store, group + String.format("%04d", i), "deep " + "x".repeat(400));
@@ -170,9 +170,8 @@ class LeveledScanTest {
         }
     }
 
-    private KeyValueStore open(CompactionStrategy strategy) throws IOException {
-        return StorageEngine.named("leveled")
-                .open(DIRECTORY, SMALL.withCompaction(strategy).withDisk(disk));
+    private KeyValueStore open(StoreOptions options) throws IOException {
+        return StorageEngine.named("leveled").open(DIRECTORY, options.withDisk(disk));
     }
 
     private static long tablesOf(KeyValueStore store, boolean levelZero) {

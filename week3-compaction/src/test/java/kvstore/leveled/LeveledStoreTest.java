@@ -119,7 +119,7 @@ class LeveledStoreTest {
 
     @Test
     void readsOfAMovedTableCountForItsNewLevel() throws IOException {
-        try (KeyValueStore store = open(SMALL)) {
+        try (KeyValueStore store = open(SMALL.withBlockCacheBytes(0))) {
             put(store, "key", "value");
             store.compact(KeyRange.all());
             assertThat(store.stats().value("compaction_moves")).hasValue(1);

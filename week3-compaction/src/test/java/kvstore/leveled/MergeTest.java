@@ -22,18 +22,22 @@ import kvstore.io.sim.SimulatedDisk;
 import kvstore.lsm.TableHandle;
 import kvstore.sorted.EntryCursor;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MergeTest {
     private static final int ENTRIES = 8;
 
     private final SimulatedDisk disk = new SimulatedDisk();
 
-    @Test
-    void mergeOfFewLargeEntriesIsCancelledPromptly() throws IOException {
-        StoreOptions options = StoreOptions.defaults().withDisk(disk).withBlockCacheBytes(0);
+    @ParameterizedTest
+    @ValueSource(longs = {0, 64 << 20})
+    void mergeOfFewLargeEntriesIsCancelledPromptly(long cacheBytes) throws IOException {
+        StoreOptions options = StoreOptions.defaults().withDisk(disk).withBlockCacheBytes(cacheBytes);
         byte[] value = new byte[256 << 10];
         try (DataDirectory directory = DataDirectory.open(Path.of("/data"), LeveledEngine.NAME, disk, begun -> {})) {
             TableFiles files = new TableFiles(directory, options, new LevelCounters());
+            files.startPrepopulating();
             TableHandle table = files.write(0, ENTRIES, writer -> {
                 for (int i = 0; i < ENTRIES; i++) {
                     writer.add(new byte[] {(byte) i}, 0, 1, value, 0, value.length);

@@ -72,7 +72,7 @@ class TableBlocksTest {
         assertThat(blocks.cached(3)).isSameAs(block);
         assertThat(cache.stats().usedBytes()).isEqualTo(block.length + BlockCache.ENTRY_BYTES);
 
-        cache.pin(ENOUGH); // leaves no capacity for blocks
+        cache.account(ENOUGH, 0); // leaves no capacity for blocks
         assertThat(cache.stats().usedBytes()).isZero();
         assertThat(blocks.cached(3)).isNull();
     }
@@ -86,7 +86,7 @@ class TableBlocksTest {
         assertThat(blocks.load(3)).isEqualTo(first);
         assertThat(blocks.cached(3)).isSameAs(first);
 
-        cache.pin(ENOUGH);
+        cache.account(ENOUGH, 0);
         assertThat(blocks.cached(3)).isNull();
     }
 

@@ -59,7 +59,8 @@ public final class AfterLoadMain {
             Keys keys = new Keys(plan.count(), plan.seed());
             Measurements measured = Measurements.empty();
             try (Subject store = job.provider().open(job.directory(), plan.settings(false))) {
-                var unused = new WorkloadLoops(plan, keys).fill(store, 1, keys::shuffled, WorkloadLoops.NO_LIMIT);
+                var load = new WorkloadLoops(plan, keys).fill(store, 1, keys::shuffled, WorkloadLoops.NO_LIMIT);
+                measured.add("puts/s of the load", load.perSecond());
                 for (int second = 1; second <= SECONDS; second++) {
                     WorkloadLoops inNewOrder = new WorkloadLoops(plan, new Keys(plan.count(), plan.seed() + second));
                     measured.add(

@@ -1,0 +1,132 @@
+package kvstore.table;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Caches the blocks of one new table before they are read, like RocksDB's {@code prepopulate_block_cache}. The writer
+ * offers each uncompressed block, and the copies enter the cache when the table is opened.
+ *
+ * <ol>
+ *   <li>Only free cache space is used, and it is reserved before a block is copied.
+ *   <li>Nothing is copied while the open tables exceed the cache. Most copies would then be evicted unread.
+ *   <li>All stores of a process together use at most a quarter of the heap. Each default cache is sized as if its store
+ *       were the only one, so several stores could otherwise exhaust the heap by writing alone.
+ * </ol>
+ *
+ * <p>A compaction's inputs stay cached until it commits, so its outputs may find no space. {@link #resume} loads the
+ * skipped blocks afterwards.
+ *
+ * <p><b>Threads.</b> One thread at a time: the writer, then the compaction thread, then the thread that closes the table.
+ *
+ * <p><b>Lifecycle.</b> The table releases this object when it is closed. If there is no table, the creator must.
+ */
+public final class CachePrepopulation {
+    private static final AtomicLong HEAP_ALLOWANCE =
+            new AtomicLong(Runtime.getRuntime().maxMemory() / 4);
+
+    private final BlockCache cache;
+    private final AtomicLong heapAllowance;
+
+    /** The copies by block number; null for a block that is too large to cache. */
+    private List<byte @Nullable []> copies = new ArrayList<>();
+
+    private long reservedBytes;
+    private long heapBytes;
+
+    /** Whether blocks were skipped for lack of space. */
+    private boolean suspended;
+
+    public CachePrepopulation(BlockCache cache) {
+        this(cache, HEAP_ALLOWANCE);
+    }
+
+    CachePrepopulation(BlockCache cache, AtomicLong heapAllowance) {
+        this.cache = cache;
+        this.heapAllowance = heapAllowance;
+        this.suspended = !cache.fitsAllTables();
+    }
+
+    /** Copies the table's next block, if there is space for it. */
+    void offer(BlockBuilder block) {
+        if (suspended) {
+            return;
+        }
+        int length = block.contentBytes() + TableFormat.TRAILER_BYTES;
+        if (!cache.keeps(length)) {
+            copies.add(null);
+        } else if (reserve(length)) {
+            byte[] copy = new byte[length];
+            block.copyTo(copy);
+            copies.add(copy);
+        } else {
+            suspended = true;
+        }
+    }
+
+    /** Moves the copies into the cache. */
+    void transferTo(TableBlocks table) {
+        unreserve();
+        for (int block = 0; block < copies.size(); block++) {
+            byte[] copy = copies.get(block);
+            if (copy != null && !table.cacheIfFree(block, copy)) {
+                suspended = true;
+                break;
+            }
+        }
+        copies = List.of();
+    }
+
+    /** Returns whether blocks were skipped that would now fit. */
+    boolean canResume() {
+        return suspended && cache.fitsAllTables();
+    }
+
+    /** Reads the uncached blocks from the file into free cache space. This is attempted only once. */
+    void resume(TableBlocks table, BooleanSupplier cancelled) throws IOException {
+        suspended = false;
+        for (int block = 0; block < table.index().blocks() && !cancelled.getAsBoolean(); block++) {
+            if (!table.isCached(block) && cache.keeps(table.index().storedBytes(block))) {
+                byte[] bytes = table.read(block);
+                if (cache.keeps(bytes.length) && !(takeHeap(bytes.length) && table.cacheIfFree(block, bytes))) {
+                    return;
+                }
+            }
+        }
+    }
+
+    /** Returns the reserved cache space and the share of the heap. Idempotent. */
+    public void release() {
+        copies = List.of();
+        heapAllowance.addAndGet(heapBytes);
+        heapBytes = 0;
+        unreserve();
+    }
+
+    private boolean reserve(int length) {
+        if (!takeHeap(length) || !cache.reserve(length + BlockCache.ENTRY_BYTES)) {
+            return false;
+        }
+        reservedBytes += length + BlockCache.ENTRY_BYTES;
+        return true;
+    }
+
+    private boolean takeHeap(int length) {
+        if (heapAllowance.addAndGet(-length) < 0) {
+            heapAllowance.addAndGet(length);
+            return false;
+        }
+        heapBytes += length;
+        return true;
+    }
+
+    private void unreserve() {
+        long bytes = reservedBytes;
+        reservedBytes = 0;
+        cache.unreserve(bytes);
+    }
+}
