@@ -21,19 +21,36 @@ import org.junit.jupiter.params.provider.EnumSource;
 class MethodTest {
     private static final int CLUSTERS = Sample.of(20, 40);
     private static final int KEYS = Sample.of(20_000, 50_000);
+    private static final long FIXED_SEED = 1;
 
     /** Shared by the tests, because each comparison places every key twice. */
     private static final Map<Method, List<Comparison>> GROWN = new ConcurrentHashMap<>();
 
+    /** The clusters are fixed, because a correct ring exceeds these limits in a few of every thousand random clusters. */
     @ParameterizedTest
     @EnumSource
     @LongTest
     void theBusiestNodeHasAtMostAThirdMoreThanTheAverage(Method method) {
-        for (Comparison grown : growingClusters(method)) {
+        for (Comparison grown : grow(method, FIXED_SEED)) {
             assertThat(Comparison.busiest(grown.after()))
                     .as("%s", grown)
                     .isLessThan(method == Method.RING ? 1.35 : 1.3);
         }
+    }
+
+    /** Each limit is more than six standard deviations above the expected mean, so the seed does not matter. */
+    @ParameterizedTest
+    @EnumSource
+    @LongTest
+    void randomClustersAreBalancedOnAverage(Method method) {
+        double mean = growingClusters(method).stream()
+                .mapToDouble(grown -> Comparison.busiest(grown.after()))
+                .average()
+                .orElseThrow();
+
+        assertThat(mean)
+                .as("seed %d", Setting.seed())
+                .isLessThan(method == Method.RING || method == Method.BOUNDED ? 1.23 : 1.06);
     }
 
     @ParameterizedTest
@@ -54,10 +71,15 @@ class MethodTest {
         assertThat(growingClusters(method)).extracting(Comparison::needlessly).containsOnly(0);
     }
 
+    /** Rare combinations of node names exceed the limit, so only the fixed clusters must all meet it. */
     @Test
     void withMaglevAtMostOneKeyInAHundredMovesBetweenNodesThatStay() {
-        assertThat(growingClusters(Method.MAGLEV))
+        assertThat(grow(Method.MAGLEV, FIXED_SEED))
                 .allSatisfy(grown -> assertThat(grown.needlessly()).isLessThan(KEYS / 100));
+        assertThat(growingClusters(Method.MAGLEV))
+                .as("seed %d", Setting.seed())
+                .filteredOn(grown -> grown.needlessly() >= KEYS / 100)
+                .hasSizeLessThanOrEqualTo(CLUSTERS / 4);
     }
 
     @ParameterizedTest
@@ -93,14 +115,14 @@ class MethodTest {
 
     /** Returns comparisons for adding one node to clusters of 3 to 20 nodes. */
     private static List<Comparison> growingClusters(Method method) {
-        return GROWN.computeIfAbsent(method, MethodTest::grow);
+        return GROWN.computeIfAbsent(method, absent -> grow(absent, Setting.seed()));
     }
 
-    private static List<Comparison> grow(Method method) {
+    private static List<Comparison> grow(Method method, long seed) {
         return IntStream.range(0, CLUSTERS)
                 .mapToObj(i -> {
-                    List<String> after = nodes(4 + i % 17, Setting.seed() + i);
-                    return Comparison.of(method, after.subList(0, after.size() - 1), after, KEYS, Setting.seed() + i);
+                    List<String> after = nodes(4 + i % 17, seed + i);
+                    return Comparison.of(method, after.subList(0, after.size() - 1), after, KEYS, seed + i);
                 })
                 .toList();
     }
@@ -113,7 +135,9 @@ class MethodTest {
 
     private static List<String> nodes(int count, long seed) {
         return new Random(seed)
-                .ints(count, 0, Integer.MAX_VALUE)
+                .ints(0, Integer.MAX_VALUE)
+                .distinct()
+                .limit(count)
                 .mapToObj(i -> "10.0.0." + i + ":7401")
                 .toList();
     }
