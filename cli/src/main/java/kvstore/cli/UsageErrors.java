@@ -69,7 +69,8 @@ final class UsageErrors implements IParameterExceptionHandler {
     }
 
     private static boolean isWhole(Class<?> type) {
-        return List.of(int.class, Integer.class, long.class, Long.class).contains(type);
+        return List.of(int.class, int[].class, Integer.class, long.class, Long.class)
+                .contains(type);
     }
 
     private static String unknown(String word, CommandLine command) {

@@ -12,7 +12,7 @@ import kvstore.bench.process.StoreRound;
 import kvstore.bench.report.Json;
 
 /**
- * Runs an engine comparison. To isolate them from each other, the contenders get new JVMs with default flags and a new
+ * Runs an engine comparison. To isolate them from each other, the contenders get new JVMs and a new
  * directory in every run. Their order rotates between runs.
  *
  * @param runs the number of runs
@@ -80,9 +80,22 @@ public record Comparison(LoadSettings load, List<Contender> contenders, int runs
             MeasuredProcess.measure(contender, load, own).close();
             MeasuredProcess.recover(contender, load, own);
         }
+        List<ComparisonResult.Run> smaller = new ArrayList<>();
+        for (int size : load.smallerSizes()) {
+            smaller.add(results(contender, run, MeasuredProcess.directoryOf(size, load, own), List.of()));
+        }
+        return results(contender, run, own, smaller);
+    }
+
+    private static ComparisonResult.Run results(
+            Contender contender, int run, Path own, List<ComparisonResult.Run> smaller) throws IOException {
         ProcessResults found = read(own.resolve(MeasuredProcess.FOUND), ProcessResults.class);
         return new ComparisonResult.Run(
-                contender.name(), run, found, read(own.resolve(MeasuredProcess.RECOVERED), RecoveryResult.class));
+                contender.name(),
+                run,
+                found,
+                read(own.resolve(MeasuredProcess.RECOVERED), RecoveryResult.class),
+                smaller);
     }
 
     private ChildJvm child(String step, Contender contender, Path own) {
@@ -91,7 +104,9 @@ public record Comparison(LoadSettings load, List<Contender> contenders, int runs
         arguments.add(Integer.toString(ofLoad.size()));
         arguments.addAll(ofLoad);
         arguments.addAll(contender.toArguments());
-        return new ChildJvm(List.of("-cp", contender.classPath()), MeasuredProcess.class, arguments);
+        List<String> flags = new ArrayList<>(LiveHeap.JVM_FLAGS);
+        flags.addAll(List.of("-cp", contender.classPath()));
+        return new ChildJvm(flags, MeasuredProcess.class, arguments);
     }
 
     private static <T> T read(Path file, Class<T> type) throws IOException {

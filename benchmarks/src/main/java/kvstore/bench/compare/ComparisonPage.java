@@ -26,7 +26,8 @@ public final class ComparisonPage {
             Throughput is the median of the runs, and ± is half their range. Percentiles cover all operations of all runs. Observations and
             plots over time are from the run with the median throughput.
 
-            Heap is the allocation per operation by the workload's threads. Memory is the peak resident size without mapped files.
+            Heap B/op is the allocation per operation by the workload's threads. With several sizes, read-only workloads ran for a fixed time,
+            the trend of recovery comes from a warm JVM, and all results except the trends are those of the largest size.
             At the end, the process exited without closing the store; another process measured the recovery and checked every key.
             """;
 
@@ -75,6 +76,7 @@ public final class ComparisonPage {
         page.list(ReportSettings.of(outcome));
         ReliabilityWarnings.of(outcome).forEach(warning -> page.paragraph("**Warning:** " + warning));
         if (measured) {
+            new TrendSection(outcome).addTo(page);
             verdicts();
             costs();
             for (String metric : outcome.metrics()) {
@@ -111,7 +113,7 @@ public final class ComparisonPage {
     private void verdicts() {
         List<Verdict> verdicts = Verdict.of(outcome);
         if (!verdicts.isEmpty()) {
-            page.heading("Summary");
+            page.heading("Throughput");
             page.list(verdicts.stream()
                     .map(verdict -> "**" + ReportLabels.title(verdict.figure()) + "**: " + verdict.sentence())
                     .toList());

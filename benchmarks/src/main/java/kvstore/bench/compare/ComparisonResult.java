@@ -79,10 +79,21 @@ public record ComparisonResult(
         }
     }
 
-    /** The results of one contender in one run. */
-    record Run(String contender, int run, ProcessResults found, RecoveryResult recovered) {
+    /**
+     * The results of one contender in one run.
+     *
+     * @param smaller the results at the smaller sizes, in ascending order
+     */
+    record Run(String contender, int run, ProcessResults found, RecoveryResult recovered, List<Run> smaller) {
         long wrong() {
-            return found.wrong() + recovered.wrong();
+            return found.wrong()
+                    + recovered.wrong()
+                    + smaller.stream().mapToLong(Run::wrong).sum();
+        }
+
+        /** Returns the results at the size with this index. */
+        Run at(int size) {
+            return size < smaller.size() ? smaller.get(size) : this;
         }
 
         Optional<WorkloadResult> phase(String metric) {

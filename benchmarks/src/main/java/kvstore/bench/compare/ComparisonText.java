@@ -7,7 +7,7 @@ import kvstore.bench.report.Sample;
 
 /** Renders a comparison for an 80-column terminal. */
 public final class ComparisonText {
-    private static final int COLUMNS = 80;
+    static final int COLUMNS = 80;
     private static final int SHORTEST_NAME = 10;
     private static final int[] OTHER_COLUMNS = {8, 9, 10, 8};
     private static final int[] COST_COLUMNS = {7, 6, 7, 7, 9, 7};
@@ -39,6 +39,16 @@ public final class ComparisonText {
             text.speed();
             text.space();
             text.verdicts();
+        }
+        return text.text.toString();
+    }
+
+    /** Renders the {@link TrendSummary}, which ends the output. */
+    public static String summary(ComparisonResult outcome, UnaryOperator<String> spelling) {
+        ComparisonText text = new ComparisonText(outcome, spelling);
+        if (!outcome.done().isEmpty()) {
+            text.line("");
+            TrendSummary.of(outcome).forEach(text::line);
         }
         return text.text.toString();
     }
@@ -80,7 +90,7 @@ public final class ComparisonText {
     }
 
     private void space() {
-        line(pad("", nameColumns) + "      amplification    disk recovery memory results");
+        line(pad("", nameColumns) + "      amplification    disk recovery   heap results");
         line(pad("", nameColumns) + "  write  read  space     MB       ms     MB");
         for (String name : outcome.names()) {
             long wrong = outcome.runsOf(name).stream()

@@ -17,6 +17,7 @@ import kvstore.StoreOptions;
 import kvstore.StoreStats;
 import kvstore.bench.workload.Threads;
 import kvstore.bench.workload.Workload;
+import kvstore.directory.FileNames;
 import kvstore.io.FileTree;
 import kvstore.watch.StoreListener;
 import org.HdrHistogram.Histogram;
@@ -42,7 +43,11 @@ final class ContenderRun implements AutoCloseable {
     private final ReferenceModel model;
     private final KeyValueStore store;
     private final long writtenBefore;
+    private final ObservedDisk disk;
+    private final long heapBefore;
+    private final long fsyncsBefore;
     private long putBytes;
+    private long writes;
 
     private ContenderRun(Contender contender, LoadSettings load, Path directory, StoreOptions options, int inserted)
             throws IOException {
@@ -50,7 +55,10 @@ final class ContenderRun implements AutoCloseable {
         this.directory = directory;
         this.model = new ReferenceModel(load, inserted);
         this.writtenBefore = WrittenBytes.now();
-        this.store = contender.engine().open(directory, options);
+        this.disk = new ObservedDisk(options.disk());
+        this.heapBefore = LiveHeap.bytes();
+        this.store = contender.engine().open(directory, options.withDisk(disk));
+        this.fsyncsBefore = disk.fsyncs();
     }
 
     /**
@@ -67,6 +75,7 @@ final class ContenderRun implements AutoCloseable {
         for (List<Workload> ofOneStore : storesOf(load)) {
             if (last != null) {
                 last.close();
+                last = null; // the closed store must not count in the next one's heap baseline
             }
             Workload first = ofOneStore.get(0);
             boolean sync = first == Workload.FILLSYNC;
@@ -131,7 +140,12 @@ final class ContenderRun implements AutoCloseable {
         for (int thread = 0; thread < load.threads(); thread++) {
             int own = thread;
             int count = model.turns(load.operations(workload), own);
-            laps.add(() -> lap(seen).run(count, OperationGenerator.of(workload, load, model, own)));
+            laps.add(() -> {
+                OperationGenerator.Writer script = OperationGenerator.of(workload, load, model, own);
+                return load.isTimeBound(workload)
+                        ? lap(seen).runUntil(seen::isTimeUp, script)
+                        : lap(seen).run(count, script);
+            });
         }
         if (workload == Workload.READWHILEWRITING) {
             List<Callable<ThreadRun>> readers = List.copyOf(laps);
@@ -153,6 +167,7 @@ final class ContenderRun implements AutoCloseable {
             }
         }
         putBytes += done.stream().mapToLong(lap -> lap.putBytes).sum();
+        writes += done.stream().mapToLong(lap -> lap.writes).sum();
     }
 
     private ThreadRun lap(Observation seen) {
@@ -164,11 +179,13 @@ final class ContenderRun implements AutoCloseable {
         Observation seen = new Observation();
         ThreadRun lap = lap(seen);
         long live = model.liveEntries();
-        long passes = Math.max(1, Math.min(MAX_SCANS, SCANNED_ENTRIES / Math.max(1, Math.max(live, load.entries()))));
+        long planned = Math.max(1, Math.min(MAX_SCANS, SCANNED_ENTRIES / Math.max(1, Math.max(live, load.entries()))));
         long bytes = 0;
-        for (long pass = 0; pass < passes; pass++) {
+        long passes = 0;
+        do {
             bytes += lap.walk();
-        }
+            passes++;
+        } while (load.isTimeBound(Workload.READSEQ) ? !seen.isTimeUp() : passes < planned);
         lap.wrong = model.wrongEntries(store) + (bytes == passes * model.liveBytes() ? 0 : 1);
         if (isTold(Workload.READSEQ)) {
             phases.add(seen.phase(Workload.READSEQ.id(), List.of(lap)));
@@ -208,16 +225,35 @@ final class ContenderRun implements AutoCloseable {
     /** Returns the results of all workloads and the statistics of the open store. */
     ProcessResults found(List<WorkloadResult> marked, Map<String, Double> memory) throws IOException {
         long written = WrittenBytes.between(writtenBefore, WrittenBytes.now());
+        long fsyncs = disk.fsyncs() - fsyncsBefore;
+        long preallocated = preallocatedBytes();
         return new ProcessResults(
                 marked,
                 ContenderRun.class.desiredAssertionStatus(),
-                ManagementFactory.getRuntimeMXBean().getInputArguments(),
+                ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+                        .filter(flag -> !LiveHeap.JVM_FLAGS.contains(flag))
+                        .toList(),
                 memory,
                 stats(),
                 FileTree.bytes(directory),
                 model.liveBytes(),
                 putBytes,
-                written);
+                written,
+                Math.max(0, LiveHeap.bytes() - heapBefore),
+                writes,
+                fsyncs,
+                disk.appendedBytes(),
+                preallocated);
+    }
+
+    private long preallocatedBytes() {
+        long logFileBytes = directory.resolve(FileNames.LOG).toFile().length();
+        return Math.max(0, logFileBytes - store.stats().value("log_size").orElse(logFileBytes));
+    }
+
+    /** Copies the store's files as a kill would leave them. */
+    void copyCrashImage(Path image) throws IOException {
+        disk.copyCrashImage(directory, image);
     }
 
     private Map<String, Long> stats() {
@@ -237,6 +273,10 @@ final class ContenderRun implements AutoCloseable {
         private final long collectorBefore = collectorMillis();
         private final double begunAtMillis = WorkloadResult.clockMillis();
         private final long began = System.nanoTime();
+
+        boolean isTimeUp() {
+            return System.nanoTime() - began >= load.readNanos();
+        }
 
         WorkloadResult phase(String metric, List<ThreadRun> laps) {
             double endedAtMillis = WorkloadResult.clockMillis();

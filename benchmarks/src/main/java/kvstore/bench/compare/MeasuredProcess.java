@@ -12,6 +12,9 @@ import kvstore.bench.process.Measurements;
 import kvstore.bench.process.MemoryWatch;
 import kvstore.bench.report.Json;
 import kvstore.bench.workload.Keys;
+import kvstore.explain.Action;
+import kvstore.explain.Step;
+import kvstore.explain.Trace;
 
 /**
  * The child process that measures one contender in one run. It warms up the JIT with a smaller load, runs the
@@ -23,6 +26,8 @@ public final class MeasuredProcess {
     static final String RECOVERED = "recovered.json";
     private static final String STORE = "store.path";
     private static final String MODEL = "model";
+    private static final String IMAGE = "crash-image";
+    private static final int TRACED_GETS = 200;
 
     private MeasuredProcess() {}
 
@@ -49,34 +54,95 @@ public final class MeasuredProcess {
         }
     }
 
-    /** Runs the benchmark and returns the session with its store still open. */
+    /** Returns the directory with the stores and results of one size. */
+    static Path directoryOf(int size, LoadSettings load, Path directory) {
+        return size == load.entries() ? directory : directory.resolve("size-" + size);
+    }
+
+    /** Runs the benchmark at each size, and returns the session of the largest with its store still open. */
     static ContenderRun measure(Contender contender, LoadSettings load, Path directory) throws IOException {
         try (EngineEvents events = new EngineEvents();
                 MemoryWatch memory = new MemoryWatch()) {
-            ContenderRun.run(contender, load.warmUp(), directory, "warm-up", events)
+            measure(contender, load.warmUp(), directory.resolve("warm-up"), events, memory)
                     .close();
-            ContenderRun session = ContenderRun.run(contender, load, directory, "store", events);
-            Measurements peaks = Measurements.empty();
-            memory.addTo(peaks, "");
-            List<WorkloadResult> phases = events.mark(session.phases());
-            Files.writeString(directory.resolve(FOUND), Json.write(session.found(phases, Map.copyOf(peaks.metrics()))));
-            session.model().save(directory.resolve(MODEL));
-            Files.writeString(directory.resolve(STORE), session.directory().toString());
-            return session;
+            for (int size : load.smallerSizes()) {
+                measure(contender, load.at(size), directoryOf(size, load, directory), events, memory)
+                        .close();
+            }
+            return measure(contender, load, directory, events, memory);
         }
     }
 
+    private static ContenderRun measure(
+            Contender contender, LoadSettings load, Path directory, EngineEvents events, MemoryWatch memory)
+            throws IOException {
+        ContenderRun session = ContenderRun.run(contender, load, Files.createDirectories(directory), "store", events);
+        Measurements peaks = Measurements.empty();
+        memory.addTo(peaks, "");
+        ProcessResults found = session.found(events.mark(session.phases()), Map.copyOf(peaks.metrics()));
+        if (load.hasSeveralSizes()) {
+            session.copyCrashImage(directory.resolve(IMAGE));
+        }
+        Files.writeString(directory.resolve(FOUND), Json.write(found));
+        session.model().save(directory.resolve(MODEL));
+        Files.writeString(directory.resolve(STORE), session.directory().toString());
+        return session;
+    }
+
+    /**
+     * Recovers the store that was left open, and then the crash image of each size. Class loading dominates the first
+     * recovery, so only the later ones can show a trend.
+     */
     static void recover(Contender contender, LoadSettings load, Path directory) throws IOException {
-        Path stored = Path.of(Files.readString(directory.resolve(STORE)));
+        RecoveryResult killed =
+                recoverAndCheck(contender, load, directory, Path.of(Files.readString(directory.resolve(STORE))));
+        if (load.hasSeveralSizes()) {
+            long start = System.nanoTime();
+            try (KeyValueStore store = contender.engine().open(directory.resolve(IMAGE), contender.options())) {
+                killed = killed.withWarmMillis(millisToFirstGet(store, start));
+            }
+        }
+        Files.writeString(directory.resolve(RECOVERED), Json.write(killed));
+        for (int size : load.smallerSizes()) {
+            Path own = directoryOf(size, load, directory);
+            RecoveryResult copied = recoverAndCheck(contender, load.at(size), own, own.resolve(IMAGE));
+            Files.writeString(own.resolve(RECOVERED), Json.write(copied.withWarmMillis(copied.millis())));
+        }
+    }
+
+    private static RecoveryResult recoverAndCheck(Contender contender, LoadSettings load, Path directory, Path stored)
+            throws IOException {
         ReferenceModel model = ReferenceModel.load(load, directory.resolve(MODEL));
-        byte[] key = new byte[Keys.BYTES];
-        Keys.inOrder(0, key);
         long start = System.nanoTime();
         try (KeyValueStore store = contender.engine().open(stored, contender.options())) {
-            store.get(key);
-            double millis = (System.nanoTime() - start) / 1e6;
-            Files.writeString(
-                    directory.resolve(RECOVERED), Json.write(new RecoveryResult(millis, model.wrongEntries(store))));
+            double millis = millisToFirstGet(store, start);
+            double tablesPerGet = tablesPerGet(store, load.entries(), model);
+            return new RecoveryResult(millis, model.wrongEntries(store), -1, tablesPerGet);
         }
+    }
+
+    private static double millisToFirstGet(KeyValueStore store, long startNanos) throws IOException {
+        byte[] key = new byte[Keys.BYTES];
+        Keys.inOrder(0, key);
+        store.get(key);
+        return (System.nanoTime() - startNanos) / 1e6;
+    }
+
+    /** Traces a sample of gets. In the measuring process, tracing would change how the JIT compiles the read path. */
+    private static double tablesPerGet(KeyValueStore store, int entries, ReferenceModel model) throws IOException {
+        Operation get = new Operation(0);
+        long tables = 0;
+        for (long i = 0; i < TRACED_GETS; i++) {
+            model.get(get, (int) (i * entries / TRACED_GETS), true);
+            Trace trace = new Trace();
+            store.get(get.key, trace);
+            for (Step step : trace.explanation().steps()) {
+                if (step.action() == Action.ALL) {
+                    return -1;
+                }
+                tables += step.action() == Action.BLOCK ? 1 : 0;
+            }
+        }
+        return (double) tables / TRACED_GETS;
     }
 }

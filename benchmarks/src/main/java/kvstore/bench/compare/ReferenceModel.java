@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReferenceModel {
     private static final int GETS = 10_000;
+    private static final int GETS_PER_SIZE = 1_000;
 
     private final Keys keys;
     private final Values values;
@@ -32,6 +33,7 @@ final class ReferenceModel {
     private final AtomicIntegerArray done;
     private final int loaded;
     private final int threads;
+    private final int getStride;
     private final int[] nextTurns;
 
     /**
@@ -48,6 +50,7 @@ final class ReferenceModel {
         this.done = new AtomicIntegerArray(capacity);
         this.loaded = load.entries();
         this.threads = load.threads();
+        this.getStride = Math.max(1, capacity / (load.hasSeveralSizes() ? GETS_PER_SIZE : GETS));
         this.nextTurns = new int[threads];
         for (int thread = 0; thread < threads; thread++) {
             nextTurns[thread] = turns(loaded, thread);
@@ -207,7 +210,7 @@ final class ReferenceModel {
     private long wrongGets(KeyValueStore store) throws IOException {
         long wrong = 0;
         byte[] key = new byte[Keys.BYTES];
-        for (int item = 0; item < done.length(); item += Math.max(1, done.length() / GETS)) {
+        for (int item = 0; item < done.length(); item += getStride) {
             keys.shuffled(item, key);
             wrong += isAnswer(item, store.get(key), done.get(item), done.get(item)) ? 0 : 1;
         }

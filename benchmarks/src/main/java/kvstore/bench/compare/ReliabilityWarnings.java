@@ -72,6 +72,7 @@ final class ReliabilityWarnings {
 
     private static void length(ComparisonResult outcome, List<String> warnings) {
         List<String> brief = outcome.metrics().stream()
+                .filter(metric -> !outcome.load().isTimeBound(ReportLabels.workload(metric)))
                 .filter(metric -> outcome.names().stream()
                         .flatMap(name -> outcome.phases(name, metric).stream())
                         .anyMatch(phase -> phase.operations() / phase.perSecond() < SHORTEST_SECONDS))

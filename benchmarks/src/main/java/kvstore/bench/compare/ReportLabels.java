@@ -75,6 +75,22 @@ final class ReportLabels {
         return number >= MANY ? whole(number) : String.format(Locale.ROOT, "%.1f", number);
     }
 
+    /** Formats a number with at least two significant digits down to 0.1, in at most five characters below 10 million. */
+    static String brief(double number) {
+        if (number >= 9_999.5) {
+            return String.format(Locale.ROOT, "%.0fk", number / 1e3);
+        }
+        if (Double.isNaN(number) || number == 0 || number >= 9.95) {
+            return whole(number);
+        }
+        return String.format(Locale.ROOT, number < 0.995 ? "%.2f" : "%.1f", number);
+    }
+
+    /** Formats store sizes, such as {@code 4,000 and 16,000 keys}. */
+    static String sizes(List<Integer> sizes) {
+        return list(sizes.stream().map(size -> whole(size)).toList()) + " keys";
+    }
+
     /** Formats a fraction as a percentage, such as {@code 3 %}. */
     static String percent(double part) {
         return String.format(Locale.ROOT, "%.0f %%", part * 100);

@@ -16,6 +16,10 @@ final class ReportSettings {
     /** Returns one line per topic. Settings that no contender uses are omitted. */
     static List<String> of(ComparisonResult outcome) {
         List<String> lines = new ArrayList<>(List.of(load(outcome.load(), outcome.runs())));
+        if (outcome.load().hasSeveralSizes()) {
+            lines.add("trends also use stores of "
+                    + ReportLabels.sizes(outcome.load().smallerSizes()));
+        }
         List<Entrant> local = outcome.contenders().stream()
                 .filter(entrant -> !entrant.remote())
                 .toList();

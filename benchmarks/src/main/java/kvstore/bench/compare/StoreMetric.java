@@ -12,14 +12,16 @@ enum StoreMetric {
     SPACE_AMPLIFICATION("space amplification"),
     DISK("disk, MB"),
     RECOVERY("recovery, ms"),
-    MEMORY("memory, MB");
+    LIVE_HEAP("live heap, MB");
 
     static final List<StoreMetric> AMPLIFICATIONS =
             List.of(WRITE_AMPLIFICATION, READ_AMPLIFICATION, SPACE_AMPLIFICATION);
 
     static final String LEGEND =
-            "Measured after the last workload. Write amplification is bytes written per byte put, including the log; read amplification is"
-                    + " the most tables that a get may search; space amplification is bytes on disk per live byte. A dash means not reported.";
+            "Measured after the last workload. Write amplification is bytes written per byte put, including the log and its"
+                    + " preallocation (which the summary omits); read amplification is"
+                    + " the most tables that a get may search; space amplification is bytes on disk per live byte; heap is what"
+                    + " the store retains after a garbage collection. A dash means not reported.";
 
     private final String title;
 
@@ -47,7 +49,7 @@ enum StoreMetric {
     String cell(ComparisonResult outcome, String name) {
         double median = median(outcome, name);
         return switch (this) {
-            case READ_AMPLIFICATION, RECOVERY, MEMORY -> ReportLabels.whole(median);
+            case READ_AMPLIFICATION, RECOVERY -> ReportLabels.whole(median);
             default -> ReportLabels.tenths(median);
         };
     }
@@ -63,11 +65,11 @@ enum StoreMetric {
             case SPACE_AMPLIFICATION -> (double) found.diskBytes() / found.liveBytes();
             case DISK -> found.diskBytes() / 1e6;
             case RECOVERY -> run.recovered().millis();
-            case MEMORY -> ifCounted(found.memory().getOrDefault("peakAnonymousBytes", 0.0)) / 1e6;
+            case LIVE_HEAP -> found.liveHeapBytes() / 1e6;
         };
     }
 
-    /** Only Linux has these counters, and it does not count writes to a tmpfs. */
+    /** Only Linux has this counter, and it does not count writes to a tmpfs. */
     private static double ifCounted(double bytes) {
         return bytes > 0 ? bytes : Double.NaN;
     }

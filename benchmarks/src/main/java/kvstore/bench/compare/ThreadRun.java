@@ -32,6 +32,7 @@ final class ThreadRun {
     long busyNanos;
     long allocatedBytes;
     long putBytes;
+    long writes;
     long wrong;
 
     /** @param phaseBegan the workload's start time, from {@link System#nanoTime} */
@@ -115,6 +116,7 @@ final class ThreadRun {
         for (int i = 0; i < count; i++) {
             wrong += model.isRight(steps[i]) ? 0 : 1;
             putBytes += steps[i].putBytes();
+            writes += steps[i].putBytes() > 0 ? 1 : 0;
         }
     }
 }

@@ -42,6 +42,16 @@ public final class Sample {
         return OptionalDouble.of(sorted.length % 2 == 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2);
     }
 
+    /** Returns the smallest value, or NaN if there is none. */
+    public double min() {
+        return sorted.length == 0 ? Double.NaN : sorted[0];
+    }
+
+    /** Returns the largest value, or NaN if there is none. */
+    public double max() {
+        return sorted.length == 0 ? Double.NaN : sorted[sorted.length - 1];
+    }
+
     /** Returns half the difference between maximum and minimum, or 0 for a single value. */
     public double halfRange() {
         return sorted.length == 0 ? 0 : (sorted[sorted.length - 1] - sorted[0]) / 2;

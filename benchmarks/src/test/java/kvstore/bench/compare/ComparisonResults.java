@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.workload.Workload;
 import org.HdrHistogram.Histogram;
@@ -80,7 +81,8 @@ final class ComparisonResults {
     ComparisonResults contender(String name, double... rates) {
         names.add(name);
         for (int run = 0; run < rates.length; run++) {
-            runs.add(new ComparisonResult.Run(name, run, found(rates[run]), new RecoveryResult(12, 0)));
+            runs.add(new ComparisonResult.Run(
+                    name, run, found(rates[run]), new RecoveryResult(12, 0, -1, -1), List.of()));
         }
         after.clear();
         return this;
@@ -112,12 +114,36 @@ final class ComparisonResults {
                 List.of(phase),
                 assertions,
                 List.of(),
-                Map.of("peakAnonymousBytes", 3e8),
+                Map.of("peakAnonymousBytes", 5e8),
                 Map.copyOf(after),
                 116,
                 58,
                 100,
-                300);
+                300,
+                300_000_000,
+                1_000,
+                1,
+                200,
+                0);
+    }
+
+    /** Combines outcomes of the same contenders into one with sizes of 1,000 keys, 2,000 keys and so on. */
+    static ComparisonResult growing(ComparisonResult... bySize) {
+        ComparisonResult largest = bySize[bySize.length - 1];
+        List<ComparisonResult.Run> runs = new ArrayList<>();
+        for (ComparisonResult.Run run : largest.done()) {
+            List<ComparisonResult.Run> smaller = Stream.of(bySize)
+                    .limit(bySize.length - 1)
+                    .map(outcome -> outcome.runsOf(run.contender()).get(run.run()))
+                    .toList();
+            runs.add(new ComparisonResult.Run(run.contender(), run.run(), run.found(), run.recovered(), smaller));
+        }
+        List<Integer> sizes =
+                Stream.iterate(1_000, size -> size + 1_000).limit(bySize.length).toList();
+        LoadSettings load = new LoadSettings(
+                largest.load().workloads(), 1_000 * bySize.length, 100, 1, 0, KeyChoice.USUAL, 7, sizes);
+        return new ComparisonResult(
+                largest.command(), load, largest.machine(), largest.contenders(), largest.runs(), runs, List.of());
     }
 
     ComparisonResult outcome() {

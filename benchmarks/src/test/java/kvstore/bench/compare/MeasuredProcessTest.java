@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kvstore.CompactionStrategy;
 import kvstore.Compression;
 import kvstore.Durability;
@@ -54,6 +55,17 @@ class MeasuredProcessTest {
         Contender contender = new Contender("lsm", StorageEngine.named("lsm"), OPTIONS);
         try (ContenderRun session = ContenderRun.run(contender, load, directory, "store", StoreListener.NONE)) {
             assertThat(session.phases().get(0).allocated()).isPositive();
+        }
+    }
+
+    @Test
+    void eachSyncedWriteCountsOneFsync() throws Exception {
+        LoadSettings load = new LoadSettings(List.of(Workload.FILLSYNC), 2_000, 20, 1, 0, KeyChoice.USUAL, 7);
+        Contender contender = new Contender("map", StorageEngine.named("map"), OPTIONS);
+        try (ContenderRun session = ContenderRun.run(contender, load, directory, "store", StoreListener.NONE)) {
+            ProcessResults found = session.found(List.of(), Map.of());
+
+            assertThat(found.fsyncs()).isEqualTo(found.writes()).isEqualTo(20);
         }
     }
 
@@ -114,7 +126,8 @@ class MeasuredProcessTest {
 
     @Test
     void loadAndContenderSurviveTheWayToAnotherProcess() {
-        LoadSettings load = new LoadSettings(Workload.compared(), 100, 10, 2, 50, KeyChoice.ZIPFIAN, -7);
+        LoadSettings load =
+                new LoadSettings(Workload.compared(), 100, 10, 2, 50, KeyChoice.ZIPFIAN, -7, List.of(10, 100));
         Contender contender = new Contender(
                 "a name",
                 StorageEngine.named("leveled"),

@@ -120,7 +120,12 @@ public enum Style {
                         .replace("×", "x")
                         .replace('µ', 'u')
                         .replace('–', '-')
-                        .replace("…", "...");
+                        .replace("…", "...")
+                        .replace('▁', '_')
+                        .replaceAll("[▂▃]", ".")
+                        .replaceAll("[▄▅]", ":")
+                        .replaceAll("[▆▇]", "|")
+                        .replace('█', '#');
     }
 
     private String with(String emoji, String words) {

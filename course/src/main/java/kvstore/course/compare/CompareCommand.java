@@ -60,11 +60,15 @@ import picocli.CommandLine.Spec;
                     + " difference.",
             "",
             "Unless options or variables say otherwise, writes have durability os, because sync would measure "
-                    + "the disk, and memtables have 4MB, so that tables are written and merged with few keys."
+                    + "the disk, and a memtable holds at most a sixteenth of the data (256KB to 4MB), so that few keys "
+                    + "fill many tables."
         })
 public final class CompareCommand extends Subcommand {
     private static final long SEED = 20_260_101;
     private static final int MAX_ENTRIES = 10_000_000;
+    private static final int MAX_SIZES = 8;
+    private static final List<Integer> DEFAULT_SIZES = List.of(3_000, 12_000, 48_000);
+    private static final int DEFAULT_REMOTE_SIZE = 100_000;
     private static final int MAX_THREADS = 64;
     private static final int MAX_RUNS = 100;
     private static final String DEFAULT_WORKLOADS = "fillrandom,readrandom,readmissing,readseq,seekrandom,overwrite";
@@ -115,8 +119,13 @@ public final class CompareCommand extends Subcommand {
     @Nullable
     String beside;
 
-    @Option(names = "--num", paramLabel = "N", description = "Keys in a store. Default 100000.")
-    int entries = 100_000;
+    @Option(
+            names = "--num",
+            paramLabel = "N",
+            split = ",",
+            description =
+                    "Keys in a store. Several sizes show trends. Default 3000,12000,48000, or with --connect 100000.")
+    int @Nullable [] entries;
 
     @Option(names = "--value-size", paramLabel = "B", description = "Bytes per value, such as 100 or 4KB. Default 100.")
     String valueSize = "100";
@@ -139,8 +148,8 @@ public final class CompareCommand extends Subcommand {
     @Option(
             names = "--compressible",
             paramLabel = "PERCENT",
-            description = "Part of each value that compresses well. Default 0.")
-    int compressible = 0;
+            description = "Part of each value that compresses well. Default 50.")
+    int compressible = 50;
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed of the keys and values. Default 20260101.")
     long seed = SEED;
@@ -176,18 +185,20 @@ public final class CompareCommand extends Subcommand {
         if (beside != null) {
             return compareBeside(beside);
         }
+        LoadSettings load = load();
         StoreOptions options = context.flags()
                 .storeOptions()
                 .withDurability(context.flags().durabilityOr("os"))
-                .withMemtableBytes(context.flags().memtableBytesOr("4MB"));
+                .withMemtableBytes(context.flags().memtableBytesOr(String.valueOf(load.defaultMemtableBytes())));
         List<Contender> compared = contenders(options);
-        LoadSettings load = load();
         checkReports();
         String address = context.flags().connect;
         ComparisonResult outcome = address == null ? run(load, compared) : runBeside(address, load, compared, options);
         Style style = context.flags().style();
         context.out().print(ComparisonText.of(outcome, style::text));
+        context.out().flush();
         context.environment().err().print(ComparisonText.warnings(outcome, style::text));
+        context.out().print(ComparisonText.summary(outcome, style::text));
         writeReports(outcome);
         if (!outcome.correct()) {
             return ExitStatus.DAMAGED;
@@ -278,16 +289,42 @@ public final class CompareCommand extends Subcommand {
     }
 
     private LoadSettings load() {
-        CommonOptions.requireWithin("--num", entries, 1, MAX_ENTRIES);
+        List<Integer> sizes = sizes();
         CommonOptions.requireWithin("--threads", threads, 1, MAX_THREADS);
-        if (threads > entries) {
-            throw new IllegalArgumentException("--threads " + threads + " needs as many entries; --num is " + entries);
+        if (threads > sizes.get(0)) {
+            throw new IllegalArgumentException(
+                    "--threads " + threads + " needs as many entries; --num is " + sizes.get(0));
         }
         CommonOptions.requireWithin("--runs", runs, 1, MAX_RUNS);
         CommonOptions.requireWithin("--compressible", compressible, 0, 100);
         long valueBytes = ByteSize.parse(valueSize);
         CommonOptions.requireWithin("--value-size", valueBytes, 1, Limits.MAX_VALUE_BYTES);
-        return new LoadSettings(chosen(), entries, (int) valueBytes, threads, compressible, keyChoice(), seed);
+        return new LoadSettings(
+                chosen(),
+                sizes.get(sizes.size() - 1),
+                (int) valueBytes,
+                threads,
+                compressible,
+                keyChoice(),
+                seed,
+                sizes);
+    }
+
+    /** Returns the store sizes in ascending order. */
+    private List<Integer> sizes() {
+        boolean remote = context.flags().connect != null;
+        if (entries == null) {
+            return remote ? List.of(DEFAULT_REMOTE_SIZE) : DEFAULT_SIZES;
+        }
+        List<Integer> sizes = Arrays.stream(entries).distinct().sorted().boxed().toList();
+        sizes.forEach(size -> CommonOptions.requireWithin("--num", size, 1, MAX_ENTRIES));
+        if (sizes.isEmpty() || sizes.size() > MAX_SIZES) {
+            throw new IllegalArgumentException("--num takes 1 to " + MAX_SIZES + " sizes, not " + sizes.size());
+        }
+        if (remote && sizes.size() > 1) {
+            throw new IllegalArgumentException("with --connect, --num takes one size; run the command for each size");
+        }
+        return sizes;
     }
 
     private List<Workload> chosen() {

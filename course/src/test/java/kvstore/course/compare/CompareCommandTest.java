@@ -52,6 +52,9 @@ class CompareCommandTest {
                 "--keys=zipfan|did you mean zipfian?",
                 "--num=0|--num is a number from 1 to 10000000, not 0",
                 "--num=1e6|kv: --num takes a whole number, not '1e6' (see",
+                "--num=100,0|--num is a number from 1 to 10000000, not 0",
+                "--num=,|--num takes 1 to 8 sizes, not 0",
+                "--num=1,2,3,4,5,6,7,8,9|--num takes 1 to 8 sizes, not 9",
                 "--runs=0|--runs is a number from 1 to 100, not 0",
                 "--runs=101|--runs is a number from 1 to 100, not 101",
                 "--threads=0|--threads is a number from 1 to 64, not 0",
@@ -110,6 +113,26 @@ class CompareCommandTest {
     }
 
     @Test
+    @LongTest
+    void summaryShowsWhatEachWeekGainsOnOneScreen() {
+        assertThat(run.kv("compare", "--plain", "--num=1000,4000,16000", "--memtable-size=128KB", "--runs=1"))
+                .as(run.errors())
+                .isZero();
+
+        String summary = run.output().substring(run.output().indexOf("Summary"));
+        assertThat(summary.lines()).hasSizeLessThanOrEqualTo(24).allMatch(line -> line.length() <= 80);
+        assertThat(summary)
+                .containsPattern("(?s)Week 2: lsm vs map.*gains: memory.*recovery.*costs:.*gets.*writes.*Week 3")
+                .containsPattern("(?s)Week 3: leveled vs lsm.*gains:.*gets.*scans.*disk space.*costs:.*memory");
+    }
+
+    @Test
+    void severalSizesAreRejectedForARemoteStore() {
+        assertThat(run.kv("--connect", "127.0.0.1:1", "compare", "--num=10,20")).isEqualTo(2);
+        assertThat(run.errors()).contains("with --connect, --num takes one size");
+    }
+
+    @Test
     void moreThreadsThanEntriesAreRefusedWithBothNumbers() {
         assertThat(run.kv("compare", "--num=3", "--threads=8")).isEqualTo(2);
         assertThat(run.errors()).isEqualTo("kv: --threads 8 needs as many entries; --num is 3\n");
@@ -160,7 +183,7 @@ class CompareCommandTest {
 
         assertThat(status).as(run.errors()).isZero();
         assertThat(run.output())
-                .startsWith("500 keys of 16 bytes, values of 100, 1 thread; 2 runs\n")
+                .startsWith("500 keys of 16 bytes, values of 100 (50 % compressible), 1 thread; 2 runs\n")
                 .contains(" +- ", "p50 us", "fillrandom", "correct")
                 .matches("(?s)\\p{ASCII}*");
         assertThat(run.errors()).matches("(?s)\\p{ASCII}*");
