@@ -49,7 +49,7 @@ public final class Commands implements Handler {
     public synchronized Reply handle(Command command) throws IOException {
         return switch (command.name()) {
             case "PING" -> new Reply.Status("PONG");
-            case "GET" -> new Reply.Bulk(reader.get(key(command, 1)));
+            case "GET" -> get(command);
             case "SET" -> set(key(command, 2), command.bytes(2));
             case "DEL" -> delete(key(command, 1));
             case "INCR" -> increment(key(command, 1));
@@ -59,6 +59,12 @@ public final class Commands implements Handler {
                 throw new IllegalArgumentException(
                         "unknown command '" + command.name() + "'; try GET, SET, DEL, INCR, RANGE or DBSIZE");
         };
+    }
+
+    private Reply get(Command command) throws IOException {
+        command.requireArguments(1);
+        byte[] key = command.bytes(1);
+        return CLIENT_KEYS.contains(key) ? new Reply.Bulk(reader.get(key)) : Reply.nil();
     }
 
     /** Sets a key, and replies {@link Reply#ok}. */

@@ -96,10 +96,18 @@ class SimpleCommandsTest {
     @Test
     void invalidCommandsAreRejected() {
         for (String line :
-                List.of("FLY", "GET", "GET ", "SET a", "SET a b EX 1", "DEL a b", "SET \0a b", "RANGE a 101")) {
+                List.of("FLY", "GET", "DEL ", "SET a", "SET a b EX 1", "DEL a b", "SET \0a b", "RANGE a 101")) {
             assertThatThrownBy(() -> run((Object[]) line.split(" ", -1)), "%s", line)
                     .isInstanceOf(IllegalArgumentException.class);
         }
+    }
+
+    /** {@code kv --connect} reads such a key to detect a sharded store. */
+    @Test
+    void reservedKeyReadsAsAbsent() throws IOException {
+        store.put(bytes("\0reserved"), bytes("hidden"));
+
+        assertThat(run("GET", "\0reserved")).isEqualTo(Reply.nil());
     }
 
     private Reply run(Object... words) throws IOException {

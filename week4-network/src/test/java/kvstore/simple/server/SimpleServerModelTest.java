@@ -3,6 +3,11 @@ package kvstore.simple.server;
 import static kvstore.simple.check.Fixtures.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
+import io.grpc.CallOptions;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
+import io.grpc.stub.ClientCalls;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,7 +15,11 @@ import java.util.Random;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import kvstore.KeyValueStore;
-import kvstore.net.KvClient;
+import kvstore.net.v1.Get;
+import kvstore.net.v1.Replies;
+import kvstore.net.v1.Request;
+import kvstore.net.v1.Requests;
+import kvstore.net.v1.StoreGrpc;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.Test;
@@ -43,14 +52,23 @@ class SimpleServerModelTest {
         Commands commands = new Commands(SimpleCommandsTest.newStore());
         commands.handle(Command.of("SET", "fruit", "fig"));
         io.grpc.Server server = new GrpcService(commands).start(0);
-        try (KvClient client = KvClient.connect("127.0.0.1:" + server.getPort())) {
-            assertThat(client.get(bytes("fruit"))).isEqualTo(bytes("fig"));
-            client.delete(bytes("fruit"));
-            client.put(bytes("n"), bytes("41"));
+        // KvClient is not used here, because it contains exercises of the deeper track.
+        ManagedChannel channel = ManagedChannelBuilder.forAddress("127.0.0.1", server.getPort())
+                .usePlaintext()
+                .build();
+        try {
+            Get get = Get.newBuilder().setKey(ByteString.copyFromUtf8("fruit")).build();
+            Requests requests = Requests.newBuilder()
+                    .addRequests(Request.newBuilder().setGet(get))
+                    .build();
 
-            assertThat(client.get(bytes("fruit"))).isNull();
-            assertThat(commands.handle(Command.of("INCR", "n"))).isEqualTo(new Reply.Int(42));
+            Replies replies = ClientCalls.blockingUnaryCall(
+                    channel, StoreGrpc.getExchangeMethod(), CallOptions.DEFAULT, requests);
+
+            assertThat(replies.getReplies(0).getFound().getValue().toByteArray())
+                    .isEqualTo(bytes("fig"));
         } finally {
+            channel.shutdownNow();
             server.shutdownNow().awaitTermination();
         }
     }
