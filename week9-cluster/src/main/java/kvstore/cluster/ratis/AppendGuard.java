@@ -42,6 +42,7 @@ final class AppendGuard {
     private final RaftServer server;
     private final ClusterTiming timing;
     private final DemotedVoter demotion;
+    private final StaleVoter voter;
     private final Semaphore turn = new Semaphore(1);
 
     /** The number of vote requests in progress. Ratis inspects the log first and changes the term only afterwards. */
@@ -51,12 +52,14 @@ final class AppendGuard {
         this.server = server;
         this.timing = timing;
         this.demotion = new DemotedVoter(server);
+        this.voter = new StaleVoter(server);
     }
 
     /** Passes an AppendEntries request to Ratis. Completes with a response that is safe to send. */
     CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto message) throws IOException {
         AppendEntriesRequestProto request = message.hasPreviousLog() ? message : committingOnlyWhatItHas(message);
         RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+        voter.heardFromLeader();
         if (request.getEntriesCount() == 0) {
             demotion.update(server.getDivision(group)); // a snapshot may have changed the configuration
             return server.appendEntriesAsync(request);
@@ -125,7 +128,7 @@ final class AppendGuard {
         int counted = request.getPreVote() ? 0 : 1;
         votes.addAndGet(counted);
         try {
-            return demotion.spare(request.getServerRequest(), server.requestVote(request));
+            return demotion.spare(request.getServerRequest(), voter.vote(request));
         } finally {
             votes.addAndGet(-counted);
         }

@@ -22,6 +22,7 @@ import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -92,6 +93,50 @@ class VoteIT {
             assertThatThrownBy(() -> Transport.answer(candidate))
                     .hasMessageContaining("another node may be running with the same identity");
             assertThat(running.member().term()).isLessThan(100);
+        }
+    }
+
+    @Test
+    @LongTest
+    void unknownCandidateNeedsANewerLogAndAnUnusedTerm() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            group.startAll();
+            String voter = group.nameOf(group.follower());
+            for (Member other : group.members()) {
+                if (!other.getId().equals(voter)) {
+                    group.stop(other.getId());
+                }
+            }
+            TermIndex newer = TermIndex.valueOf(99, 99);
+
+            assertThat(grants(group, voter, "removed", TermIndex.valueOf(1, 0))).isFalse();
+            assertThat(group.member(voter).term())
+                    .as("the term, which a removed member must not raise")
+                    .isLessThan(100);
+            assertThat(grants(group, voter, "added", newer)).isTrue();
+
+            group.stop(voter);
+            group.start(voter);
+            for (String rival : List.of("added-too", voter.equals("n1") ? "n2" : "n1")) {
+                assertThat(grants(group, voter, rival, newer))
+                        .as("a second vote, for %s", rival)
+                        .isFalse();
+            }
+        }
+    }
+
+    /** Requests a vote for term 100. */
+    private static boolean grants(TestGroup group, String voter, String candidate, TermIndex last) throws IOException {
+        RequestVoteRequestProto.Builder request =
+                requestOf(candidate, group.id().getUuid(), 100).toBuilder().setCandidateLastEntry(last.toProto());
+        request.getServerRequestBuilder().setReplyId(ByteString.copyFromUtf8(voter));
+        try (Connection connection = Connection.open(
+                group.receiverOf(voter).address(), SOON_MILLIS, Encryption.NONE, ClusterTiming.DEFAULT)) {
+            connection.send(MessageKind.VOTE, request.build());
+            assertThat(connection.awaitMessage(SOON_MILLIS)).isTrue();
+            return RequestVoteReplyProto.parseFrom(Transport.answer(connection).input())
+                    .getServerReply()
+                    .getSuccess();
         }
     }
 
