@@ -2,6 +2,7 @@ package kvstore.cluster.crossshard;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -19,7 +20,8 @@ import kvstore.net.v1.Write;
  *
  * <p>A plain request holds no lock, so it may wait for any. Transactions follow the <i>wait-die</i> rule: an attempt
  * waits for attempts of a lower priority, and otherwise aborts. They therefore cannot deadlock, and of several that
- * compete for the same keys, one always proceeds. No attempt overtakes a waiting one of a higher priority.
+ * compete for the same keys, one always proceeds. No attempt overtakes a waiting one of a higher priority, and no
+ * prepare overtakes a waiting plain write, which overlapping read locks would otherwise starve.
  */
 final class LockWaits {
 
@@ -33,6 +35,8 @@ final class LockWaits {
 
     /** The attempts that have met a lock here, until their step is applied or abandoned. */
     private final Map<Attempt, Footprint> waiting = new ConcurrentHashMap<>();
+
+    private final Set<Footprint> waitingWrites = ConcurrentHashMap.newKeySet();
 
     LockWaits(GroupMember member, Waits waits) {
         this.member = member;
@@ -59,9 +63,21 @@ final class LockWaits {
     CompletableFuture<Outcome> retryIfLocked(Write write, CompletableFuture<Outcome> proposed, long deadline) {
         return proposed.thenCompose(outcome -> outcome.kind() != Outcome.Kind.LOCKED || waits.nowMillis() >= deadline
                 ? proposed
-                : awaitResolved(member.locks().blockersOf(write), deadline)
-                        .thenCompose(
-                                resolved -> resolved ? retryIfLocked(write, member.write(write), deadline) : proposed));
+                : retryWhenUnlocked(write, proposed, deadline));
+    }
+
+    private CompletableFuture<Outcome> retryWhenUnlocked(
+            Write write, CompletableFuture<Outcome> locked, long deadline) {
+        Footprint footprint = Footprint.of(write);
+        waitingWrites.add(footprint);
+        return awaitResolved(member.locks().blockersOf(write), deadline)
+                .thenCompose(resolved -> resolved ? retryIfLocked(write, member.write(write), deadline) : locked)
+                .whenComplete((outcome, failure) -> waitingWrites.remove(footprint));
+    }
+
+    /** Returns whether a plain write waits for keys that a part would lock. */
+    boolean hasWaitingWrite(Write part) {
+        return !waitingWrites.isEmpty() && waitingWrites.stream().anyMatch(Footprint.of(part)::conflictsWith);
     }
 
     /**

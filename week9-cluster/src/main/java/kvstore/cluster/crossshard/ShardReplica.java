@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import kvstore.KeyRange;
 import kvstore.cluster.group.GroupMember;
@@ -151,9 +152,10 @@ public final class ShardReplica {
             return refuse(refusal);
         }
         // A prepare that waited for the hold would keep the locks in other held shards from draining.
-        return holds.isHeld()
+        BooleanSupplier mayLock = () -> !holds.isHeld() && !locks.hasWaitingWrite(Steps.part(write));
+        return !mayLock.getAsBoolean()
                 ? CompletableFuture.completedFuture(BUSY)
-                : locks.propose(write, step.getPrepare(), () -> !holds.isHeld(), locks.deadline())
+                : locks.propose(write, step.getPrepare(), mayLock, locks.deadline())
                         .thenApply(outcome -> vote(step.getPrepare(), outcome));
     }
 

@@ -2,18 +2,22 @@ package kvstore.cluster.simulated;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import kvstore.cluster.simulated.Delivery.Call;
 import kvstore.net.v1.Change;
 import kvstore.repeat.Setting;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The work that batches across shards waste when all of them write the same keys. */
+/** Progress and wasted work when writes across shards compete for the same keys. */
 class ContentionTest {
     private static final int CLIENTS = 60;
 
@@ -37,6 +41,33 @@ class ContentionTest {
 
             assertThat(all).isCompleted();
             assertThat(prepares).hasValueLessThanOrEqualTo(maxPrepares * CLIENTS);
+        }
+    }
+
+    @Test
+    void overlappingReadLocksDoNotStarveAPlainWrite() throws IOException {
+        try (ShardedCluster cluster = new ShardedCluster(Setting.seed(), new Coverage())) {
+            cluster.network()
+                    .follow((call, shard) -> call == Call.PREPARE ? Delivery.slowResponse(200) : Delivery.PROMPT);
+            ShardedRun run = new ShardedRun(cluster);
+            ByteString setting = run.keys("b").get(0);
+            for (int millis = 0; millis < 4_000; millis += 50) {
+                ShardedRun own = new ShardedRun(cluster);
+                ByteString account = own.keys("a").get(0);
+                own.at(
+                        millis,
+                        client -> client.write(
+                                List.of(client.unchanged(account), client.unchanged(setting)), puts(own, "a")));
+            }
+            AtomicBoolean written = new AtomicBoolean();
+            run.at(500, client -> client.write(List.of(), puts(run, "b")).thenRun(() -> written.set(true)));
+            long start = cluster.simulation().now();
+
+            cluster.simulation().runUntil(written::get);
+
+            assertThat(Duration.ofNanos(cluster.simulation().now() - start))
+                    .as("simulated time until the put; the readers continue for 4 seconds")
+                    .isLessThan(Duration.ofSeconds(2));
         }
     }
 
