@@ -108,7 +108,7 @@ final class Proposals {
     }
 
     private WaitingWrites queueOf(Write write) {
-        return paused == null || Steps.isStep(write) ? waiting : paused;
+        return paused == null || Steps.isUrgent(write) ? waiting : paused;
     }
 
     private void proposeAndReject(boolean hasTurn, List<Waiting> refused) {
@@ -121,7 +121,7 @@ final class Proposals {
                                 + MAX_WAITING_BYTES + " bytes are waiting")));
     }
 
-    /** Defers new writes and clock entries until {@link #resume}. The steps of two-phase commits still pass. */
+    /** Defers new writes and clock entries until {@link #resume}. Steps of unfinished transactions still pass. */
     void pause() {
         synchronized (monitor) {
             paused = paused == null ? new WaitingWrites(MAX_WAITING_BYTES) : paused;

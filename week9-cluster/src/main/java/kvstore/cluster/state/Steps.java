@@ -37,6 +37,15 @@ public final class Steps {
         return write.getChangesCount() > 0 && write.getChanges(0).getKind() == Change.Kind.STEP;
     }
 
+    /** Returns whether a write is a step of an unfinished transaction, and not the cleanup of finished ones. */
+    public static boolean isUrgent(Write write) {
+        try {
+            return isStep(write) && !step(write).hasForget();
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalArgumentException("a step of two-phase commit is malformed", e);
+        }
+    }
+
     public static Step step(Write write) throws InvalidProtocolBufferException {
         return Step.parseFrom(write.getChanges(0).getValue());
     }

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.state.Steps;
+import kvstore.cluster.v1.Forget;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Step;
 import kvstore.net.v1.Change;
@@ -65,6 +66,19 @@ class ProposalsTest {
 
         var unused = proposals.write(List.of(Steps.of(Step.newBuilder())));
 
+        assertThat(entries).containsExactly(1);
+    }
+
+    @Test
+    void cleanupOfDecisionsWaitsForTheEndOfAPause() {
+        proposals.pause();
+
+        var unused = proposals.write(List.of(Steps.of(Step.newBuilder().setForget(Forget.getDefaultInstance()))));
+
+        assertThat(entries)
+                .as("entries, each of which would advance the clock and expire keys")
+                .isEmpty();
+        proposals.resume();
         assertThat(entries).containsExactly(1);
     }
 
