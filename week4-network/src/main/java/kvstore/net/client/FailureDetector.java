@@ -19,6 +19,9 @@ public final class FailureDetector {
     private static final int VANISHED_AFTER_LOOKS = 6;
     private static final int MAX_LOOKS = 60;
 
+    /** After this many ticks without a delayed reply, a raised detection timeout is halved. */
+    private static final int DECAY_AFTER_LOOKS = 20;
+
     /** On a slow link, outgoing data delays the reply. */
     private static final int FACTOR_WHILE_SENDING = 4;
 
@@ -29,11 +32,13 @@ public final class FailureDetector {
     }
 
     private int quietLooks;
+    private int healthyLooks;
     private int timeoutChecks = VANISHED_AFTER_LOOKS;
     private boolean vanished;
 
     /** Advances the detector by one tick. Call every {@link #LOOK_MILLIS}. */
     Finding look(boolean answerIsDue, boolean isSending) {
+        decay();
         if (!answerIsDue) {
             quietLooks = 0;
             return Finding.NOTHING;
@@ -47,6 +52,14 @@ public final class FailureDetector {
         }
         vanished = true;
         return Finding.VANISHED;
+    }
+
+    private void decay() {
+        healthyLooks = vanished || quietLooks >= ASK_AFTER_LOOKS ? 0 : healthyLooks + 1;
+        if (healthyLooks == DECAY_AFTER_LOOKS) {
+            healthyLooks = 0;
+            timeoutChecks = Math.max(VANISHED_AFTER_LOOKS, timeoutChecks / 2);
+        }
     }
 
     /** Records a response from the server. A false alarm doubles the detection timeout. */

@@ -48,6 +48,19 @@ class FailureDetectorTest {
         assertThat(looks(2_000)).contains(Finding.VANISHED);
     }
 
+    @Test
+    void separateHangsAreAllDetectedWithinTwoSeconds() {
+        for (int hang = 1; hang <= 4; hang++) {
+            assertThat(looks(2_000)).as("hang %d", hang).contains(Finding.VANISHED);
+            for (int second = 0; second < 6; second++) {
+                for (int tick = 0; tick < 1_000 / FailureDetector.LOOK_MILLIS; tick++) {
+                    detector.heard();
+                    detector.look(true, false);
+                }
+            }
+        }
+    }
+
     private List<Finding> looks(long millis) {
         List<Finding> findings = new ArrayList<>();
         for (long passed = 0; passed < millis; passed += FailureDetector.LOOK_MILLIS) {
