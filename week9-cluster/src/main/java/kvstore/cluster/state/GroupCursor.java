@@ -14,6 +14,9 @@ public final class GroupCursor implements Cursor {
     private final long ttlClockMillis;
     private @Nullable StoredEntry current;
 
+    /** Kept with the value, because the store may close between two calls. */
+    private byte[] storedKey = {};
+
     GroupCursor(Cursor stored, SlotRange slots, long clockMillis, long ttlClockMillis) {
         this.stored = stored;
         this.slots = slots;
@@ -23,6 +26,10 @@ public final class GroupCursor implements Cursor {
 
     @Override
     public boolean next() throws IOException {
+        return GroupSnapshot.whileOpen(this::nextLive);
+    }
+
+    private boolean nextLive() throws IOException {
         do {
             current = nextOwn() ? StoredEntry.of(stored.value()) : null;
         } while (current != null && current.isExpired(clockMillis));
@@ -31,7 +38,8 @@ public final class GroupCursor implements Cursor {
 
     private boolean nextOwn() throws IOException {
         while (stored.next()) {
-            if (slots.isAll() || slots.hasStored(stored.key())) {
+            storedKey = stored.key();
+            if (slots.isAll() || slots.hasStored(storedKey)) {
                 return true;
             }
         }
@@ -40,7 +48,7 @@ public final class GroupCursor implements Cursor {
 
     @Override
     public byte[] key() {
-        return StoredEntry.userKey(stored.key());
+        return StoredEntry.userKey(current == null ? stored.key() : storedKey);
     }
 
     @Override

@@ -10,7 +10,9 @@ import kvstore.KeyRange;
 import kvstore.Limits;
 import kvstore.Snapshot;
 import kvstore.cluster.v1.Progress;
+import kvstore.net.RefusedException;
 import kvstore.net.VersionedSnapshot;
+import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.ReadPoint;
 import org.jspecify.annotations.Nullable;
 
@@ -100,19 +102,39 @@ public final class GroupSnapshot implements VersionedSnapshot {
         byte[] storedKey = StoredEntry.key(key);
         // A key that is too long for the store has never been written.
         boolean possible = storedKey.length <= Limits.MAX_KEY_BYTES && slots.hasStored(storedKey);
-        byte[] value = possible ? stored.get(storedKey) : null;
+        byte[] value = possible
+                ? whileOpen(() -> Optional.ofNullable(stored.get(storedKey))).orElse(null)
+                : null;
         StoredEntry entry = value == null ? null : StoredEntry.of(value);
         return entry == null || entry.isExpired(clockMillis) ? null : entry;
     }
 
     @Override
     public GroupCursor scan(KeyRange range) throws IOException {
-        return new GroupCursor(stored.scan(stored(range)), slots, clockMillis, ttlClockMillis);
+        return new GroupCursor(whileOpen(() -> stored.scan(stored(range))), slots, clockMillis, ttlClockMillis);
     }
 
     @Override
     public GroupCursor scanReverse(KeyRange range) throws IOException {
-        return new GroupCursor(stored.scanReverse(stored(range)), slots, clockMillis, ttlClockMillis);
+        return new GroupCursor(whileOpen(() -> stored.scanReverse(stored(range))), slots, clockMillis, ttlClockMillis);
+    }
+
+    /** A read of the underlying store. */
+    interface Read<T> {
+        T run() throws IOException;
+    }
+
+    /** Reports a closed store as a lost snapshot, which clients retry. A replica closes its store when it moves. */
+    static <T> T whileOpen(Read<T> read) throws IOException {
+        try {
+            return read.run();
+        } catch (IllegalStateException closed) {
+            RefusedException gone = new RefusedException(
+                    Reason.SNAPSHOT_GONE,
+                    "the replica that held this snapshot has moved or stopped; open a new snapshot");
+            gone.initCause(closed);
+            throw gone;
+        }
     }
 
     @Override
