@@ -43,6 +43,7 @@ import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SnapshotGets;
+import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
@@ -86,7 +87,8 @@ final class ClusterService implements StoreService, Closeable {
         this.snapshots = new ConsistentSnapshots(shards, timer);
         this.maintenance = new Maintenance(
                 () -> groups.all().stream().map(HostedGroup::member).toList());
-        this.others = new RemoteShards(groups.first().member(), shared.forwarder());
+        this.others = new RemoteShards(
+                groups.first().member(), groups.first().neighbours().selfId(), shared.forwarder());
         resolveTransactions();
     }
 
@@ -310,7 +312,10 @@ final class ClusterService implements StoreService, Closeable {
         maintenance.close();
     }
 
-    /** Reaches the shards' leaders by the same routes as the requests of clients. */
+    /**
+     * Reaches the shards' leaders by the same routes as the requests of clients. A client can switch nodes if a link is
+     * broken, but a coordinator cannot, so its calls, which are idempotent, are repeated through another replica.
+     */
     private final class RoutedShards implements Shards {
 
         @Override
@@ -328,7 +333,7 @@ final class ClusterService implements StoreService, Closeable {
             CompletableFuture<ShardResult> result = new CompletableFuture<>();
             Request request =
                     Request.newBuilder().setShardCall(call.toByteString()).build();
-            ask(group, List.of(request), ClusterService.this.slots(), reply -> {
+            askOrRelay(group, request, reply -> {
                 try {
                     if (reply.hasFailure()) {
                         result.completeExceptionally(Failures.exception(reply.getFailure()));
@@ -342,10 +347,35 @@ final class ClusterService implements StoreService, Closeable {
             return result;
         }
 
+        private void askOrRelay(String group, Request request, Consumer<Reply> answer) {
+            Optional<SlotMap> slots = Optional.ofNullable(ClusterService.this.slots());
+            ask(
+                    group,
+                    List.of(request),
+                    slots.orElse(null),
+                    reply -> slots.filter(known -> reply.getFailure().getReason() == Reason.UNAVAILABLE)
+                            .flatMap(known -> known.find(group))
+                            .filter(this::mayBeCutOff)
+                            .ifPresentOrElse(
+                                    shard -> others.relay(request, shard, answer), () -> answer.accept(reply)));
+        }
+
+        private boolean mayBeCutOff(PlacedGroup shard) {
+            return groups.find(shard.getGroup())
+                    .map(HostedGroup::member)
+                    .map(here -> !here.leads() && (here.leader().isEmpty() || others.hasLostReplica(shard)))
+                    .orElseGet(() -> others.hasLostReplica(shard));
+        }
+
         @Override
         public CompletableFuture<Snapshot> open(PlacedGroup shard) {
             return groups.find(shard.getGroup())
-                    .map(here -> here.service().snapshot(shard.getSlots(), false))
+                    .map(here -> here.service()
+                            .snapshot(shard.getSlots(), false)
+                            .exceptionallyCompose(failure ->
+                                    mayBeCutOff(shard) && !shard.getGroup().equals(firstGroup())
+                                            ? others.snapshot(shard)
+                                            : CompletableFuture.failedFuture(failure)))
                     .orElseGet(() -> others.snapshot(shard));
         }
     }

@@ -22,18 +22,20 @@ import kvstore.net.v1.WatchRequest;
 
 /**
  * Routes requests for shards that have no replica on this node. They go to any replica until a reply has named the
- * leader. Thread-safe.
+ * leader. Also relays requests through another replica if this node cannot reach a leader. Thread-safe.
  */
 public final class RemoteShards {
     /** The first group, whose members are all the nodes. */
     private final GroupMember first;
 
+    private final String self;
     private final Forwarder forwarder;
 
     /** The addresses of leaders, by group. */
     private final Map<String, String> leaders = new ConcurrentHashMap<>();
 
-    public RemoteShards(GroupMember first, Forwarder forwarder) {
+    public RemoteShards(GroupMember first, String self, Forwarder forwarder) {
+        this.self = self;
         this.first = first;
         this.forwarder = forwarder;
     }
@@ -61,7 +63,10 @@ public final class RemoteShards {
      */
     public void ask(Request request, String group, Optional<PlacedGroup> placed, Consumer<Reply> answer) {
         // A request that names its group was already forwarded, by a node that believes this one to be a replica.
-        Optional<String> address = request.getGroup().isEmpty() ? placed.flatMap(this::addressOf) : Optional.empty();
+        send(request.getGroup().isEmpty() ? placed.flatMap(this::addressOf) : Optional.empty(), request, group, answer);
+    }
+
+    private void send(Optional<String> address, Request request, String group, Consumer<Reply> answer) {
         if (address.isEmpty()) {
             answer.accept(Failures.reply(request.getId(), Failures.of(notHere(group))));
             return;
@@ -83,12 +88,27 @@ public final class RemoteShards {
         return leader == null ? anyMember(group) : Optional.of(leader);
     }
 
-    /** Picks a random replica, preferring those believed to be reachable. */
-    private Optional<String> anyMember(PlacedGroup group) {
-        List<String> all = first.members().stream()
-                .filter(node -> group.getNodesList().contains(node.getId()))
+    /** Returns whether the connection to a replica of the shard has failed. */
+    public boolean hasLostReplica(PlacedGroup group) {
+        return otherReplicas(group).stream().anyMatch(forwarder::isLost);
+    }
+
+    /** Like {@link #ask}, but prefers a reachable replica to the last known leader. */
+    public void relay(Request request, PlacedGroup group, Consumer<Reply> answer) {
+        send(anyMember(group), request, group.getGroup(), answer);
+    }
+
+    private List<String> otherReplicas(PlacedGroup group) {
+        return first.members().stream()
+                .filter(node ->
+                        !node.getId().equals(self) && group.getNodesList().contains(node.getId()))
                 .map(Member::getAddress)
                 .toList();
+    }
+
+    /** Picks a random replica, preferring those believed to be reachable. */
+    private Optional<String> anyMember(PlacedGroup group) {
+        List<String> all = otherReplicas(group);
         List<String> there =
                 all.stream().filter(address -> !forwarder.isLost(address)).toList();
         List<String> members = there.isEmpty() ? all : there;
