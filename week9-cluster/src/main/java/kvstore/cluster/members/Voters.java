@@ -1,8 +1,6 @@
 package kvstore.cluster.members;
 
 import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -73,13 +71,11 @@ public final class Voters {
      * failed since.
      */
     public Set<String> present() throws IOException {
-        Instant asked = Instant.now();
+        long asked = System.nanoTime();
         neighbours.look();
         Set<String> present = neighbours.upToDateSince(asked);
         while (present.size() < neighbours.current().size()
-                && Duration.between(asked, Instant.now())
-                                .compareTo(member.timing().responseTimeout())
-                        < 0) {
+                && System.nanoTime() - asked < member.timing().responseTimeout().toNanos()) {
             RetryDelay.millis(PAUSE_MILLIS, "the other nodes had answered");
             neighbours.look(); // a peer that was not connected needs another probe
             present = neighbours.upToDateSince(asked);

@@ -5,9 +5,9 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.Closeable;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.contacts.Partitions;
@@ -37,6 +37,7 @@ public final class Neighbour implements Closeable {
     private final ManagedChannel channel;
     private @Nullable Conversation conversation;
     private volatile @Nullable Instant lastHeard;
+    private volatile long lastHeardNanos;
     private volatile long lastIndex;
     private volatile boolean diskFull;
 
@@ -74,15 +75,14 @@ public final class Neighbour implements Closeable {
         return channel;
     }
 
-    /** Returns when the peer last responded, or null if it has not since this node started. */
+    /** Returns when the peer last responded, or null if it never has. For display only: the wall clock can jump. */
     @Nullable
     Instant lastHeard() {
         return lastHeard;
     }
 
-    boolean wasHeardSince(Instant moment) {
-        Instant heard = lastHeard;
-        return heard != null && !heard.isBefore(moment);
+    boolean wasHeardSince(long nanoTime) {
+        return lastHeard != null && lastHeardNanos - nanoTime >= 0;
     }
 
     /**
@@ -96,7 +96,7 @@ public final class Neighbour implements Closeable {
                 ? Optional.empty()
                 : Optional.of(HeardNode.newBuilder()
                         .setNode(member.getId())
-                        .setMillis((int) Duration.between(heard, Instant.now()).toMillis())
+                        .setMillis((int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - lastHeardNanos))
                         .build());
     }
 
@@ -192,6 +192,7 @@ public final class Neighbour implements Closeable {
             isElsewhere = false;
             answered = true;
             namesReceivers = reply.getNamesReceivers();
+            lastHeardNanos = System.nanoTime();
             lastHeard = Instant.now();
             lastIndex = Math.max(lastIndex, reply.getLastIndex());
             replies.accept(member.getId(), reply);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import kvstore.cluster.group.GroupMember;
@@ -138,9 +139,9 @@ public final class Neighbours implements TermProbe, Closeable {
     }
 
     /** Returns the peers that have responded since a moment and have nearly caught up with this node's log. */
-    public Set<String> upToDateSince(Instant moment) {
+    public Set<String> upToDateSince(long nanoTime) {
         return current().stream()
-                .filter(neighbour -> neighbour.wasHeardSince(moment))
+                .filter(neighbour -> neighbour.wasHeardSince(nanoTime))
                 .filter(neighbour -> neighbour.lastIndex() + NEARLY_ENTRIES >= self.lastIndex())
                 .map(neighbour -> neighbour.member().getId())
                 .collect(Collectors.toSet());
@@ -163,7 +164,7 @@ public final class Neighbours implements TermProbe, Closeable {
 
     /** Returns the peers that have not responded for a few seconds, with the reasons. */
     public List<AwayNode> away() {
-        Instant limit = Instant.now().minus(self.timing().unreachableTimeout());
+        long limit = System.nanoTime() - self.timing().unreachableTimeout().toNanos();
         return current().stream()
                 .filter(neighbour -> neighbour.heard().isEmpty() || !neighbour.wasHeardSince(limit))
                 .map(Neighbour::away)
@@ -173,10 +174,10 @@ public final class Neighbours implements TermProbe, Closeable {
     /** Returns the peers that have not responded for the given time, each with the time of its last response. */
     public Map<String, Instant> silentFor(long millis) {
         Map<String, Instant> silent = new TreeMap<>();
-        Instant limit = Instant.now().minusMillis(millis);
+        long limit = System.nanoTime() - Math.min(TimeUnit.MILLISECONDS.toNanos(millis), Long.MAX_VALUE / 2);
         for (Neighbour neighbour : current()) {
             Instant heard = neighbour.lastHeard();
-            if (heard == null || heard.isBefore(limit)) {
+            if (!neighbour.wasHeardSince(limit)) {
                 silent.put(neighbour.member().getId(), heard == null ? Instant.MIN : heard);
             }
         }

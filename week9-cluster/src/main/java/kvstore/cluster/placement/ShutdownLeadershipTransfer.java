@@ -1,7 +1,6 @@
 package kvstore.cluster.placement;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -52,8 +51,8 @@ public final class ShutdownLeadershipTransfer {
                 ? Optional.empty()
                 : group
                         .neighbours()
-                        .upToDateSince(
-                                Instant.now().minus(group.member().timing().recentContact()))
+                        .upToDateSince(System.nanoTime()
+                                - group.member().timing().recentContact().toNanos())
                         .stream()
                         .filter(connected(group)::contains)
                         .filter(group.voters().members()::isVoter)

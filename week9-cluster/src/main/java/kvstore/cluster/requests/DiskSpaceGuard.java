@@ -1,7 +1,6 @@
 package kvstore.cluster.requests;
 
 import java.io.IOException;
-import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -61,12 +60,14 @@ public final class DiskSpaceGuard {
             refusal = idsOf(true).isEmpty() || member.isMajority(roomy) ? null : full(lackOfOthers());
             return;
         }
-        Optional<String> next = neighbours
-                .upToDateSince(Instant.now().minus(member.timing().recentContact()))
-                .stream()
-                .filter(roomy::contains)
-                .filter(member.configuration().members()::isVoter)
-                .findFirst();
+        Optional<String> next =
+                neighbours
+                        .upToDateSince(System.nanoTime()
+                                - member.timing().recentContact().toNanos())
+                        .stream()
+                        .filter(roomy::contains)
+                        .filter(member.configuration().members()::isVoter)
+                        .findFirst();
         refusal = next.isEmpty()
                 ? full("on the leader " + room.lack())
                 : Failures.of(
