@@ -318,7 +318,7 @@ class LearnCommandTest {
 
         assertThat(run.output())
                 .contains("next  confirmed", "done  promotion", "Final test failed: ", "The mistake is in confirmed")
-                .doesNotContain("All exercises");
+                .doesNotContain("All exercises of the production code");
     }
 
     @Test
