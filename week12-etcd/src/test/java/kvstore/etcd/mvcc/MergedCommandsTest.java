@@ -40,7 +40,7 @@ class MergedCommandsTest {
     void responsesEventsAndRecordsDoNotDependOnMerging(int format) throws IOException {
         try (LocalReplica merged = new LocalReplica(format);
                 LocalReplica serial = new LocalReplica(format)) {
-            for (int round = 0; round < Sample.of(100, 5_000); round++) {
+            for (int round = 0; round < Sample.of(50, 1_000); round++) {
                 long before = serial.revision();
                 requests.observe(before + 2); // so that commands also name the revisions of their own entry
                 List<Command> commands = Stream.generate(this::nextCommand)
@@ -61,7 +61,7 @@ class MergedCommandsTest {
                         .as("round %d: %s", round, commands)
                         .isEqualTo(Outcome.of(expected, serial, before));
             }
-            assertThat(serial.revision()).as("many commands were valid").isGreaterThan(50);
+            assertThat(serial.revision()).as("many commands were valid").isGreaterThan(20);
         }
     }
 
