@@ -1,6 +1,8 @@
 package kvstore.net.server;
 
 import java.util.concurrent.atomic.AtomicLong;
+import kvstore.net.link.LimitLog;
+import org.slf4j.LoggerFactory;
 
 /**
  * The shared memory budget for replies that the clients of a gRPC server have not read yet. Each client's share
@@ -15,10 +17,16 @@ public final class ReplyMemory {
     private static final int MAX_FOR_EACH = 16 << 20;
 
     private final long maxBytes;
+    private final LimitLog log;
     private final AtomicLong usedBytes = new AtomicLong();
 
     public ReplyMemory(long maxBytes) {
+        this(maxBytes, new LimitLog(LoggerFactory.getLogger(ReplyMemory.class)::warn));
+    }
+
+    ReplyMemory(long maxBytes, LimitLog log) {
         this.maxBytes = maxBytes;
+        this.log = log;
     }
 
     /** Returns the approximate number of bytes that each client may have buffered. */
@@ -29,5 +37,8 @@ public final class ReplyMemory {
 
     void changed(long bytes) {
         usedBytes.addAndGet(bytes);
+        if (bytes > 0 && forEach() == LEAST_FOR_EACH) {
+            log.warn("gRPC clients are throttled, because the memory for unread responses is full: bytes={}", maxBytes);
+        }
     }
 }
