@@ -18,6 +18,9 @@ import kvstore.io.ReadFile;
  * </pre>
  */
 public final class CheckedText {
+    /** Matches a file's first word. A relocated copy of release 0.3.0 wrote its own package name there. */
+    static final String PRODUCT = "[\\w.$]+";
+
     private static final Pattern TEXT = Pattern.compile("(.*\n)crc32c (0x[0-9A-F]{8})\n", Pattern.DOTALL);
 
     private CheckedText() {}

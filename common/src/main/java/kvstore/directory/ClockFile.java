@@ -27,8 +27,8 @@ import kvstore.io.ProductName;
 record ClockFile(long millis, long aheadMillis) {
     private static final int FORMAT_VERSION = 1;
     private static final int MAX_BYTES = 256;
-    private static final Pattern LINES =
-            Pattern.compile(ProductName.VALUE + " clock format ([0-9]{1,9})\ntime ([0-9]{1,18}) ahead ([0-9]{1,9})\n");
+    private static final Pattern LINES = Pattern.compile(
+            CheckedText.PRODUCT + " clock format ([0-9]{1,9})\ntime ([0-9]{1,18}) ahead ([0-9]{1,9})\n");
 
     /** Reads the file. Returns a bound of 0 if the file does not exist. */
     static ClockFile read(Disk disk, Path file) throws IOException {

@@ -42,7 +42,7 @@ public record Inventory(long lastOperation, List<TableSeal> tables) {
     private static final String CHECKSUM = "crc32c ";
     private static final int LAST_LINE_BYTES = CHECKSUM.length() + "0x12345678\n".length();
     private static final Pattern HEAD =
-            Pattern.compile(ProductName.VALUE + " inventory format ([0-9]{1,9})\noperation (0|[1-9][0-9]{0,17})\n");
+            Pattern.compile(CheckedText.PRODUCT + " inventory format ([0-9]{1,9})\noperation (0|[1-9][0-9]{0,17})\n");
     private static final Pattern TABLE =
             Pattern.compile("table ([0-9]{1,18}) size ([0-9]{1,18}) checksum 0x([0-9A-F]{8})\n");
 

@@ -32,7 +32,8 @@ record StoreFile(String engine, int format) {
     static final int WITH_BOTH = 4;
 
     private static final int MAX_BYTES = 256;
-    private static final Pattern LINE = Pattern.compile(ProductName.VALUE + " ([a-z0-9-]{1,64}) format ([0-9]{1,9})\n");
+    private static final Pattern LINE =
+            Pattern.compile(CheckedText.PRODUCT + " ([a-z0-9-]{1,64}) format ([0-9]{1,9})\n");
 
     StoreFile(String engine) {
         this(engine, FIRST_FORMAT);

@@ -31,6 +31,12 @@ class StoreFileTest {
     }
 
     @Test
+    void headerWithARelocatedPackageNameIsAccepted() throws IOException {
+        assertThat(read(CheckedText.encode("app.shaded.store lsm format 1\n")).engine())
+                .isEqualTo("lsm");
+    }
+
+    @Test
     void everyFlippedBitIsDetected() {
         byte[] sound = new StoreFile("lsm").encode();
         for (int bit = 0; bit < sound.length * 8; bit++) {
