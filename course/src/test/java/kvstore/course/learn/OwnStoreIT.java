@@ -106,6 +106,7 @@ class OwnStoreIT {
                 "--rate=20",
                 "--nemesis=partition,pause,kill",
                 "--nemesis-interval=2",
+                "--seed=5", // draws all three kinds of fault
                 "--log-stderr",
                 "--into=" + data);
 
