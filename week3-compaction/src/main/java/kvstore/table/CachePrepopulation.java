@@ -35,6 +35,7 @@ public final class CachePrepopulation {
     /** The copies by block number; null for a block that is too large to cache. */
     private List<byte @Nullable []> copies = new ArrayList<>();
 
+    private long neededBytes;
     private long reservedBytes;
     private long heapBytes;
 
@@ -107,12 +108,18 @@ public final class CachePrepopulation {
         unreserve();
     }
 
+    /** Reserves an eighth ahead if possible, because each reservation locks and resizes the cache. */
     private boolean reserve(int length) {
-        if (!takeHeap(length) || !cache.reserve(length + BlockCache.ENTRY_BYTES)) {
-            return false;
-        }
-        reservedBytes += length + BlockCache.ENTRY_BYTES;
-        return true;
+        neededBytes += length + BlockCache.ENTRY_BYTES;
+        long missing = neededBytes - reservedBytes;
+        return (missing <= 0 || extendReservation(missing + neededBytes / 8) || extendReservation(missing))
+                && takeHeap(length);
+    }
+
+    private boolean extendReservation(long bytes) {
+        boolean extended = cache.reserve(bytes);
+        reservedBytes += extended ? bytes : 0;
+        return extended;
     }
 
     private boolean takeHeap(int length) {
