@@ -2,12 +2,22 @@ package kvstore.sorted;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ScanBuffersTest {
+    private final Object pool = ScanBuffers.pool();
+
+    @AfterEach
+    @SuppressWarnings("ReachabilityFenceUsage") // JUnit runs this like a finally block
+    void keepThePoolFromBeingCollected() {
+        Reference.reachabilityFence(pool);
+    }
+
     private static final int MORE_THAN_ARE_KEPT = 20;
 
     @BeforeEach

@@ -56,10 +56,10 @@ record TradeOff(String title, List<Finding> gains, List<Finding> costs) {
                     time(TrendMetric.SCAN, "ns")),
             topic(
                     "writes",
-                    count(TrendMetric.WRITTEN, "bytes per byte", 0),
+                    count(TrendMetric.WRITTEN, "bytes/byte", 0),
                     count(TrendMetric.FSYNCS, "fsyncs", 0.5),
                     time(TrendMetric.PUT, "µs")),
-            topic("disk space", count(TrendMetric.SPACE, "bytes per byte", 0)));
+            topic("disk space", count(TrendMetric.SPACE, "bytes/byte", 0)));
 
     /** Compares each contender with its {@link Baselines}. */
     static List<TradeOff> of(ComparisonResult outcome) {
