@@ -61,7 +61,8 @@ import org.jspecify.annotations.Nullable;
  * cluster does so for the unconditional writes of each key, which are therefore sent one at a time. Pending requests
  * stay in memory, so limit their number. A network thread completes the futures, so dependent actions must not block:
  * use {@code thenApplyAsync} for those that do. Of the methods that take a batch, only {@link #write} and {@link
- * #writeIf(ReadSet, WriteBatch)} accept range deletions.
+ * #writeIf(ReadSet, WriteBatch)} accept range deletions. Reads, range deletions and {@link #sync} may overtake
+ * pending writes.
  *
  * <p><b>Shards.</b> In a sharded cluster, batches, updates and transactions are atomic for any keys, and a {@link
  * #snapshot} shows one instant. A plain scan shows each shard at its own instant, and a watch is ordered per shard.
