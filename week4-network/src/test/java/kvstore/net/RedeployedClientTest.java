@@ -1,6 +1,7 @@
 package kvstore.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.File;
@@ -15,6 +16,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import kvstore.Cursor;
+import kvstore.KeyRange;
 import kvstore.net.link.NetworkThread;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Request;
@@ -46,6 +49,11 @@ class RedeployedClientTest {
     @Test
     void closedConnectionFailsRequestsAfterItsThreadHasStopped() throws Exception {
         deployAndAwaitThreads("requestsAfterClose");
+    }
+
+    @Test
+    void cursorCanBeClosedAfterItsClient() throws Exception {
+        deployAndAwaitThreads("lateCursorClose");
     }
 
     /** Runs a method of {@link Application}, closes its class loader, and waits for the threads that it started. */
@@ -108,12 +116,30 @@ class RedeployedClientTest {
             other.get();
         }
 
+        public static void lateCursorClose(String address) throws Exception {
+            Cursor unfinished;
+            try (KvClient client = KvClient.connect(address)) {
+                for (byte key = 0; key < 20; key++) {
+                    client.put(new byte[] {key}, new byte[256 << 10]); // several pages
+                }
+                unfinished = client.scan(KeyRange.all());
+                assertThat(unfinished.next()).isTrue();
+            }
+            awaitNoNetworkThreads();
+
+            assertThatCode(unfinished::close).doesNotThrowAnyException();
+        }
+
+        private static void awaitNoNetworkThreads() throws Exception {
+            Eventually.isTrue(
+                    () -> Thread.getAllStackTraces().keySet().stream().noneMatch(NetworkThread.class::isInstance));
+        }
+
         public static void requestsAfterClose(String address) throws Exception {
             StoreConnection connection = StoreConnection.open(address);
             connection.hello(HelloRequest.getDefaultInstance()).join();
             connection.close();
-            Eventually.isTrue(
-                    () -> Thread.getAllStackTraces().keySet().stream().noneMatch(NetworkThread.class::isInstance));
+            awaitNoNetworkThreads();
 
             connection.noticeSilence();
             connection.close();

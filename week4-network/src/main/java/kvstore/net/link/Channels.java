@@ -74,7 +74,9 @@ public final class Channels {
             headers.put(BasicLogin.HEADER, login.authorization());
             builder.intercept(MetadataUtils.newAttachHeadersInterceptor(headers));
         }
-        return builder.eventLoopGroup(loop).channelFactory(() -> TlsConnector.channelTo(address, login.encryption()));
+        return builder.eventLoopGroup(loop)
+                .intercept(new StoppedLoopGuard(loop))
+                .channelFactory(() -> TlsConnector.channelTo(address, login.encryption()));
     }
 
     private static NettyChannelBuilder builder(Address address, Duration connect) {
