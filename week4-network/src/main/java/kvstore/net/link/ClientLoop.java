@@ -144,7 +144,8 @@ public final class ClientLoop implements Executor {
         }
         drained();
         if (isRetired(group) && !(Thread.currentThread() instanceof NetworkThread)) {
-            Workers.awaitEnd(group.loops::awaitTermination, STOP_TIMEOUT_SECONDS);
+            // awaitTermination() would return before the loops have notified their listeners, which loads classes.
+            Workers.awaitEnd(group.loops.terminationFuture()::await, STOP_TIMEOUT_SECONDS);
         }
     }
 
