@@ -79,6 +79,7 @@ final class TableFiles {
 
     /** Caches the blocks of the tables written from now on. Recovery omits this, so that the store opens sooner. */
     void startPrepopulating() {
+        CachePrepopulation.register(this, cache);
         prepopulating = true;
     }
 
@@ -247,6 +248,9 @@ final class TableFiles {
      */
     synchronized void close() {
         closed = true;
+        if (prepopulating) {
+            CachePrepopulation.unregister(this);
+        }
     }
 
     /** Closes a table whose edit failed with an unknown outcome. The file is kept until the outcome is known. */

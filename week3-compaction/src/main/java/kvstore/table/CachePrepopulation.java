@@ -3,6 +3,8 @@ package kvstore.table;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -14,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Only free cache space is used, and it is reserved before a block is copied.
  *   <li>Nothing is copied while the open tables exceed the cache. Most copies would then be evicted unread.
- *   <li>All stores of a process together use at most a quarter of the heap. Each default cache is sized as if its store
- *       were the only one, so several stores could otherwise exhaust the heap by writing alone.
+ *   <li>All stores of a process together use at most a quarter of the heap, or 1/32 while they have separate caches.
+ *       Each such store is sized as if it were the only one, so their memtables may need nearly all of the heap.
  * </ol>
  *
  * <p>A compaction's inputs stay cached until it commits, so its outputs may find no space. {@link #resume} loads the
@@ -26,11 +28,18 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Lifecycle.</b> The table releases this object when it is closed. If there is no table, the creator must.
  */
 public final class CachePrepopulation {
-    private static final AtomicLong HEAP_ALLOWANCE =
-            new AtomicLong(Runtime.getRuntime().maxMemory() / 4);
+    private static final long ONE_CACHE_BYTES = Runtime.getRuntime().maxMemory() / 4;
+    private static final long SEPARATE_CACHES_BYTES = Runtime.getRuntime().maxMemory() / 32;
+    private static final AtomicLong HEAP_ALLOWANCE = new AtomicLong(ONE_CACHE_BYTES);
+
+    /** The cache of each open store. Guarded by the class. */
+    private static final Map<Object, BlockCache> CACHES = new WeakHashMap<>();
 
     private final BlockCache cache;
     private final AtomicLong heapAllowance;
+
+    /** The part of the allowance that is left to the memtables of other stores. */
+    private final long withheldBytes;
 
     /** The copies by block number; null for a block that is too large to cache. */
     private List<byte @Nullable []> copies = new ArrayList<>();
@@ -43,13 +52,28 @@ public final class CachePrepopulation {
     private boolean suspended;
 
     public CachePrepopulation(BlockCache cache) {
-        this(cache, HEAP_ALLOWANCE);
+        this(cache, HEAP_ALLOWANCE, isOnlyCache(cache) ? 0 : ONE_CACHE_BYTES - SEPARATE_CACHES_BYTES);
     }
 
-    CachePrepopulation(BlockCache cache, AtomicLong heapAllowance) {
+    CachePrepopulation(BlockCache cache, AtomicLong heapAllowance, long withheldBytes) {
         this.cache = cache;
         this.heapAllowance = heapAllowance;
+        this.withheldBytes = withheldBytes;
         this.suspended = !cache.fitsAllTables();
+    }
+
+    /** Records that a store is open and uses this cache. */
+    public static synchronized void register(Object store, BlockCache cache) {
+        CACHES.put(store, cache);
+    }
+
+    /** Records that a store is closed. Idempotent. */
+    public static synchronized void unregister(Object store) {
+        CACHES.remove(store);
+    }
+
+    private static synchronized boolean isOnlyCache(BlockCache cache) {
+        return CACHES.values().stream().allMatch(cache::equals);
     }
 
     /** Copies the table's next block, if there is space for it. */
@@ -123,7 +147,7 @@ public final class CachePrepopulation {
     }
 
     private boolean takeHeap(int length) {
-        if (heapAllowance.addAndGet(-length) < 0) {
+        if (heapAllowance.addAndGet(-length) < withheldBytes) {
             heapAllowance.addAndGet(length);
             return false;
         }

@@ -16,6 +16,7 @@ import kvstore.directory.FileNames;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.OperationKind;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -56,6 +57,26 @@ class WarmCacheTest {
             assertThatThrownBy(() -> store.compact(KeyRange.all())).hasMessageContaining("the compaction failed");
 
             assertThat(stat(store, "cache_size")).isEqualTo(before);
+        }
+    }
+
+    @Test
+    @LongTest
+    void storesWithSeparateCachesLeaveTheHeapToTheirMemtables() throws IOException {
+        long limit = Runtime.getRuntime().maxMemory() / 32;
+        byte[] value = new byte[64 << 10];
+        StoreOptions options = StoreOptions.defaults()
+                .withDisk(disk)
+                .withDurability(Durability.OS)
+                .withBlockCacheBytes(4 * limit);
+        try (KeyValueStore first = withTwoTables(1_000_000);
+                KeyValueStore second = StorageEngine.named("leveled").open(Path.of("/second"), options)) {
+            for (int i = 0; i < limit * 3 / 2 / value.length; i++) {
+                second.put(key(i), value);
+            }
+            second.flush();
+
+            assertThat(stat(first, "cache_size") + stat(second, "cache_size")).isBetween(limit / 2, limit * 11 / 10);
         }
     }
 

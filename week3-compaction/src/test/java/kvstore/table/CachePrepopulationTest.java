@@ -137,7 +137,7 @@ class CachePrepopulationTest {
 
     private BlockTable write(int keys) throws IOException {
         Path path = directory.resolve("table" + tables.size());
-        CachePrepopulation blocks = new CachePrepopulation(cache, heapAllowance);
+        CachePrepopulation blocks = new CachePrepopulation(cache, heapAllowance, 0);
         try (AppendFile file = Tables.DISK.create(path)) {
             BlockTableWriter writer = new BlockTableWriter(file, new TableOptions(4096, compression, 10), keys, blocks);
             for (int i = 0; i < keys; i++) {
