@@ -128,7 +128,7 @@ public record LogLogPlot(
             double lastY = 0;
             for (int step = 0; step < steps.size(); step++) {
                 OptionalDouble value = line.values().get(step);
-                if (value.isEmpty() || value.getAsDouble() <= 0) {
+                if (!hasPoint(line, step)) {
                     polyline(svg, points, colour, line.own(), dashes);
                     points.setLength(0);
                     continue;
@@ -136,7 +136,8 @@ public record LogLogPlot(
                 lastX = x.at(steps.get(step));
                 lastY = y.at(value.getAsDouble());
                 points.append(String.format(Locale.ROOT, "%.1f,%.1f ", lastX, lastY));
-                if (frame.named()) {
+                boolean isolated = !hasPoint(line, step - 1) && !hasPoint(line, step + 1);
+                if (frame.named() || isolated) {
                     svg.append(String.format(
                             Locale.ROOT,
                             "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"3\" fill=\"%s\"/>%n",
@@ -153,6 +154,10 @@ public record LogLogPlot(
         if (frame.named()) {
             names(svg, labels);
         }
+    }
+
+    private boolean hasPoint(Series line, int step) {
+        return step >= 0 && step < steps.size() && line.values().get(step).orElse(0) > 0;
     }
 
     /** A series name at the end of its line. */

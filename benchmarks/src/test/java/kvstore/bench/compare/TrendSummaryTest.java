@@ -89,6 +89,14 @@ class TrendSummaryTest {
     }
 
     @Test
+    void valueThatFollowsOnlyZerosIsPlottedAsAPoint() {
+        String page = ComparisonPage.html(ComparisonResults.growing(withTables(0), withTables(8)));
+
+        int plot = page.indexOf("tables per seek, by number of keys");
+        assertThat(page.substring(plot, page.indexOf("</svg>", plot))).containsOnlyOnce("<circle");
+    }
+
+    @Test
     void allSizesSurviveAsJson() {
         assertThat(Json.read(Json.write(GROWING), ComparisonResult.class)).isEqualTo(GROWING);
     }

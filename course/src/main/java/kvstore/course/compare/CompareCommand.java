@@ -317,6 +317,10 @@ public final class CompareCommand extends Subcommand {
             return remote ? List.of(DEFAULT_REMOTE_SIZE) : DEFAULT_SIZES;
         }
         List<Integer> sizes = Arrays.stream(entries).distinct().sorted().boxed().toList();
+        if (sizes.size() > 1 && sizes.contains(0)) {
+            throw new IllegalArgumentException(
+                    "--num has a size of 0; commas separate sizes, so write 100000, not 100,000");
+        }
         sizes.forEach(size -> CommonOptions.requireWithin("--num", size, 1, MAX_ENTRIES));
         if (sizes.isEmpty() || sizes.size() > MAX_SIZES) {
             throw new IllegalArgumentException("--num takes 1 to " + MAX_SIZES + " sizes, not " + sizes.size());
