@@ -105,8 +105,6 @@ class OwnStoreIT {
                 "--time-limit=15",
                 "--rate=20",
                 "--nemesis=partition,pause,kill",
-                "--nemesis-interval=2",
-                "--seed=5", // draws all three kinds of fault
                 "--log-stderr",
                 "--into=" + data);
 

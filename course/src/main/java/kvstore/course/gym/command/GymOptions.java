@@ -88,7 +88,7 @@ final class GymOptions {
             names = "--nemesis-interval",
             paramLabel = "SECONDS",
             description = "Duration of each fault, and of the gap between faults. Default: a fifth of the time"
-                    + " limit, at most 10.")
+                    + " limit (an eighth for three kinds), at most 10.")
     @Nullable
     String interval;
 
@@ -145,8 +145,10 @@ final class GymOptions {
     Setup setup(String workload, List<String> command, long seed) {
         List<String> nodes = nodes();
         Duration limit = seconds("--time-limit", time);
+        // A fault and its gap last up to three intervals, so the last kind begins before the time limit.
+        int intervals = faults.size() < 3 ? 5 : 8;
         Duration between = interval == null
-                ? Duration.ofMillis(Math.min(10_000, limit.toMillis() / 5))
+                ? Duration.ofMillis(Math.min(10_000, limit.toMillis() / intervals))
                 : seconds("--nemesis-interval", interval);
         return new Setup(
                 command,

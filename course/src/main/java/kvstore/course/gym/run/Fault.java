@@ -26,17 +26,21 @@ public record Fault(Kind kind, long beginMicros, long endMicros, Set<String> nod
     }
 
     /**
-     * Generates a random schedule of non-overlapping faults.
+     * Generates a random schedule of non-overlapping faults. Every kind occurs once before any kind repeats.
      *
      * @param interval the mean duration of a fault, and of the gap between two faults
      */
     public static List<Fault> draw(
             List<Kind> kinds, Duration interval, Duration time, List<String> nodes, SeededRandom random) {
         List<Fault> faults = new ArrayList<>();
+        List<Kind> unused = new ArrayList<>();
         long limit = time.toNanos() / 1000;
         for (long begin = gap(interval, random); !kinds.isEmpty() && begin < limit; ) {
             long end = Math.min(limit, begin + gap(interval, random));
-            Kind kind = kinds.get(random.next("kind of fault", kinds.size()));
+            if (unused.isEmpty()) {
+                unused.addAll(kinds);
+            }
+            Kind kind = unused.remove(random.next("kind of fault", unused.size()));
             if (kind != Kind.PARTITION) {
                 faults.add(
                         new Fault(kind, begin, end, Set.of(nodes.get(random.next("nodes of a fault", nodes.size())))));
