@@ -73,19 +73,16 @@ public final class RetryLoop<T extends @Nullable Object> {
         return attempts.result;
     }
 
-    /** Makes a single attempt of an operation that is not idempotent, before this method returns. */
-    static <T extends @Nullable Object> CompletableFuture<T> once(
-            Route route,
-            Subchannel subchannel,
-            StoreConnection connection,
-            Function<StoreConnection, CompletableFuture<T>> operation) {
-        RetryLoop<T> single = new RetryLoop<>(route, null, false, System.nanoTime(), operation);
-        try {
-            single.attempt(subchannel, connection);
-        } catch (RuntimeException e) {
-            single.result.completeExceptionally(e);
-        }
-        return single.result;
+    /**
+     * Records the failure of an attempt that was made outside a loop and is not idempotent. Returns a future that has
+     * failed with the exception for the caller.
+     */
+    static <T extends @Nullable Object> CompletableFuture<T> afterLastAttempt(
+            Route route, Subchannel subchannel, Throwable failure) {
+        RetryLoop<T> expired = new RetryLoop<>(
+                route, null, false, System.nanoTime(), connection -> CompletableFuture.failedFuture(failure));
+        expired.failed(subchannel, failure);
+        return expired.result;
     }
 
     /** Returns whether a failure is caused by an unreachable or unavailable server, and not by the request. */

@@ -65,7 +65,6 @@ final class WritePipeline {
         }
         Pending write = new Pending(attempt);
         unfinished.incrementAndGet();
-        Callbacks.whenDone(write.result, (written, failure) -> unfinished.decrementAndGet());
         serial.execute(() -> {
             unsent.add(write);
             advance();
@@ -74,12 +73,12 @@ final class WritePipeline {
     }
 
     private void advance() {
-        while (!unsent.isEmpty() && (unsent.element().result.isDone() || tryStart(unsent.element()))) {
+        while (!unsent.isEmpty() && tryStart(unsent.element())) {
             unsent.remove();
         }
     }
 
-    /** Sends or fails the oldest unsent write. Returns false if it must wait for the writes in flight. */
+    /** Sends, fails or drops the oldest unsent write. Returns false if it must wait for the writes in flight. */
     private boolean tryStart(Pending write) {
         Subchannel server = route.current();
         StoreConnection ready = outage == null ? server.readyNow() : null;
@@ -91,16 +90,33 @@ final class WritePipeline {
         } else if (outage != null) {
             write.failIfOverdue(outage);
         }
-        if (!write.result.isDone()) {
-            inFlight++;
-            connection = ready;
+        if (write.result.isDone()) {
+            unfinished.decrementAndGet();
+            return true;
+        }
+        inFlight++;
+        connection = ready;
+        if (ready == null) {
             write.track(
-                    ready == null
-                            ? RetryLoop.until(write.deadlineNanos, route, null, false, write.attempt)
-                            : RetryLoop.once(route, server, ready, write.attempt),
-                    (written, failure) -> ended(write, ready == null, written, failure));
+                    RetryLoop.until(write.deadlineNanos, route, null, false, write.attempt),
+                    (written, failure) -> ended(write, true, written, failure));
+        } else {
+            sendOnce(write, server, ready);
         }
         return true;
+    }
+
+    /** The common case, which needs no retry loop. */
+    private void sendOnce(Pending write, Subchannel server, StoreConnection ready) {
+        Callbacks.whenDone(write.attempt.apply(ready), (written, failure) -> {
+            if (failure == null) {
+                ended(write, false, written, null);
+            } else {
+                write.track(
+                        RetryLoop.afterLastAttempt(route, server, failure),
+                        (none, reported) -> ended(write, false, none, reported));
+            }
+        });
     }
 
     private void ended(Pending write, boolean wasRetried, Written written, @Nullable Throwable failure) {
@@ -120,6 +136,7 @@ final class WritePipeline {
             advance();
         });
         if (!needsRetry) {
+            unfinished.decrementAndGet();
             write.complete(written, failure);
         }
     }
