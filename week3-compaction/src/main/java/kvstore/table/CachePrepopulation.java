@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  *   <li>Only free cache space is used, and it is reserved before a block is copied.
  *   <li>Nothing is copied while the open tables exceed the cache. Most copies would then be evicted unread.
- *   <li>All stores of a process together use at most a quarter of the heap, or 1/32 while they have separate caches.
- *       Each such store is sized as if it were the only one, so their memtables may need nearly all of the heap.
+ *   <li>All stores of a process together use at most a quarter of the heap. With separate caches, they use 1/32 of
+ *       the heap above 128 MiB: each is sized as if it were the only one, so their memtables may need nearly all of it.
  * </ol>
  *
  * <p>A compaction's inputs stay cached until it commits, so its outputs may find no space. {@link #resume} loads the
@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CachePrepopulation {
     private static final long ONE_CACHE_BYTES = Runtime.getRuntime().maxMemory() / 4;
-    private static final long SEPARATE_CACHES_BYTES = Runtime.getRuntime().maxMemory() / 32;
+    private static final long SEPARATE_CACHES_BYTES =
+            Math.max(0, Runtime.getRuntime().maxMemory() - (128 << 20)) / 32;
     private static final AtomicLong HEAP_ALLOWANCE = new AtomicLong(ONE_CACHE_BYTES);
 
     /** The cache of each open store. Guarded by the class. */

@@ -59,6 +59,10 @@ class CompactionCrashTest {
     @Test
     @DisplayName("P6: a compaction that lacks disk space is aborted; its files are deleted, and writes continue")
     void fullDiskAbortsOnlyTheCompaction() throws IOException {
+        // The first flush of a JVM loads the cache's classes, which could take until the idle compaction starts.
+        try (KeyValueStore warmUp = open(new SimulatedDisk(), CompactionStrategy.LEVELED)) {
+            fill(warmUp, 1);
+        }
         try (KeyValueStore store = open(disk, CompactionStrategy.LEVELED)) {
             fill(store, 3);
             while (store.stats().value("background_work").orElse(0) != 0) {
