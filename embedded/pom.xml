@@ -35,6 +35,12 @@
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>week7-raft</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
