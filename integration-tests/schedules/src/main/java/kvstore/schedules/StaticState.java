@@ -1,5 +1,6 @@
 package kvstore.schedules;
 
+import java.lang.ref.WeakReference;
 import java.lang.reflect.Field;
 import java.util.List;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -8,15 +9,17 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /** Resets the process-wide state through which one schedule would change the steps of the next. */
 final class StaticState {
+    /** Replaces the weakly referenced pool of scan buffers, so that no garbage collection changes a schedule. */
+    private static final AtomicReferenceArray<byte[]> BUFFERS = new AtomicReferenceArray<>(16);
+
     private StaticState() {}
 
     /** @param seed determines the results of {@code ThreadLocalRandom} in new threads; see {@link JdkPatch} */
     static void reset(long seed) throws ReflectiveOperationException {
         ((AtomicLong) field("java.util.concurrent.ThreadLocalRandom", "seeder").get(null)).set(seed);
-        var buffers = (AtomicReferenceArray<?>)
-                field("kvstore.sorted.ScanBuffers", "KEPT").get(null);
-        for (int i = 0; i < buffers.length(); i++) {
-            buffers.set(i, null);
+        field("kvstore.sorted.ScanBuffers", "current").set(null, new WeakReference<>(BUFFERS));
+        for (int i = 0; i < BUFFERS.length(); i++) {
+            BUFFERS.set(i, null);
         }
         for (String arena : List.of("kvstore.memtable.ByteArena", "kvstore.memtable.IntArena")) {
             field("kvstore.memtable.ChunkPool", "free")
