@@ -11,6 +11,8 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -65,7 +67,16 @@ class RedeployedClientTest {
             classPath.add(Path.of(entry).toUri().toURL());
         }
         ClassLoader own = Thread.currentThread().getContextClassLoader();
-        URLClassLoader loader = new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+        URLClassLoader loader =
+                new URLClassLoader(classPath.toArray(URL[]::new), ClassLoader.getPlatformClassLoader()) {
+                    // Unloading a second copy of Netty's native library would unlink the copy that later tests use.
+                    @Override
+                    public Enumeration<URL> findResources(String name) throws IOException {
+                        return name.startsWith("META-INF/native/")
+                                ? Collections.emptyEnumeration()
+                                : super.findResources(name);
+                    }
+                };
 
         try (ServedMap served = new ServedMap();
                 loader) {
