@@ -70,6 +70,6 @@ class CompareIT {
 
     /** Returns the output that remains after the progress line is erased: everything after the last carriage return. */
     private static String lastLines(String shown) {
-        return shown.substring(shown.lastIndexOf("500 keys"));
+        return shown.substring(shown.lastIndexOf("500 keys of"));
     }
 }
