@@ -80,18 +80,18 @@ class FiguresTest {
                         "records or %s with each",
                         mebi(constant(groupStore, "EXPIRED_BYTES_AT_ONCE")) + " MiB"),
                 new Statement(
-                        "docs/cluster.md",
+                        "docs/cluster-shards.md",
                         "another number, from 2 to %s;",
                         Long.toString(constant("kvstore.cluster.placement.NewGroups", "MAX_COUNT"))),
                 new Statement("docs/engines.md", "a few memtables of %s,", mebi(memtable) + " MB"),
                 new Statement("docs/engines.md", "about one key for each %s of the tables", kibi(chunk) + " KiB"),
                 new Statement("docs/engines.md", "a cache of %s ", mebi(cache) + " MB"),
                 new Statement(
-                        "docs/cluster.md",
+                        "docs/cluster-shards.md",
                         "waits up to %s second for a lock",
                         Long.toString(constant(crossShard + "LockWaits", "MAX_MILLIS") / 1000)),
                 new Statement(
-                        "docs/cluster.md",
+                        "docs/cluster-shards.md",
                         "has at most %s,000 conditions",
                         Long.toString(constant(crossShard + "Parts", "MAX_CONDITIONS") / 1000)),
                 new Statement(

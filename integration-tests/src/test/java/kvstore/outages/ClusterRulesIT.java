@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Checks client histories while nodes are killed, paused and partitioned. Rule numbers refer to {@code
- * docs/cluster.md}.
+ * docs/contracts/cluster.md}.
  */
 @Timeout(7_200)
 @LongTest

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Conditional writes and TTLs through the client API. Rule numbers refer to {@code docs/cluster.md}. */
+/** Conditional writes and TTLs through the client API. The rules are in {@code docs/contracts/cluster.md}. */
 @Timeout(600)
 @ExtendWith(SharedCluster.class)
 class ClusterStoreIT {

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Watches through the client API. Rule numbers refer to {@code docs/cluster.md}. */
+/** Watches through the client API. The rules are in {@code docs/contracts/cluster.md}. */
 @Timeout(600)
 @ExtendWith(SharedCluster.class)
 class ClusterWatchIT {

@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** Resuming watches from a cursor. Rule numbers refer to {@code docs/cluster.md}. */
+/** Resuming watches from a cursor. The rules are in {@code docs/contracts/cluster.md}. */
 @LongTest
 @Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)

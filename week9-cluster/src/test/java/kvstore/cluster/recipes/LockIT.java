@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 
-/** Locks and the recipes built on them. Rule numbers refer to {@code docs/cluster.md}. */
+/** Locks and the recipes built on them. The rules are in {@code docs/contracts/cluster.md}. */
 @Timeout(600)
 @ExtendWith(SharedCluster.class)
 class LockIT {

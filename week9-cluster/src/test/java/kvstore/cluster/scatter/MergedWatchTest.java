@@ -21,7 +21,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** A watch merged from several shards that step in any order. Rule numbers refer to {@code docs/cluster.md}. */
+/** A watch merged from several shards that step in any order. The rules are in {@code docs/contracts/cluster.md}. */
 @Timeout(600)
 class MergedWatchTest {
     private static final WatchRequest ALL = WatchRequest.getDefaultInstance();

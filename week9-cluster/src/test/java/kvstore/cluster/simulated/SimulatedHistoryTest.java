@@ -9,7 +9,7 @@ import kvstore.repeat.TestCommand;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
-/** Checks the client histories of a single-threaded simulated group. Rule numbers refer to {@code docs/cluster.md}. */
+/** Checks the client histories of a single-threaded simulated group. The rules are in {@code docs/contracts/cluster.md}. */
 class SimulatedHistoryTest {
     @Test
     @DisplayName("Rules 2 to 12: all responses to clients are linearizable under node faults")

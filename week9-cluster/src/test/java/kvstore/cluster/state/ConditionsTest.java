@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Conditional writes. Rule numbers refer to {@code docs/cluster.md}. */
+/** Conditional writes. The rules are in {@code docs/contracts/cluster.md}. */
 class ConditionsTest {
     @TempDir
     private Path directory;

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** TTL expiry. Rule numbers refer to {@code docs/cluster.md}. */
+/** TTL expiry. The rules are in {@code docs/contracts/cluster.md}. */
 class ExpiryTest {
     @TempDir
     private Path directory;
