@@ -27,6 +27,7 @@ import kvstore.StoreOptions;
 import kvstore.net.KvServer;
 import kvstore.net.ServedStore;
 import kvstore.programs.Programs;
+import kvstore.repeat.GateTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -56,6 +57,7 @@ class ClientJarIT {
             """;
 
     @Test
+    @GateTest
     void programWithTheJarAndItsLibrariesAloneUsesAServer(@TempDir Path directory) throws Exception {
         Files.writeString(directory.resolve("Shop.java"), PROGRAM);
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();

@@ -28,6 +28,7 @@ import kvstore.net.v1.Get;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.ports.FreePorts;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,7 @@ class ClusterIT {
     }
 
     @Test
+    @GateTest
     void aClusterAnswersWhenOneOfItsNodesIsKilledAndReplaced() throws Exception {
         answer("--connect", address(1), "put", "user:1", "{\"name\":\"Alice\"}");
 

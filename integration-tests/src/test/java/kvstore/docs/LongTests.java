@@ -11,13 +11,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The tests marked {@code @LongTest}. They are found in the sources, because Maven's reports omit tags.
+ * The tests marked {@code @LongTest} or {@code @GateTest}. They are found in the sources, because
+ * Maven's reports omit tags.
  *
  * @param names qualified class names, and names of the form {@code Class#method}
  */
 record LongTests(Set<String> names) {
-    private static final Pattern ON_CLASS = Pattern.compile("(?m)^@LongTest\\b");
-    private static final Pattern ON_METHOD = Pattern.compile("(?ms)^ +@LongTest\\b.*?^ +void (\\w+)\\(");
+    private static final Pattern ON_CLASS = Pattern.compile("(?m)^@(?:Long|Gate)Test\\b");
+    private static final Pattern ON_METHOD = Pattern.compile("(?ms)^ +@(?:Long|Gate)Test\\b.*?^ +void (\\w+)\\(");
 
     static LongTests in(List<Path> modules) throws IOException {
         Set<String> names = new HashSet<>();

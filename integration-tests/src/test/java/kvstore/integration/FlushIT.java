@@ -12,6 +12,7 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.GateTest;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,6 +31,7 @@ class FlushIT {
     @ParameterizedTest
     @MethodSource("kvstore.integration.Engines#all")
     @DisplayName("P13: flushed and unflushed entries read alike")
+    @GateTest
     void seventyThousandKeysMakeATableAndReadBack(StorageEngine engine) throws IOException {
         StoreOptions options = StoreOptions.defaults().withDurability(Durability.OS);
         byte[] value = new byte[1024];

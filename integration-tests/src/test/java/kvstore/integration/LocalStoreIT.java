@@ -26,6 +26,7 @@ import kvstore.directory.FileNames;
 import kvstore.io.sim.CrashState;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.GateTest;
 import kvstore.watch.StoreEvent;
 import kvstore.watch.StoreListener;
 import org.junit.jupiter.api.DisplayName;
@@ -76,6 +77,7 @@ class LocalStoreIT {
     @Test
     @DisplayName(
             "P2: without a log, a power loss leaves at least what was reported as flushed, and a prefix of the batches")
+    @GateTest
     void whatIsReportedAsFlushedSurvivesAPowerLossWithoutALog() throws Exception {
         List<Long> reported = new ArrayList<>();
         List<Integer> moments = new ArrayList<>();

@@ -32,6 +32,7 @@ import kvstore.io.sim.Fault;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.lab.Entries;
 import kvstore.lab.Quiescence;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -75,6 +76,7 @@ class RangeTombstoneModelIT {
 
     @ParameterizedTest
     @EnumSource
+    @GateTest
     void randomOperationsMatchASortedMap(CompactionStrategy strategy) throws IOException {
         SimulatedDisk disk = new SimulatedDisk();
         List<Durability> modes = List.of(Durability.values());

@@ -18,6 +18,7 @@ import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.GateTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -42,6 +43,7 @@ class MixedWorkloadTest {
 
     @ParameterizedTest
     @EnumSource
+    @GateTest
     void mixedWorkloadFindsAChangeThatValidationIgnores(Change ignored) throws IOException {
         assertThat(anomalies(ListAppendWorkload.mixed(""), Set.of(ignored)))
                 .map(Anomaly::type)

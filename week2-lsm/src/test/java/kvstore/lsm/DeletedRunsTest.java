@@ -21,6 +21,7 @@ import kvstore.StoreOptions;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -92,6 +93,7 @@ class DeletedRunsTest {
     }
 
     @Test
+    @GateTest
     void aFullCacheEvictsItsOldestRunsAndKeepsAThousand() {
         for (int i = 0; i < 6000; i++) {
             confirm(KeyRange.prefix(key(2 * i)), at(i));

@@ -22,6 +22,7 @@ import kvstore.net.v1.Request;
 import kvstore.net.v1.WatchReply;
 import kvstore.net.v1.WatchRequest;
 import kvstore.ports.TcpProxy;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -66,6 +67,7 @@ class BetweenNodesTest {
     }
 
     @Test
+    @GateTest
     void aWatchIsHandedOnAsFastAsItsReceiverTakesIt() throws Exception {
         try (KvServer node = KvServer.start(new Node(served.service), "127.0.0.1", 0);
                 StoreConnection connection = StoreConnection.open(node.address())) {
@@ -100,6 +102,7 @@ class BetweenNodesTest {
     }
 
     @Test
+    @GateTest
     void connectionOutlivesTheClientThatOpenedIt() throws Exception {
         Context.CancellableContext client = Context.current().withCancellation();
         try (StoreConnection connection = client.call(() -> StoreConnection.open(served.server.address()))) {

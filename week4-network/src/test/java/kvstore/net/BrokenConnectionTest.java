@@ -23,6 +23,7 @@ import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
 import kvstore.ports.TcpProxy;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -180,6 +181,7 @@ class BrokenConnectionTest {
     }
 
     @Test
+    @GateTest
     void writeThatCrossesTheShutdownOfTheServerIsKnownNotToBeApplied() throws Exception {
         try (StoreConnection connection = StoreConnection.open(proxy.address())) {
             Request get = Request.newBuilder()

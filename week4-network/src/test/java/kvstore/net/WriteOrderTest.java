@@ -24,6 +24,7 @@ import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -171,6 +172,7 @@ class WriteOrderTest {
 
     @ParameterizedTest
     @ValueSource(ints = {SERVER, CLUSTER})
+    @GateTest
     void closingTheClientFailsALongBacklog(int kind) throws Exception {
         KvClient client = connect(kind);
         List<CompletableFuture<?>> puts = backlog(client, 3000);

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.Test;
@@ -32,6 +33,7 @@ class CopiesInZonesTest {
 
     /** Compares against an exhaustive search of all placements in small clusters. */
     @Test
+    @GateTest
     void placementIsOptimallyEvenForAnyZones() {
         for (int i = 0; i < Sample.of(60, 2_000); i++) {
             Random random = new Random(Setting.seed() + i);

@@ -18,6 +18,7 @@ import kvstore.net.Watch;
 import kvstore.net.WatchEvent;
 import kvstore.net.WatchNews;
 import kvstore.net.WatchQuery;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -133,6 +134,7 @@ class ShardedWatchTest {
     }
 
     @Test
+    @GateTest
     void aCursorFromBeforeAMoveLeadsToAResetAlsoIfTheListIsTheSameAgain() throws Exception {
         putAll("old");
         String cursor;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import kvstore.repeat.GateTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -237,6 +238,7 @@ class LinearizabilityTest {
      * unless another call overlaps it.
      */
     @Test
+    @GateTest
     void sequentialCompareAndSetHistoriesMatchTheModel() {
         for (int seed = 0; seed < 300; seed++) {
             events.clear();

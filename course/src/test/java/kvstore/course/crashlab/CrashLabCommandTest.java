@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kvstore.cli.Run;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,6 +20,7 @@ class CrashLabCommandTest {
     private final Run run = new Run(Path.of("unused"));
 
     @Test
+    @GateTest
     void plainHeatMapIsAsciiOfEightyColumnsAndEndsWithTheTotals() {
         assertThat(run.kv("crash-lab", "--scenario", "reopen", "--seed", "3", "--plain"))
                 .isZero();

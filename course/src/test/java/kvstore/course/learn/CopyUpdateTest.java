@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import kvstore.repeat.GateTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class CopyUpdateTest {
     }
 
     @Test
+    @GateTest
     void releasedCopyGetsCurrentModulePathsAndSelectsItsOwnModule() throws IOException {
         String pom = edit("pom.xml", "</project>", "<!-- mine --></project>");
         edit("pom.xml", "integration-tests/test-support", "test-support");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import kvstore.repeat.GateTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +35,7 @@ class RenamesTest {
     }
 
     @Test
+    @GateTest
     void backupHoldsTheOriginalOfAFileThatIsRenamedAndMerged() throws IOException {
         String old = Files.readString(file("History")).replace("MvccKeys", "KeySpace") + "// outdated\n";
         Files.writeString(file("History"), old);

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kvstore.cli.Run;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ class StudentCodeTest {
     }
 
     @Test
+    @GateTest
     void storeIsInTheWorkingCopyWhateverTheEnvironmentNames() throws IOException {
         solve(Week.WEEK1, Track.MAIN);
         run.variable("KV_CONNECT", "not an address");

@@ -11,6 +11,7 @@ import org.junit.platform.launcher.PostDiscoveryFilter;
 /** Excludes the tests that do not belong to the {@linkplain Suites#selected() selected suite}, if there is one. */
 public final class SuiteFilter implements PostDiscoveryFilter {
     private static final TestTag LONG = TestTag.create("long");
+    private static final TestTag GATE = TestTag.create("gate");
 
     private final Optional<Suites> suites = Suites.selected().map(suite -> Suites.read());
 
@@ -22,7 +23,7 @@ public final class SuiteFilter implements PostDiscoveryFilter {
                         .runs(
                                 Suites.selected().orElseThrow(),
                                 idOf(test),
-                                test.getTags().contains(LONG)));
+                                test.getTags().contains(LONG) && !test.getTags().contains(GATE)));
     }
 
     /** Names a test after its outermost class, because a nested class may be inherited from another module. */

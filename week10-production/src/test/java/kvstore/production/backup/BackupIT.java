@@ -30,6 +30,7 @@ import kvstore.io.RealDisk;
 import kvstore.net.ClusterEntry;
 import kvstore.net.KvClient;
 import kvstore.net.Update;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterAll;
@@ -158,6 +159,7 @@ class BackupIT {
     }
 
     @Test
+    @GateTest
     void missingEntriesComeBackAndOthersStayAsTheyAre() throws Exception {
         client.write(new WriteBatch()
                 .put(bytes("shop:1"), bytes("old"))
@@ -178,6 +180,7 @@ class BackupIT {
     }
 
     @Test
+    @GateTest
     void olderOnesGoWithTheFilesThatNobodyNeedsAnyMore() throws Exception {
         client.put(bytes("kept"), bytes("1"));
         backUp(BackupRun.KEEP_ALL);
@@ -301,6 +304,7 @@ class BackupIT {
     }
 
     @Test
+    @GateTest
     void aDirectoryWithDataIsNotOverwritten() throws Exception {
         Files.createDirectory(directory.resolve("restored"));
         Files.writeString(directory.resolve("restored/notes.txt"), "mine");

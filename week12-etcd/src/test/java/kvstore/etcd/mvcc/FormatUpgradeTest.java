@@ -25,6 +25,7 @@ import kvstore.etcd.testing.RandomRequests;
 import kvstore.etcd.v1.CommandResult;
 import kvstore.etcd.v3.LeaseLeasesRequest;
 import kvstore.etcd.v3.RangeRequest;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.AutoClose;
@@ -45,6 +46,7 @@ class FormatUpgradeTest {
     private final LocalReplica other = new LocalReplica(Settings.WITH_EXTENSION);
 
     @Test
+    @GateTest
     void oldLogGivesTheResultsAndRecordsOfTheReleasedVersion() throws Exception {
         assertThat(replay(replica)).isEqualTo(RELEASED_CHECKSUM);
     }
@@ -88,6 +90,7 @@ class FormatUpgradeTest {
     }
 
     @Test
+    @GateTest
     void migrationThatCrashesAfterEveryStepEndsWithTheSameRecords() throws Exception {
         deleteKeysOnBoth();
         upgrade(other);
@@ -109,6 +112,7 @@ class FormatUpgradeTest {
     }
 
     @Test
+    @GateTest
     void requestsDuringAndAfterTheMigrationGetTheSameResponses() throws Exception {
         for (LocalReplica each : List.of(replica, other)) {
             each.putKeys("b/x", Heads.MAX_STEP_KEYS); // the first step ends among the keys of the requests
@@ -138,6 +142,7 @@ class FormatUpgradeTest {
     }
 
     @Test
+    @GateTest
     void countsOmitDeletedKeysBeforeDuringAndAfterTheMigration() throws Exception {
         deleteKeysOnBoth();
         replica.apply(put("b", "x"));
@@ -159,6 +164,7 @@ class FormatUpgradeTest {
     }
 
     @Test
+    @GateTest
     void compactionDuringTheMigrationLeavesNoTombstone() throws Exception {
         deleteKeysOnBoth();
         replica.apply(put("b", "x"), compact(5));

@@ -32,6 +32,7 @@ import kvstore.etcd.v3.DeleteRangeResponse;
 import kvstore.etcd.v3.TxnRequest;
 import kvstore.etcd.v3.TxnResponse;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +85,7 @@ class LargeDeletionTest {
     }
 
     @Test
+    @GateTest
     void responsesAndEventsAreThoseOfADeletionInOneStep() throws Exception {
         try (LocalReplica oneStep = new LocalReplica(Settings.WITH_EXTENSION)) {
             oneStep.putKeys(PREFIX, KEYS);
@@ -143,6 +145,7 @@ class LargeDeletionTest {
     }
 
     @Test
+    @GateTest
     void deletionResumesAfterACrash() throws Exception {
         long revision = propose(delete("p/")).getPendingRevision();
         replica.tick(0);

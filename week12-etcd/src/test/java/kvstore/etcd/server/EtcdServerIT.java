@@ -65,6 +65,7 @@ import kvstore.net.v1.Change;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
+import kvstore.repeat.GateTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,6 +109,7 @@ class EtcdServerIT {
     }
 
     @Test
+    @GateTest
     void serializableReadSeesTheWritesMadeThroughItsNode() throws Exception {
         for (int i = 0; i < 20; i++) {
             follower.call(put("own", "v" + i));
@@ -125,6 +127,7 @@ class EtcdServerIT {
     }
 
     @Test
+    @GateTest
     void leaseExpiresByItselfAndAWatchReportsIt() throws Exception {
         try (WatchClient watches = follower.watches()) {
             long id = watches.create(watch("leased")).getWatchId();

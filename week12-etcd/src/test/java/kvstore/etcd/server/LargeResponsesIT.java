@@ -45,6 +45,7 @@ import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.HttpClients;
 import kvstore.net.link.LimitLog;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterAll;
@@ -136,6 +137,7 @@ class LargeResponsesIT {
     }
 
     @Test
+    @GateTest
     void concurrentListsAreAllServed() throws Exception {
         List<Future<Message>> lists = new ArrayList<>();
         for (int i = 0; i < 3; i++) {

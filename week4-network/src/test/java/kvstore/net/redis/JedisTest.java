@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -66,6 +67,7 @@ class JedisTest {
     }
 
     @Test
+    @GateTest
     void countersOfManyThreadsLoseNothing() {
         List<CompletableFuture<Void>> threads = new ArrayList<>();
         for (int thread = 0; thread < 8; thread++) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import kvstore.net.redis.BatchDriver.Sent;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Write;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.AfterEach;
@@ -44,11 +45,13 @@ class MergedCommandsTest {
     }
 
     @Test
+    @GateTest
     void mergingChangesNoReplyAndNoState() {
         compare(write -> Optional.empty(), reply -> false);
     }
 
     @Test
+    @GateTest
     void rejectedCommandDoesNotAffectTheRestOfItsBatch() {
         compare(
                 write -> write.getChangesList().stream()

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import kvstore.raft.Rule;
 import kvstore.raft.trace.Findings;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -32,6 +33,7 @@ class SeedsTest {
     }
 
     @Test
+    @GateTest
     void noSeedBreaksACheckAndEveryRuleDecidesSomething() {
         long first = Setting.seed();
 

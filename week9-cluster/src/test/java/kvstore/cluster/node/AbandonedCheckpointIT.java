@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
+import kvstore.repeat.GateTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AbandonedCheckpointIT {
     @Test
+    @GateTest
     void restartDeletesTheCheckpointOfAnInterruptedSnapshotTransfer(@TempDir Path directory) throws Exception {
         try (TestCluster cluster = TestCluster.started(1, directory)) {
             String group = cluster.node("n1").status().getGroups(0).getGroup();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import kvstore.cluster.placement.PlacementSettings;
 import kvstore.net.KvClient;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,7 @@ class VoterZonesIT {
     private Path directory;
 
     @Test
+    @GateTest
     void newClientsAreServedAfterTheLossOfTheFirstZone() throws Exception {
         try (TestCluster cluster = TestCluster.startedIn(List.of("a", "a", "b"), directory)) {
             cluster.add("n4", "c");

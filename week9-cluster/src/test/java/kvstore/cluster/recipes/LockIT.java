@@ -23,6 +23,7 @@ import kvstore.net.Update;
 import kvstore.net.Watch;
 import kvstore.net.WatchEvent;
 import kvstore.net.WatchQuery;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.DisplayName;
@@ -98,6 +99,7 @@ class LockIT {
 
     @Test
     @DisplayName("Rule 16: a client that cannot renew its lock is notified before another client acquires it")
+    @GateTest
     void theLossIsToldFirst() throws Exception {
         Duration time = Duration.ofSeconds(1);
         Lease lost = Lease.tryTake(cutOffAfterOneUpdate(), bytes("cut"), bytes("me"), time)
@@ -129,6 +131,7 @@ class LockIT {
 
     @Test
     @DisplayName("Rule 16: a client that has lost its lock can use the remaining TTL to stop")
+    @GateTest
     void aLostLockIsNotGivenFreeBeforeItsTime() throws Exception {
         byte[] name = bytes("stopping");
         AtomicBoolean connected = new AtomicBoolean();

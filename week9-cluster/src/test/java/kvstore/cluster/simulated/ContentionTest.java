@@ -12,6 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import kvstore.cluster.simulated.Delivery.Call;
 import kvstore.net.v1.Change;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ class ContentionTest {
     /** An uncontended batch of three shards sends two prepares. The first key of each order selects the coordinator. */
     @ParameterizedTest
     @CsvSource({"abc, 2", "abc bca cab, 10"})
+    @GateTest
     void preparesPerBatchAreBounded(String keyOrders, int maxPrepares) throws IOException {
         try (ShardedCluster cluster = new ShardedCluster(Setting.seed(), new Coverage())) {
             AtomicInteger prepares = new AtomicInteger();

@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import kvstore.cluster.simulated.Coverage.Situation;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.Setting;
 import kvstore.repeat.TestCommand;
 import org.junit.jupiter.api.DisplayName;
@@ -24,6 +25,7 @@ class CrossShardHistoryTest {
 
     @Test
     @DisplayName("P20, P23: operations across shards are strictly serializable under network and node faults")
+    @GateTest
     void randomHistoriesAreStrictlySerializable() throws IOException {
         int histories = Setting.HISTORIES.number(QUICK_HISTORIES, LARGE_HISTORIES);
         Coverage coverage = new Coverage();
@@ -69,6 +71,7 @@ class CrossShardHistoryTest {
     }
 
     @Test
+    @GateTest
     void theSeedDeterminesTheHistories() throws IOException {
         List<String> first = historiesOf(Setting.seed());
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import kvstore.StorageEngine;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,7 @@ class BugInjectorTest {
 
     @ParameterizedTest
     @MethodSource("names")
+    @GateTest
     void everyBugFitsTheSourcesAsTheyAre(String name) throws IOException {
         List<String> diff = new BugInjector(SourceTree.find()).diff(Bug.named(name));
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import kvstore.cli.Run;
+import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +61,7 @@ class LearnCommandTest {
     }
 
     @Test
+    @GateTest
     void aFailureComesFirstThenASmallHintAndTheWholeOneOnRequest() throws IOException {
         learn("start", "week1");
         Path format = Path.of(copy, "week1-wal/src/main/java/kvstore/wal/LogFormat.java");
