@@ -15,15 +15,30 @@ set "kv_options=%~dp0cli\src\main\resources\kvstore\jvm"
 rem The program ends with this status if a source has changed.
 set kv_outdated=1801874019
 
-rem A node gets further JVM options. The arguments are searched without their quotes, which would expose special characters, and only at
+rem Java rejects two collectors instead of using the last one, so the user's choice turns the default off.
+set kv_given=_ %JAVA_TOOL_OPTIONS% %JDK_JAVA_OPTIONS% %KV_JAVA_OPTS%
+set "kv_given=%kv_given:"=%"
+set "kv_collector="
+if not "%kv_given:+UseSerialGC=%"=="%kv_given%" set kv_collector=-XX:+UseSerialGC
+if not "%kv_given:+UseParallelGC=%"=="%kv_given%" set kv_collector=-XX:+UseParallelGC
+if not "%kv_given:+UseG1GC=%"=="%kv_given%" set kv_collector=-XX:+UseG1GC
+if not "%kv_given:+UseZGC=%"=="%kv_given%" set kv_collector=-XX:+UseZGC
+if not "%kv_given:+UseShenandoahGC=%"=="%kv_given%" set kv_collector=-XX:+UseShenandoahGC
+if defined kv_collector set kv_collector=-XX:-UseSerialGC -XX:-UseG1GC %kv_collector%
+
+rem A server gets other JVM options. The arguments are searched without their quotes, which would expose special characters, and only at
 rem their beginning, because the length of a line is limited.
-set "kv_mode="
+set kv_mode="@%kv_options%\command.options"
 if not defined KV_ARGUMENTS goto find_java
 set "kv_words=%KV_ARGUMENTS:"=%"
 set "kv_words= %kv_words% "
 set "kv_words=%kv_words:~0,2000%"
+set kv_server="@%kv_options%\server.options" "@%kv_options%\windows.options"
+set "kv_rest=%kv_words: serve =_%"
+set "kv_rest=%kv_rest: follow =_%"
+if not "%kv_rest%"=="%kv_words%" set kv_mode=%kv_server%
 set "kv_rest=%kv_words: node =_%"
-if not "%kv_rest%"=="%kv_words%" set kv_mode="@%kv_options%\node.options" "@%kv_home%\cli\src\main\windows\node.options"
+if not "%kv_rest%"=="%kv_words%" set kv_mode=%kv_server% "@%kv_options%\node.options"
 
 :find_java
 set "kv_java=%JAVA_HOME%\bin\java.exe"
@@ -77,7 +92,7 @@ if defined TERM_PROGRAM set kv_locale=UTF-8
 set "kv_page="
 for /f "tokens=2 delims=:." %%p in ('chcp') do set "kv_page=%%p"
 if defined kv_page chcp 65001 >nul <nul
-"%kv_java%" "@%kv_options%\common.options" %kv_mode% -Dfile.encoding=UTF-8 -Dkv.locale=%kv_locale% "-Dkv.stamp=%kv_stamp%" "-Dkvstore.home=%kv_home%" %KV_JAVA_OPTS% -jar "%kv_builds%\%kv_build%\kv.jar"
+"%kv_java%" %kv_mode% %kv_collector% -Dfile.encoding=UTF-8 -Dkv.locale=%kv_locale% "-Dkv.stamp=%kv_stamp%" "-Dkvstore.home=%kv_home%" %KV_JAVA_OPTS% -jar "%kv_builds%\%kv_build%\kv.jar"
 set kv_status=%errorlevel%
 if defined kv_page chcp %kv_page% >nul <nul
 exit /b 0

@@ -61,6 +61,8 @@
     <!-- Leaves out the tests marked @LongTest. The profiles "laboratory", "suite", "named-test" and "named-integration-test" include them. -->
     <excludedGroups>long</excludedGroups>
     <tests.skip.long>true</tests.skip.long>
+    <!-- Long tests start nodes from the jar, so their profiles make ./kv include a server's classes in its first archive. -->
+    <tests.record>command</tests.record>
 
     <archunit.version>1.4.2</archunit.version>
     <asm.version>9.9.1</asm.version>
@@ -508,6 +510,7 @@
             <argLine>${test.jvm.args}</argLine>
             <environmentVariables>
               <KVSTORE_TEST_JVM>${test.jvm.mark}</KVSTORE_TEST_JVM>
+              <KVSTORE_RECORD>${tests.record}</KVSTORE_RECORD>
             </environmentVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- Some of these tests keep one processor busy, and others wait for a disk, an election or a browser. -->
@@ -853,6 +856,9 @@
     <!-- Runs soak experiments instead of the tests, for -Dsoak.minutes. See docs/labs/soak.md. -->
     <profile>
       <id>soak</id>
+      <properties>
+        <tests.record>server</tests.record>
+      </properties>
       <build>
         <pluginManagement>
           <plugins>
@@ -886,6 +892,7 @@
       <properties>
         <excludedGroups>nothing</excludedGroups>
         <tests.skip.long>false</tests.skip.long>
+        <tests.record>server</tests.record>
       </properties>
     </profile>
     <profile>
@@ -898,6 +905,7 @@
       <properties>
         <excludedGroups>nothing</excludedGroups>
         <tests.skip.long>false</tests.skip.long>
+        <tests.record>server</tests.record>
       </properties>
     </profile>
     <!-- With -Dkvstore.suite, .ci/suites selects the tests; see kvstore.suite.SuiteFilter. -->
@@ -911,6 +919,7 @@
       <properties>
         <excludedGroups>nothing</excludedGroups>
         <tests.skip.long>false</tests.skip.long>
+        <tests.record>server</tests.record>
       </properties>
     </profile>
     <!-- Runs all three tiers, with large samples; see kvstore.repeat.LongTest and kvstore.repeat.Sample. -->
@@ -919,6 +928,7 @@
       <properties>
         <excludedGroups>nothing</excludedGroups>
         <tests.skip.long>false</tests.skip.long>
+        <tests.record>server</tests.record>
         <tests.share.jvm>false</tests.share.jvm>
         <!-- C2 inlines little, which shortens its own work. -->
         <test.jvm.sustained>-XX:TieredStopAtLevel=4 -XX:MaxInlineLevel=4 -XX:FreqInlineSize=80 -XX:InlineSmallCode=600</test.jvm.sustained>

@@ -41,7 +41,7 @@ final class InstalledMachine {
         install("kv", Files.readString(PACKAGES.resolve("kv")));
         install("../runtime/bin/java", "#!/bin/sh\nexec '" + System.getProperty("java.home") + "/bin/java' \"$@\"\n");
         writeJar(root.resolve("usr/lib/kv.jar"));
-        for (String options : new String[] {"common.options", "node.options"}) {
+        for (String options : new String[] {"command.options", "server.options", "node.options"}) {
             Files.copy(
                     Path.of("src/main/resources/kvstore/jvm", options),
                     root.resolve("usr/lib").resolve(options));

@@ -156,21 +156,46 @@ class LauncherIT {
                 .contains("socket: unset");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"get a", "--data node get serve", "cluster status", "node --new --help"})
+    void firstCommandThatStartsNoServerRecordsNoNode(String command) throws Exception {
+        assertThat(javaCalls("exit 1", command)).contains("-Xshare:dump").doesNotContain("--address", "--connect");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--data n1 node", "serve", "cluster --data c start 3"})
+    void firstServerExtendsTheArchiveOnce(String command) throws Exception {
+        String calls = javaCalls("exit 1", "get a", command, command, "get a");
+
+        assertThat(calls).containsOnlyOnce("--address");
+        assertThat(calls.lines())
+                .filteredOn(call -> call.contains("-Xshare:dump"))
+                .hasSize(2);
+    }
+
+    private String javaCallsWith(String node) throws Exception {
+        return javaCalls(node, "node");
+    }
+
     /**
-     * Returns the arguments of all JVMs that the launcher's first run starts.
+     * Runs commands in a new repository, and returns the arguments of all JVMs that the launcher starts.
      *
      * @param node shell commands that stand in for the node whose classes are recorded; $2 is its address
      */
-    private String javaCallsWith(String node) throws Exception {
+    private String javaCalls(String node, String... commands) throws Exception {
         program("jdk/bin/java", """
                 #!/bin/sh
                 echo "$*" >>calls
                 while [ "$1" != --address ]; do
+                    case $1 in *.jsa.new) : >"${1#*=}" ;; esac
                     [ $# -gt 1 ] || exit 0
                     shift
                 done
                 """ + node);
-        run(repository("repository"));
+        Path repository = repository("repository");
+        for (String command : commands) {
+            run(repository, command);
+        }
         return Files.readString(directory.resolve("calls"));
     }
 
@@ -242,14 +267,15 @@ class LauncherIT {
         Files.setLastModifiedTime(file, FileTime.from(Instant.now().plus(fromNow)));
     }
 
-    private KvProcess.Ended run(Path repository) throws Exception {
+    private KvProcess.Ended run(Path repository, String... arguments) throws Exception {
         return KvProcess.withoutLauncher(directory)
                 .variable("JAVA_HOME", "")
+                .variable("KVSTORE_RECORD", "")
                 .variable("NOTIFY_SOCKET", directory.resolve("notify").toString())
                 .variable("BUILDS", builds.toString())
                 .variable("XDG_CACHE_HOME", directory.resolve("cache").toString())
                 .variable("REPOSITORY", repository.toString())
-                .shell("PATH=\"$PWD/bin:$PWD/jdk/bin:$PATH\" \"$REPOSITORY/kv\"");
+                .shell("PATH=\"$PWD/bin:$PWD/jdk/bin:$PATH\" \"$REPOSITORY/kv\" " + String.join(" ", arguments));
     }
 
     private Path program(String name, String text) throws IOException {

@@ -48,7 +48,7 @@ class PackagedLauncherTest {
         "put node 1, false"
     })
     void onlyServersGetTheJavaOptionsOfAServer(String arguments, boolean isServer) throws Exception {
-        assertThat(new Shell(directory).run("bin/kv " + arguments).contains("OnOutOfMemoryError"))
+        assertThat(new Shell(directory).run("bin/kv " + arguments).contains("/server.options"))
                 .isEqualTo(isServer);
     }
 

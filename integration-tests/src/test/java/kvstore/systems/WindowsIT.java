@@ -99,6 +99,14 @@ class WindowsIT {
     }
 
     @Test
+    void aServerGetsTheUsersCollector() throws Exception {
+        Map<String, String> parallel = Map.of("KV_JAVA_OPTS", "-XX:+UseParallelGC -XX:+PrintCommandLineFlags -version");
+
+        assertThat(ProcessResult.of(wine.line("kv serve", parallel), "").success())
+                .contains("-XX:+UseParallelGC", "-XX:OnOutOfMemoryError=taskkill");
+    }
+
+    @Test
     void withoutTheLauncherLostLettersAreRefused() throws Exception {
         ProcessResult ended = wine.java("-jar", "cli/target/kv.jar", "--data", "lost", "put", "why?", "1");
 

@@ -47,9 +47,10 @@ final class Wine {
     private void copyRepository() throws IOException {
         for (String name : List.of(
                 "kv.cmd",
-                "cli/src/main/resources/kvstore/jvm/common.options",
+                "cli/src/main/resources/kvstore/jvm/command.options",
+                "cli/src/main/resources/kvstore/jvm/server.options",
                 "cli/src/main/resources/kvstore/jvm/node.options",
-                "cli/src/main/windows/node.options",
+                "cli/src/main/resources/kvstore/jvm/windows.options",
                 "pom.xml",
                 "cli/target/kv.jar",
                 "cli/target/kv-course.jar")) {

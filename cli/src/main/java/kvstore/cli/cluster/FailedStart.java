@@ -11,7 +11,7 @@ import kvstore.cli.terminal.ExitStatus;
 record FailedStart(LocalNode node, boolean isDamaged, String reason) {
     static FailedStart of(LocalNode node, int status) {
         String said = NodeProcesses.lastWords(node.log(), status);
-        if (said.contains(OutOfMemoryError.class.getName())) { // an OOM exit has the same status as DAMAGED
+        if (said.contains(OutOfMemoryError.class.getName())) { // the exit status does not identify this cause
             return new FailedStart(node, false, "not enough memory; increase the heap with KV_JAVA_OPTS=-Xmx2g");
         }
         return new FailedStart(node, status == ExitStatus.DAMAGED, said);

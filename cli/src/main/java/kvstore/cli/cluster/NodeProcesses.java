@@ -1,15 +1,12 @@
 package kvstore.cli.cluster;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.stream.Stream;
 import kvstore.cli.process.ProcessState;
 import kvstore.io.OperatingSystem;
 
@@ -19,18 +16,6 @@ public final class NodeProcesses {
 
     /** From this Java version on, Netty's native and unsafe memory access causes warnings unless explicitly allowed. */
     private static final int ASKS_FOR_PERMISSION = 24;
-
-    /** The resource with the JIT options for a faster warm-up, which the launchers use for {@code kv node} too. */
-    private static final String WARM_UP_OPTIONS = "/kvstore/jvm/node.options";
-
-    /**
-     * Heap options. A sharded node that is flooded with large values needs about half of this heap. The initial heap is
-     * small, or the JVM would grow to the maximum. The node exits when out of memory, because with some threads dead it
-     * would appear alive but serve no requests. Little free heap keeps several nodes small, at the cost of more full
-     * collections.
-     */
-    private static final List<String> MEMORY =
-            List.of("-Xmx512m", "-Xms48m", "-Xmn16m", "-XX:MinHeapFreeRatio=20", "-XX:+ExitOnOutOfMemoryError");
 
     /** By default, glibc keeps the compilers' freed memory in up to eight arenas per processor. */
     private static final String MALLOC_ARENAS = "2";
@@ -75,18 +60,14 @@ public final class NodeProcesses {
             program.add(SETSID.toString()); // new session, so nodes survive Ctrl-C and a closed terminal
         }
         program.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        program.addAll(List.of("-XX:+UseSerialGC", "-Xlog:disable", "-Xlog:all=error:stderr"));
-        program.addAll(MEMORY);
-        program.addAll(warmUpOptions());
+        program.addAll(List.of("-Xlog:disable", "-Xlog:all=error,cds*=off:stderr"));
         if (!archive.isEmpty()) {
             program.addAll(List.of("-Xshare:auto", "-XX:SharedArchiveFile=" + archive));
         }
         if (Runtime.version().feature() >= ASKS_FOR_PERMISSION) {
             program.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
         }
-        Stream.of(javaOptions.split("\\s+", -1))
-                .filter(option -> !option.isEmpty())
-                .forEach(program::add);
+        program.addAll(NodeJvmOptions.with(javaOptions, System.getenv()));
         program.addAll(List.of("-cp", classPath, "kvstore.cli.Main"));
         return new NodeProcesses(program);
     }
@@ -96,18 +77,6 @@ public final class NodeProcesses {
         List<String> command = new ArrayList<>(program);
         command.set(command.size() - 1, main.getName());
         return new NodeProcesses(command);
-    }
-
-    static List<String> warmUpOptions() {
-        try (InputStream file =
-                Objects.requireNonNull(NodeProcesses.class.getResourceAsStream(WARM_UP_OPTIONS), WARM_UP_OPTIONS)) {
-            return new String(file.readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .filter(line -> line.startsWith("-"))
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
     }
 
     StartingNodes begin() {

@@ -71,7 +71,7 @@ public record Program(@Nullable Path copy, String classPath) {
     NodeProcesses launcher(Environment environment) {
         // The watchdog reports an exhausted heap with its stack trace. The student's libraries have no logging
         // provider.
-        String options = "-XX:-ExitOnOutOfMemoryError -Dslf4j.internal.verbosity=ERROR "
+        String options = "-XX:-ExitOnOutOfMemoryError -XX:OnOutOfMemoryError:= -Dslf4j.internal.verbosity=ERROR "
                 + Objects.requireNonNullElse(environment.variable("KV_JAVA_OPTS"), "");
         return NodeProcesses.of(classPath, copy == null ? System.getProperty("kv.archive", "") : "", options)
                 .withMainClass(Watchdog.class);
