@@ -46,6 +46,14 @@ public interface Consensus<E, R> extends Closeable {
     default void announceCommits() {}
 
     /**
+     * Hints that concurrent writers overload the log, so that a message that no commit waits for can be combined with
+     * later entries.
+     *
+     * @param nanos the expected time between entries, or 0 if the log is no longer overloaded
+     */
+    default void expectEntriesEvery(long nanos) {}
+
+    /**
      * Returns the Raft read index: the log index that a read must wait for to see all writes acknowledged before this
      * call. Only the leader can provide it, and it fails if the leader may have been replaced.
      */

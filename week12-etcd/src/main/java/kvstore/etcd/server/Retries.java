@@ -13,6 +13,7 @@ import kvstore.etcd.mvcc.EtcdError;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
+import kvstore.net.link.NetworkThread;
 import kvstore.net.v1.Failure.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +131,7 @@ final class Retries implements Closeable {
             run();
             return result.isDone()
                     ? result
-                    : result.orTimeout(timeoutNanos, TimeUnit.NANOSECONDS)
+                    : NetworkThread.orTimeout(result, timeoutNanos)
                             .exceptionallyCompose(failure -> CompletableFuture.failedFuture(explain(failure)));
         }
 

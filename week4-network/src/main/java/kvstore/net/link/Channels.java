@@ -41,6 +41,13 @@ public final class Channels {
         return toPeer(address, login, builder(address, Timeouts.CONNECT_TO_NODE).intercept(interceptors));
     }
 
+    /** As {@link #toNode(Address, Login, ClientInterceptor...)}, with its I/O on the given event loop. */
+    public static ManagedChannel toNode(Address address, Login login, EventLoop loop, ClientInterceptor interceptor) {
+        return through(loop, address, login, forPeer(builder(address, Timeouts.CONNECT_TO_NODE)))
+                .intercept(interceptor)
+                .build();
+    }
+
     /** Returns a channel to another product's server, whose certificates do not follow this project's rules. */
     public static ManagedChannel toOtherProduct(Address address, ChannelCredentials credentials) {
         return forAddress(address, credentials)
@@ -56,8 +63,12 @@ public final class Channels {
      * completes the handshake. gRPC queues calls until then, and by default pings only during calls, so it would wait
      * forever. Store clients have their own handshake timeout.
      */
+    private static NettyChannelBuilder forPeer(NettyChannelBuilder builder) {
+        return builder.keepAliveWithoutCalls(true).directExecutor();
+    }
+
     private static ManagedChannel toPeer(Address address, Login login, NettyChannelBuilder builder) {
-        builder.keepAliveWithoutCalls(true).directExecutor();
+        forPeer(builder);
         if (!login.encryption().isOn()) {
             return builder.build();
         }

@@ -4,7 +4,14 @@ import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import io.grpc.netty.shaded.io.netty.util.concurrent.FastThreadLocalThread;
+import io.grpc.netty.shaded.io.netty.util.internal.ThreadExecutorMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
@@ -34,6 +41,33 @@ public final class NetworkThread extends FastThreadLocalThread {
         }
         throw new IllegalStateException(
                 "not in a network thread: thread=" + Thread.currentThread().getName());
+    }
+
+    /**
+     * Runs a task after the current network thread has handled its pending input. On any other thread, or if the loop
+     * is stopping, passes the task to {@code otherwise}.
+     */
+    public static void defer(Runnable task, Executor otherwise) {
+        try {
+            (Thread.currentThread() instanceof NetworkThread ? ThreadExecutorMap.currentExecutor() : otherwise)
+                    .execute(task);
+        } catch (RejectedExecutionException stopping) {
+            otherwise.execute(task);
+        }
+    }
+
+    /**
+     * As {@link CompletableFuture#orTimeout}, which wakes the JDK's timer thread for each request of a lightly loaded
+     * server. A network thread uses its own timer instead, so the timeout does not fire once that thread has stopped.
+     */
+    public static <T> CompletableFuture<T> orTimeout(CompletableFuture<T> future, long nanos) {
+        if (!(Thread.currentThread() instanceof NetworkThread)) {
+            return future.orTimeout(nanos, TimeUnit.NANOSECONDS);
+        }
+        Future<?> timer = ThreadExecutorMap.currentExecutor()
+                .schedule(() -> future.completeExceptionally(new TimeoutException()), nanos, TimeUnit.NANOSECONDS);
+        Callbacks.whenDone(future, (value, failure) -> timer.cancel(false));
+        return future;
     }
 
     /**

@@ -51,6 +51,7 @@ public final class Watches implements Closeable {
     private long told;
 
     private boolean looking;
+    private boolean keepsHouse;
 
     /**
      * Creates a dispatcher without watchers.
@@ -62,8 +63,6 @@ public final class Watches implements Closeable {
         this.entries = entries;
         this.maxKeyBytes = maxKeyBytes;
         this.readers = readers;
-        var unused = thread.scheduleWithFixedDelay(
-                guarded(this::keepHouse), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Submits a task to the dispatcher thread. Returns false after {@link #close}. */
@@ -121,6 +120,12 @@ public final class Watches implements Closeable {
             return;
         }
         watchers.add(watcher);
+        // Not before the first watch, because most replicas of a sharded cluster have none.
+        if (!keepsHouse && !thread.isShutdown()) {
+            keepsHouse = true;
+            var unused = thread.scheduleWithFixedDelay(
+                    guarded(this::keepHouse), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        }
         if (!looking) {
             told = entries.changes().last();
             look();

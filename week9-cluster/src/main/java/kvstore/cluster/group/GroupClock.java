@@ -49,6 +49,6 @@ final class GroupClock {
         } catch (RuntimeException | Error e) { // survive even an OutOfMemoryError: no other task checks expiry
             LOG.warn("cannot remove expired keys; will retry", e);
         }
-        var unused = timer.after(LOOK_MILLIS, () -> look(telling));
+        var unused = timer.atNextTick(LOOK_MILLIS, () -> look(telling));
     }
 }

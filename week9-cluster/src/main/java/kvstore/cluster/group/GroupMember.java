@@ -70,8 +70,8 @@ public final class GroupMember implements Closeable {
         this.timer = timer;
         this.configuration = new GroupConfiguration(log);
         this.clock = new GroupClock(log, machine, timer);
-        this.proposals =
-                new Proposals(log::propose, log::pipelinesEntries, clock::millis, clock::isNeeded, this::inAMoment);
+        this.proposals = new Proposals(
+                log::propose, log::pipelinesEntries, clock::millis, clock::isNeeded, log::expectEntriesEvery, timer);
         clock.start(proposals::proposeTime);
     }
 
@@ -164,12 +164,6 @@ public final class GroupMember implements Closeable {
     /** Returns the group's logical time. Valid only on the leader. */
     public long clockMillis() {
         return clock.millis();
-    }
-
-    private void inAMoment(Runnable work) {
-        if (!timer.after(1, work)) {
-            work.run(); // this member is closing, and writers are still waiting for a response
-        }
     }
 
     /**

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 import kvstore.cluster.group.WaitingWrites.Waiting;
@@ -54,8 +54,10 @@ final class Proposals {
     /** Tests whether the current time must be written to the log. */
     private final LongPredicate needsTime;
 
-    /** Runs a task after a short delay, such as a millisecond. */
-    private final Consumer<Runnable> inAMoment;
+    /** See {@link Consensus#expectEntriesEvery}. */
+    private final LongConsumer entryInterval;
+
+    private final Timer timer;
 
     private final Durations commits = new Durations();
 
@@ -78,6 +80,9 @@ final class Proposals {
     /** The number of writes that the next entry lingers for; 0 if it is not lingering. */
     private int wanted;
 
+    /** Whether a step of a two-phase commit is queued. It must not linger for long, because it holds locks. */
+    private boolean hasStep;
+
     /** Identifies the current linger period. */
     private long waits;
 
@@ -86,12 +91,14 @@ final class Proposals {
             BooleanSupplier pipelining,
             LongSupplier clockMillis,
             LongPredicate needsTime,
-            Consumer<Runnable> inAMoment) {
+            LongConsumer entryInterval,
+            Timer timer) {
         this.log = log;
         this.pipelining = pipelining;
         this.clockMillis = clockMillis;
         this.needsTime = needsTime;
-        this.inAMoment = inAMoment;
+        this.entryInterval = entryInterval;
+        this.timer = timer;
     }
 
     /** Enqueues writes that arrived together, and returns their outcomes. They share a log entry if they fit. */
@@ -101,6 +108,7 @@ final class Proposals {
         boolean send;
         synchronized (monitor) {
             added.forEach(write -> queueOf(write.write()).add(write, refused));
+            hasStep |= writes.stream().anyMatch(Steps::isUrgent);
             send = hasEnough() || takeTurn();
         }
         proposeAndReject(send, refused);
@@ -183,6 +191,7 @@ final class Proposals {
             synchronized (monitor) {
                 long before = waiting.bytes();
                 taken = waiting.takeEntry();
+                hasStep = false;
                 if (taken.isEmpty() && (!evenNothing || paused != null)) {
                     turnTaken = false;
                     return;
@@ -191,7 +200,7 @@ final class Proposals {
                 entriesInFlight++;
                 bytesInFlight += bytes;
             }
-            long sent = System.nanoTime();
+            long sent = timer.nanoTime();
             CompletableFuture<GroupStore.Applied> entry = send(taken);
             synchronized (monitor) {
                 turnTaken = false;
@@ -199,10 +208,18 @@ final class Proposals {
             }
             Callbacks.whenDone(entry, (applied, failure) -> {
                 if (failure == null) {
-                    commits.addSince(sent);
+                    committed(timer.nanoTime() - sent, taken.size());
                 }
                 completed(bytes, taken.size(), failure == null, () -> answer(taken, applied, failure));
             });
+        }
+    }
+
+    private void committed(long nanos, int writes) {
+        commits.addSince(System.nanoTime() - nanos);
+        synchronized (monitor) {
+            linger.committed(nanos, writes + waiting.count());
+            entryInterval.accept(linger.entryIntervalNanos());
         }
     }
 
@@ -268,15 +285,17 @@ final class Proposals {
     private void sendWithAtLeast(int writes) {
         boolean send;
         long wait;
+        long millis;
         synchronized (monitor) {
             wanted = writes;
             wait = ++waits;
+            millis = linger.limitMillis();
             send = hasEnough();
         }
         if (send) {
             sendNext(true);
-        } else {
-            inAMoment.accept(() -> waitNoLonger(wait));
+        } else if (!timer.after(millis, () -> waitNoLonger(wait))) {
+            waitNoLonger(wait); // the member is closing, and writers are still waiting for a response
         }
     }
 
@@ -285,7 +304,10 @@ final class Proposals {
      * entry.
      */
     private boolean hasEnough() {
-        boolean enough = wanted > 0 && (waiting.count() >= wanted || waiting.bytes() >= Consensus.MAX_ENTRY_BYTES);
+        boolean enough = wanted > 0
+                && (waiting.count() >= wanted
+                        || waiting.bytes() >= Consensus.MAX_ENTRY_BYTES
+                        || (hasStep && linger.isCongested()));
         if (enough) {
             wanted = 0;
             linger.came();
@@ -299,7 +321,7 @@ final class Proposals {
                 return; // the entry has already been proposed
             }
             wanted = 0;
-            linger.stayedAway();
+            linger.timedOut(waiting.count());
         }
         sendNext(true);
     }

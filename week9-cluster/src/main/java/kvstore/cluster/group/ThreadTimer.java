@@ -9,6 +9,8 @@ import kvstore.net.link.Workers;
 
 /** A timer that uses the system clock and runs delayed tasks on its own thread. */
 public final class ThreadTimer implements Timer {
+    private static final long ORIGIN_NANOS = System.nanoTime();
+
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(Workers.named("kvstore-clock"));
 
@@ -19,8 +21,23 @@ public final class ThreadTimer implements Timer {
 
     @Override
     public boolean after(long millis, Runnable work) {
+        return schedule(TimeUnit.MILLISECONDS.toNanos(millis), work);
+    }
+
+    @Override
+    public boolean atNextTick(long periodMillis, Runnable work) {
+        return schedule(nanosUntilTick(periodMillis), work);
+    }
+
+    /** Returns the time until the next multiple of a period. All timers of a process tick together. */
+    public static long nanosUntilTick(long periodMillis) {
+        long period = TimeUnit.MILLISECONDS.toNanos(periodMillis);
+        return period - (System.nanoTime() - ORIGIN_NANOS) % period;
+    }
+
+    private boolean schedule(long nanos, Runnable work) {
         try {
-            var unused = thread.schedule(() -> Callbacks.run(work), millis, TimeUnit.MILLISECONDS);
+            var unused = thread.schedule(() -> Callbacks.run(work), nanos, TimeUnit.NANOSECONDS);
             return true;
         } catch (RejectedExecutionException closed) {
             return false;

@@ -10,6 +10,13 @@ public interface Timer extends Closeable {
     /** Schedules a task. Returns false after {@link #close}, when no more tasks run. */
     boolean after(long millis, Runnable work);
 
+    /**
+     * As {@link #after}, for a periodic task. It may run early, so that all tasks with this period share one wake-up.
+     */
+    default boolean atNextTick(long periodMillis, Runnable work) {
+        return after(periodMillis, work);
+    }
+
     @Override
     void close();
 }

@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import kvstore.StoreOptions;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Peers;
+import kvstore.cluster.group.ScopedTimer;
 import kvstore.cluster.group.StoreMachine;
-import kvstore.cluster.group.ThreadTimer;
 import kvstore.cluster.members.Membership;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.members.OwnMembership;
@@ -72,8 +72,8 @@ public final class HostedGroup implements Closeable {
         this.log = log;
         this.member = member;
         this.snapshots = snapshots;
-        this.neighbours =
-                new Neighbours(member, identity.self().getId(), identity.group().toString(), log::heard);
+        this.neighbours = new Neighbours(
+                member, identity.self().getId(), identity.group().toString(), shared.links(), log::heard);
         log.confirmBy(neighbours);
         this.quorum = new QuorumDiagnosis(member, neighbours);
         this.leader = new LeaderOnly(identity.self().getId(), member, quorum);
@@ -115,7 +115,7 @@ public final class HostedGroup implements Closeable {
         started.set(log);
         log.releaseLogWhen(shared.room()::isFull);
         GroupMember member =
-                new GroupMember(group, log, machine, shared.receiver().contacts(), new ThreadTimer());
+                new GroupMember(group, log, machine, shared.receiver().contacts(), new ScopedTimer(shared.timer()));
         try {
             return new HostedGroup(directory, identity, log, member, snapshots, first, shared);
         } catch (RuntimeException | Error e) {

@@ -139,7 +139,7 @@ public final class HostedGroups implements Closeable {
             cleansFirst = true;
             cleanLater(first);
         }
-        forEach(begun.stream(), this::startIfNeeded);
+        forEach(stopped(begun).stream(), this::startIfNeeded);
         for (PlacedGroup group : begun) {
             HostedGroup here = others.get(group.getGroup());
             if (here != null && (!isWanted(group) || !here.member().isAlive())) {
@@ -198,6 +198,18 @@ public final class HostedGroups implements Closeable {
 
     private boolean isWanted(PlacedGroup group) {
         return group.getNodesList().contains(identity.self().getId());
+    }
+
+    /** Returns the shards that are not running here, but are wanted or have files. Normally there are none. */
+    private List<PlacedGroup> stopped(List<PlacedGroup> shards) throws IOException {
+        List<PlacedGroup> stopped = new ArrayList<>();
+        for (PlacedGroup shard : shards) {
+            if (!others.containsKey(shard.getGroup())
+                    && (isWanted(shard) || options.disk().exists(node.resolve(shard.getGroup())))) {
+                stopped.add(shard);
+            }
+        }
+        return stopped;
     }
 
     private void startIfNeeded(PlacedGroup placed) throws IOException {

@@ -8,6 +8,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -128,15 +129,9 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
         return new StreamObserver<>() {
             @Override
             public void onNext(ConfirmRequest request) {
-                if (closed || refused) {
-                    return;
+                if (!closed && !refused) {
+                    answerProbes(request, asker);
                 }
-                // If the group is missing, the probe was meant for a previous node at this address, or the replica has
-                // been removed.
-                groups.find(request.getGroup())
-                        .map(HostedGroup::member)
-                        .filter(GroupMember::isAlive)
-                        .ifPresent(member -> answer(request, member, asker));
             }
 
             @Override
@@ -151,20 +146,41 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
         };
     }
 
-    private void answer(ConfirmRequest request, GroupMember member, StreamObserver<ConfirmReply> asker) {
+    private void answerProbes(ConfirmRequest request, StreamObserver<ConfirmReply> asker) {
+        List<ConfirmReply> replies = new ArrayList<>();
+        replyTo(request).ifPresent(replies::add);
+        request.getOthersList().forEach(other -> replyTo(other).ifPresent(replies::add));
         try {
-            ConfirmReply.Builder reply = ConfirmReply.newBuilder();
-            if (member.applied() >= 0) { // omit for a recreated, empty replica: its old log may have been longer
-                reply.setLastIndex(member.lastIndex());
+            if (!replies.isEmpty()) {
+                asker.onNext(replies.remove(0).toBuilder()
+                        .setAcceptsBatches(true)
+                        .addAllOthers(replies)
+                        .build());
             }
-            asker.onNext(reply.setRound(request.getRound())
-                    .setTerm(member.term())
-                    .setNamesReceivers(true)
-                    .setDiskFull(status.isFull())
-                    .build());
-        } catch (IllegalStateException e) { // the replica or the stream was closed concurrently
+        } catch (IllegalStateException e) { // the stream was closed concurrently
             LOG.debug("cannot respond to a peer", e);
         }
+    }
+
+    /** Returns empty if the probe was meant for a previous node at this address, or the replica has been removed. */
+    private Optional<ConfirmReply> replyTo(ConfirmRequest probe) {
+        try {
+            return groups.find(probe.getGroup())
+                    .map(HostedGroup::member)
+                    .filter(GroupMember::isAlive)
+                    .map(member -> stateOf(member).setRound(probe.getRound()).build());
+        } catch (IllegalStateException e) {
+            LOG.debug("a replica was closed during a probe", e);
+            return Optional.empty();
+        }
+    }
+
+    private ConfirmReply.Builder stateOf(GroupMember member) {
+        ConfirmReply.Builder reply = ConfirmReply.newBuilder();
+        if (member.applied() >= 0) { // omit for a recreated, empty replica: its old log may have been longer
+            reply.setLastIndex(member.lastIndex());
+        }
+        return reply.setTerm(member.term()).setNamesReceivers(true).setDiskFull(status.isFull());
     }
 
     private void hangUp(StreamObserver<ConfirmReply> asker) {

@@ -2,11 +2,13 @@ package kvstore.cluster.peers;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.util.concurrent.Executors;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import kvstore.cluster.group.ThreadTimer;
 import kvstore.net.link.Workers;
 import org.jspecify.annotations.Nullable;
 
@@ -16,13 +18,15 @@ import org.jspecify.annotations.Nullable;
 public final class Housekeeping implements Closeable {
     private static final long PERIOD_MILLIS = 500;
 
-    private final ScheduledExecutorService thread =
-            Executors.newSingleThreadScheduledExecutor(Workers.named("kvstore-housekeeping"));
+    private final ScheduledThreadPoolExecutor thread =
+            new ScheduledThreadPoolExecutor(1, Workers.named("kvstore-housekeeping"));
     private final Consumer<String> log;
+    private final List<Chore> chores = new CopyOnWriteArrayList<>();
 
     /** @param log receives the error messages */
     public Housekeeping(Consumer<String> log) {
         this.log = log;
+        thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     }
 
     /** A task that may fail and succeed on a later run. */
@@ -37,16 +41,28 @@ public final class Housekeeping implements Closeable {
      * @param failure describes the consequence of a failure, for the log
      * @return a trigger that runs the task at once, asynchronously
      */
-    public Runnable repeat(String failure, Work work) {
+    public synchronized Runnable repeat(String failure, Work work) {
         Chore chore = new Chore(failure, work);
-        var unused = thread.scheduleWithFixedDelay(chore, 0, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
-        return () -> {
-            try {
-                thread.execute(chore);
-            } catch (RejectedExecutionException closed) {
-                // Closed: no more tasks need to run.
-            }
-        };
+        if (chores.isEmpty()) {
+            schedule(this::tick, TimeUnit.MILLISECONDS.toNanos(PERIOD_MILLIS));
+        }
+        chores.add(chore);
+        schedule(chore, 0);
+        return () -> schedule(chore, 0);
+    }
+
+    /** Runs all tasks in one wake-up, at the same time as those of other groups, so that their probes share messages. */
+    private void tick() {
+        chores.forEach(Chore::run);
+        schedule(this::tick, ThreadTimer.nanosUntilTick(PERIOD_MILLIS));
+    }
+
+    private void schedule(Runnable task, long nanos) {
+        try {
+            var unused = thread.schedule(task, nanos, TimeUnit.NANOSECONDS);
+        } catch (RejectedExecutionException closed) {
+            // Closed: no more tasks need to run.
+        }
     }
 
     private final class Chore implements Runnable {
@@ -61,6 +77,9 @@ public final class Housekeeping implements Closeable {
 
         @Override
         public void run() {
+            if (thread.isShutdown()) {
+                return;
+            }
             try {
                 work.run();
                 logged = null;

@@ -1,22 +1,15 @@
 package kvstore.cluster.peers;
 
-import io.grpc.Context;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
-import io.grpc.stub.StreamObserver;
-import java.io.Closeable;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
-import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.contacts.Partitions;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.ConfirmReply;
-import kvstore.cluster.v1.ConfirmRequest;
 import kvstore.cluster.v1.HeardNode;
 import kvstore.cluster.v1.Member;
-import kvstore.cluster.v1.NodeGrpc;
 import kvstore.net.Address;
 import kvstore.net.Durations;
 import kvstore.net.Login;
@@ -24,42 +17,38 @@ import kvstore.net.client.ConnectionProblem;
 import kvstore.net.link.Authentication;
 import kvstore.net.link.Channels;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** A peer in the Raft group, probed over one stream that is reopened on demand. Thread-safe. */
-public final class Neighbour implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(Neighbour.class);
-
+/** A peer in the Raft group, as known from its replies to probes. Thread-safe. */
+public final class Neighbour {
     private final Member member;
+    private final String group;
+    private final PeerLink link;
     private final Partitions partitions;
-    private final BiConsumer<String, ConfirmReply> replies;
-    private final ManagedChannel channel;
-    private @Nullable Conversation conversation;
+    private final Replies replies;
+    private final Durations roundTrips = new Durations();
+
+    /** The stream of the last reply. */
+    private volatile @Nullable ProbeStream stream;
+
     private volatile @Nullable Instant lastHeard;
     private volatile long lastHeardNanos;
     private volatile long lastIndex;
     private volatile boolean diskFull;
+    private volatile boolean namesReceivers;
+    private volatile boolean suspected;
 
-    /** The status with which the last stream ended. */
-    private volatile Status ending = Status.OK;
+    /** Receives the peer's replies, on a network thread. */
+    @FunctionalInterface
+    interface Replies {
+        void heard(String id, long round, ConfirmReply reply);
+    }
 
-    private final Durations roundTrips = new Durations();
-
-    /** The probe whose round trip is being measured. */
-    private volatile @Nullable Asked timed;
-
-    private record Asked(long round, long nanos) {}
-
-    /** Whether a different node responded at the peer's address, and a warning has been logged. */
-    private volatile boolean isElsewhere;
-
-    /** @param replies receives the peer's ID and each reply, on a network thread */
-    Neighbour(Member member, Contacts contacts, BiConsumer<String, ConfirmReply> replies) {
+    Neighbour(Member member, String group, PeerLink link, Partitions partitions, Replies replies) {
         this.member = member;
-        this.partitions = contacts.partitions();
+        this.group = group;
+        this.link = link;
+        this.partitions = partitions;
         this.replies = replies;
-        this.channel = channelTo(member, contacts.login());
     }
 
     /** Opens a channel to a specific node. A different node at the same address rejects the calls. */
@@ -69,10 +58,6 @@ public final class Neighbour implements Closeable {
 
     public Member member() {
         return member;
-    }
-
-    ManagedChannel channel() {
-        return channel;
     }
 
     /** Returns when the peer last responded, or null if it never has. For display only: the wall clock can jump. */
@@ -89,10 +74,8 @@ public final class Neighbour implements Closeable {
      * Returns the time since the last response; empty if the stream has ended since, as it does at once when the peer
      * exits.
      */
-    synchronized Optional<HeardNode> heard() {
-        Instant heard = lastHeard;
-        boolean open = conversation != null && conversation.answered && !conversation.ended;
-        return !open || heard == null
+    Optional<HeardNode> heard() {
+        return !isConnected()
                 ? Optional.empty()
                 : Optional.of(HeardNode.newBuilder()
                         .setNode(member.getId())
@@ -103,7 +86,7 @@ public final class Neighbour implements Closeable {
     /** Returns since when and why the peer is unreachable, as far as this node can tell. */
     AwayNode away() {
         Instant heard = lastHeard;
-        Status last = ending;
+        Status last = link.ending();
         Address address = Address.parse(member.getAddress());
         String reason = ConnectionProblem.refusal(address, last)
                 .orElse(
@@ -128,8 +111,13 @@ public final class Neighbour implements Closeable {
     }
 
     /** Returns whether the peer is connected and has reported that its calls identify their intended receiver. */
-    synchronized boolean namesReceivers() {
-        return conversation != null && conversation.namesReceivers && !conversation.ended;
+    boolean namesReceivers() {
+        return isConnected() && namesReceivers;
+    }
+
+    private boolean isConnected() {
+        ProbeStream last = stream;
+        return last != null && last.isOpen();
     }
 
     /** Returns the highest last log index that the peer has reported. */
@@ -137,81 +125,46 @@ public final class Neighbour implements Closeable {
         return lastIndex;
     }
 
-    /** Sends a probe for the peer's term. An unreachable peer produces no reply. */
-    synchronized void ask(ConfirmRequest request) {
+    /** Returns how long a reply is expected to take. */
+    long expectedNanos() {
+        return suspected || !isConnected() ? Long.MAX_VALUE : link.roundTripNanos();
+    }
+
+    /** Expects no reply from the peer, until the next one arrives. */
+    void suspect() {
+        suspected = true;
+    }
+
+    /**
+     * Sends a probe for the peer's term. An unreachable peer produces no reply.
+     *
+     * @param round negative for the periodic probes; the others are triggered by reads
+     */
+    void ask(long round) {
         if (partitions.has(member.getId())) {
             return;
         }
-        Conversation current = conversation;
-        if (current == null || current.ended) {
-            channel.resetConnectBackoff();
-            current = new Conversation();
-            current.begin();
-            conversation = current;
+        ProbeStream.Probe probe =
+                new ProbeStream.Probe(group, (used, reply, sentNanos) -> replied(round, used, reply, sentNanos));
+        if (round < 0) {
+            link.sendSoon(probe);
+        } else {
+            link.send(probe);
         }
-        if (request.getRound() < 0) { // negative rounds are sent twice a second; the others are triggered by reads
-            timed = new Asked(request.getRound(), System.nanoTime());
-        }
-        current.say(request);
     }
 
-    @Override
-    public void close() {
-        channel.shutdownNow();
-    }
-
-    /** One bidirectional stream of probes and replies. It may end at any moment, even while it is being opened. */
-    private final class Conversation implements StreamObserver<ConfirmReply> {
-        private @Nullable StreamObserver<ConfirmRequest> questions;
-        private volatile boolean ended;
-        private volatile boolean answered;
-        private volatile boolean namesReceivers;
-
-        /**
-         * Opens the stream in the root context, or gRPC would cancel it together with the client call that triggered
-         * it.
-         */
-        void begin() {
-            Context.ROOT.run(() -> questions = NodeGrpc.newStub(channel).confirm(this));
+    private void replied(long round, ProbeStream used, ConfirmReply reply, long sentNanos) {
+        if (round < 0) {
+            roundTrips.addSince(sentNanos);
         }
-
-        void say(ConfirmRequest request) {
-            if (questions != null && !ended) {
-                questions.onNext(request);
-            }
-        }
-
-        @Override
-        public void onNext(ConfirmReply reply) {
-            Asked asked = timed;
-            if (asked != null && asked.round == reply.getRound()) {
-                roundTrips.addSince(asked.nanos);
-            }
-            ending = Status.OK;
-            diskFull = reply.getDiskFull();
-            isElsewhere = false;
-            answered = true;
-            namesReceivers = reply.getNamesReceivers();
-            lastHeardNanos = System.nanoTime();
-            lastHeard = Instant.now();
-            lastIndex = Math.max(lastIndex, reply.getLastIndex());
-            replies.accept(member.getId(), reply);
-        }
-
-        @Override
-        public void onError(Throwable failure) {
-            ended = true;
-            Status status = Status.fromThrowable(failure);
-            ending = status;
-            if (status.getCode() == Status.Code.FAILED_PRECONDITION && !isElsewhere) {
-                isElsewhere = true;
-                LOG.warn("{} is not at {}: {}", member.getId(), member.getAddress(), status.getDescription());
-            }
-        }
-
-        @Override
-        public void onCompleted() {
-            ended = true;
-        }
+        link.replied(sentNanos);
+        suspected = false;
+        diskFull = reply.getDiskFull();
+        namesReceivers = reply.getNamesReceivers();
+        lastHeardNanos = System.nanoTime();
+        lastHeard = Instant.now();
+        lastIndex = Math.max(lastIndex, reply.getLastIndex());
+        stream = used;
+        replies.heard(member.getId(), round, reply);
     }
 }

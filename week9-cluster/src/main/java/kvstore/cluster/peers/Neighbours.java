@@ -2,20 +2,21 @@ package kvstore.cluster.peers;
 
 import java.io.Closeable;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.ratis.TermProbe;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.ConfirmReply;
-import kvstore.cluster.v1.ConfirmRequest;
 import kvstore.cluster.v1.HeardNode;
 import kvstore.cluster.v1.Member;
 import kvstore.net.Moment;
@@ -32,10 +33,9 @@ public final class Neighbours implements TermProbe, Closeable {
     private volatile Circle circle = new Circle(new Members(List.of(), List.of()), Map.of(), List.of(), List.of());
     private final StalenessBound freshness;
 
-    /** Index of the peer that is probed first. */
-    private final AtomicInteger first = new AtomicInteger();
-
+    private final PeerLinks links;
     private final Terms terms;
+    private volatile boolean closed;
 
     /** Listener for the terms that peers report. */
     @FunctionalInterface
@@ -43,7 +43,8 @@ public final class Neighbours implements TermProbe, Closeable {
         void heard(String id, long round, long term);
     }
 
-    public Neighbours(GroupMember self, String selfId, String group, Terms terms) {
+    public Neighbours(GroupMember self, String selfId, String group, PeerLinks links, Terms terms) {
+        this.links = links;
         this.group = group;
         this.terms = terms;
         this.self = self;
@@ -51,20 +52,21 @@ public final class Neighbours implements TermProbe, Closeable {
         this.selfId = selfId;
     }
 
+    /** Prefers the nodes that reply fastest. All groups therefore choose alike, and their probes share messages. */
     @Override
     public void askMajority(long round) {
-        List<Neighbour> voters = circle().voters;
-        int needed = (voters.size() + 1) / 2;
-        int start = first.get();
-        for (int i = 0; i < needed; i++) {
-            voters.get(Math.floorMod(start + i, voters.size())).ask(request(round));
+        List<Neighbour> voters = new ArrayList<>(circle().voters);
+        for (int needed = (voters.size() + 1) / 2; needed > 0; needed--) {
+            Neighbour fastest = Collections.min(voters, Comparator.comparingLong(Neighbour::expectedNanos));
+            voters.remove(fastest);
+            fastest.ask(round);
         }
     }
 
-    /** Probes the peers for a round, and rotates which of them are probed first. */
+    /** Later rounds avoid the peers that do not reply to this one. */
     @Override
     public void askAll(long round) {
-        first.incrementAndGet();
+        current().forEach(Neighbour::suspect);
         ask(round);
     }
 
@@ -83,11 +85,7 @@ public final class Neighbours implements TermProbe, Closeable {
     }
 
     private void ask(long number) {
-        current().forEach(neighbour -> neighbour.ask(request(number)));
-    }
-
-    private ConfirmRequest request(long number) {
-        return ConfirmRequest.newBuilder().setRound(number).setGroup(group).build();
+        current().forEach(neighbour -> neighbour.ask(number));
     }
 
     /** Returns the peers in the current configuration. */
@@ -117,25 +115,32 @@ public final class Neighbours implements TermProbe, Closeable {
 
     private synchronized List<Neighbour> among(List<Member> members) {
         List<Member> others = members.stream()
-                .filter(member -> !member.getId().equals(selfId))
+                .filter(member -> !closed && !member.getId().equals(selfId))
                 .map(self.addressBook()::now)
                 .toList();
         neighbours.entrySet().removeIf(known -> {
             boolean gone = !others.contains(known.getValue().member());
             if (gone) {
-                known.getValue().close();
+                links.release(known.getValue().member());
             }
             return gone;
         });
         return others.stream()
                 .map(member -> neighbours.computeIfAbsent(
-                        member.getId(), id -> new Neighbour(member, self.contacts(), this::heard)))
+                        member.getId(),
+                        id -> new Neighbour(member, group, links.acquire(member), self.partitions(), this::heard)))
                 .toList();
     }
 
-    private void heard(String id, ConfirmReply reply) {
-        freshness.heard(id, reply);
-        terms.heard(id, reply.getRound(), reply.getTerm());
+    private void heard(String id, long round, ConfirmReply reply) {
+        if (closed) {
+            return;
+        }
+        if (round < 0) {
+            freshness.heard(id, reply.toBuilder().setRound(round).build());
+        } else {
+            terms.heard(id, round, reply.getTerm());
+        }
     }
 
     /** Returns the peers that have responded since a moment and have nearly caught up with this node's log. */
@@ -185,7 +190,9 @@ public final class Neighbours implements TermProbe, Closeable {
     }
 
     @Override
-    public void close() {
-        neighbours.values().forEach(Neighbour::close);
+    public synchronized void close() {
+        closed = true;
+        neighbours.values().forEach(neighbour -> links.release(neighbour.member()));
+        neighbours.clear();
     }
 }

@@ -17,12 +17,18 @@ import kvstore.net.link.Encryption;
  *
  * @param receiver receives the Raft messages of all groups
  * @param forwarder forwards requests to other nodes
+ * @param links carry the probes of all groups
  * @param readers threads that may block on disk I/O
  * @param room whether the disk is full
  * @param timer outlives the replicas, so that a request that waits on it is answered even if its replica is removed
  */
 public record NodeResources(
-        Receiver receiver, Forwarder forwarder, ExecutorService readers, DiskFullState room, Timer timer)
+        Receiver receiver,
+        Forwarder forwarder,
+        PeerLinks links,
+        ExecutorService readers,
+        DiskFullState room,
+        Timer timer)
         implements Closeable {
     /**
      * Creates the resources and starts listening for Raft traffic.
@@ -40,6 +46,7 @@ public record NodeResources(
         return new NodeResources(
                 receiver,
                 new Forwarder(receiver.contacts(), cluster),
+                new PeerLinks(receiver.contacts().login()),
                 Executors.newFixedThreadPool(Math.max(2, Runtime.getRuntime().availableProcessors()), work -> {
                     Thread thread = new Thread(null, work, "kvstore-read", 0, false);
                     thread.setDaemon(true);

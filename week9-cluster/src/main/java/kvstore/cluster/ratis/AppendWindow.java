@@ -23,6 +23,9 @@ final class AppendWindow {
     /** Fits into the socket buffers, so that a follower that stops reading cannot block the sender's heartbeats. */
     private static final int MAX_BYTES = 64 << 10;
 
+    private static final int ENOUGH_HEARTBEATS = 64;
+    private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
     private final LongSupplier nanoTime;
 
     /** By call ID, oldest first. */
@@ -31,7 +34,8 @@ final class AppendWindow {
     private long bytes;
     private long nextIndex;
     private long lastSentNanos;
-    private boolean heartbeatMeasured;
+    private int heartbeats;
+    private long lastHeartbeatNanos;
     private long fastestResponseNanos = Long.MAX_VALUE;
     private long fastestFsyncedNanos = Long.MAX_VALUE;
     private volatile boolean distant;
@@ -68,11 +72,12 @@ final class AppendWindow {
         long nanos = age(request);
         fastestResponseNanos = Math.min(fastestResponseNanos, nanos);
         if (request.firstIndex() == RaftLog.INVALID_LOG_INDEX) {
-            heartbeatMeasured = true;
+            heartbeats = Math.min(heartbeats + 1, ENOUGH_HEARTBEATS);
+            lastHeartbeatNanos = nanoTime.getAsLong();
         } else if (accepted) {
             fastestFsyncedNanos = Math.min(fastestFsyncedNanos, nanos);
         }
-        distant = heartbeatMeasured && fastestFsyncedNanos != Long.MAX_VALUE && fastestResponseNanos >= DISTANT_NANOS;
+        distant = heartbeats > 0 && fastestFsyncedNanos != Long.MAX_VALUE && fastestResponseNanos >= DISTANT_NANOS;
         return request;
     }
 
@@ -92,6 +97,16 @@ final class AppendWindow {
     /** Returns whether the round-trip time is long enough for pipelining. */
     boolean isDistant() {
         return distant;
+    }
+
+    /**
+     * Returns whether a heartbeat should measure the distance again. Under load no others are sent, so a follower that
+     * was merely busy during the first one would count as distant for as long as the load lasts.
+     */
+    boolean needsHeartbeat() {
+        return distant
+                && heartbeats < ENOUGH_HEARTBEATS
+                && nanoTime.getAsLong() - lastHeartbeatNanos >= HEARTBEAT_NANOS;
     }
 
     /** Returns whether requests may be added, which ends when the oldest response is overdue. */

@@ -4,12 +4,10 @@ import static kvstore.cluster.contacts.TimingOption.APPEND_TIMEOUT;
 
 import java.io.IOException;
 import java.net.ConnectException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import kvstore.cluster.contacts.ClusterTiming;
@@ -43,13 +41,7 @@ import org.slf4j.LoggerFactory;
 final class LogSender extends LogAppenderBase {
     private static final Logger LOG = LoggerFactory.getLogger(LogSender.class);
 
-    /** The commit index is piggybacked on the next entries, or sent after this delay if there are none. */
-    private static final long COMMIT_NOTICE_MILLIS = 5;
-
     private static final long PAUSE_MILLIS = 100;
-
-    /** Batching delay for a follower that is not needed for the quorum. Skipped if the follower is far behind. */
-    private static final long GATHERING_MILLIS = 3;
 
     private static final long FEW_ENTRIES = 64;
 
@@ -58,15 +50,11 @@ final class LogSender extends LogAppenderBase {
 
     private final Transport transport;
     private final PreferredFollowers order;
-    private final WritePace pace = new WritePace(Duration.ofMillis(COMMIT_NOTICE_MILLIS), System::nanoTime);
+    private final SendSchedule schedule;
     private final AtomicLong calls = new AtomicLong();
-
-    /** Wake-up signal. Unlike Ratis' own, it is not lost if it fires just before the sender waits. */
-    private final Semaphore wakeups = new Semaphore(0);
 
     private volatile @Nullable Connection connection;
     private volatile AppendWindow window = new AppendWindow(System::nanoTime);
-    private long sentCommitIndex = RaftLog.INVALID_LOG_INDEX;
     private boolean away;
     private String lastFailure = "";
 
@@ -79,6 +67,7 @@ final class LogSender extends LogAppenderBase {
         super(server, state, follower);
         this.transport = transport;
         this.order = order;
+        this.schedule = new SendSchedule(this, order);
     }
 
     long matchIndex() {
@@ -110,9 +99,7 @@ final class LogSender extends LogAppenderBase {
 
     @Override
     public void notifyLogAppender() {
-        if (wakeups.availablePermits() == 0) {
-            wakeups.release();
-        }
+        schedule.wake();
     }
 
     @Override
@@ -121,7 +108,6 @@ final class LogSender extends LogAppenderBase {
         try {
             while (isRunning()) {
                 rest();
-                sentCommitIndex = getRaftLog().getLastCommittedIndex();
                 try {
                     if (shouldSendAppendEntries() || isBehindOnCommits()) {
                         send();
@@ -144,38 +130,17 @@ final class LogSender extends LogAppenderBase {
     private void rest() throws InterruptedException {
         if (away) {
             TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-            return;
-        }
-        pace.observe(hasAppendEntries());
-        awaitNews();
-        pace.observe(hasAppendEntries());
-        if (hasAppendEntries() && !pace.isSparse() && mayWait() && !isAnnouncementDue()) {
-            TimeUnit.MILLISECONDS.sleep(GATHERING_MILLIS);
+        } else {
+            schedule.awaitNextRequest();
         }
     }
 
     /**
-     * Waits until there are entries, or a heartbeat or commit update is due. A new commit index also wakes the thread,
-     * but is not sent at once: the next entry usually follows, and would have to wait for that round trip.
-     */
-    private void awaitNews() throws InterruptedException {
-        long began = System.nanoTime();
-        while (!hasAppendEntries() && isRunning() && !isAnnouncementDue()) {
-            long untilNotice = COMMIT_NOTICE_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - began);
-            long untilHeartbeat = getHeartbeatWaitTimeMs();
-            long wait = isBehindOnCommits() ? Math.min(untilNotice, untilHeartbeat) : untilHeartbeat;
-            if (wait <= 0 || !wakeups.tryAcquire(wait, TimeUnit.MILLISECONDS)) {
-                return;
-            }
-            wakeups.drainPermits();
-        }
-    }
-
-    /**
-     * Never delays a follower with an empty log: it cannot vote, because it is indistinguishable from one that has lost
+     * Returns whether new entries may wait for more, because the follower is neither needed for the quorum nor far
+     * behind. Never delays a follower with an empty log: it cannot vote, because it is indistinguishable from one that has lost
      * its disk.
      */
-    private boolean mayWait() {
+    boolean mayWait() {
         if (matchIndex() < RaftLog.LEAST_VALID_LOG_INDEX) {
             return false;
         }
@@ -188,16 +153,7 @@ final class LogSender extends LogAppenderBase {
         return getServer().getRaftConf().getPeer(getFollowerId()) != null;
     }
 
-    /**
-     * True once for each announcement, so that a follower that cannot advance is not flooded with heartbeats. While
-     * writes are sparse, every commit is announced.
-     */
-    private boolean isAnnouncementDue() {
-        return order.isAnnouncementDue(sentCommitIndex)
-                || (pace.isSparse() && sentCommitIndex < getRaftLog().getLastCommittedIndex());
-    }
-
-    private boolean isBehindOnCommits() {
+    boolean isBehindOnCommits() {
         return getRaftLog().getLastCommittedIndex() > getFollower().getCommitIndex();
     }
 
@@ -206,7 +162,10 @@ final class LogSender extends LogAppenderBase {
         if (firstAvailable != null) {
             offerCopy(firstAvailable);
         }
-        boolean heartbeat = firstAvailable != null || !hasAppendEntries() || getHeartbeatWaitTimeMs() <= 0;
+        boolean heartbeat = firstAvailable != null
+                || !hasAppendEntries()
+                || getHeartbeatWaitTimeMs() <= 0
+                || window.needsHeartbeat();
         AppendEntriesRequestProto request = heartbeat
                 ? newAppendEntriesRequest(calls.incrementAndGet(), true)
                 : nextEntries(getFollower().getNextIndex(), MESSAGE_BYTES);

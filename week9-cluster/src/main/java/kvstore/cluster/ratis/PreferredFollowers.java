@@ -3,6 +3,7 @@ package kvstore.cluster.ratis;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -13,9 +14,26 @@ import java.util.concurrent.atomic.AtomicLong;
  * <p>Thread-safe.
  */
 final class PreferredFollowers {
+    /** The number of entries of a busy log that the other followers receive together. */
+    private static final int BATCHED_ENTRIES = 4;
+
+    /** Bounds the extra delay of watches on followers, and of the first commit after a preferred follower hangs. */
+    private static final long MAX_DELAY_MILLIS = 100;
+
     private final Set<LogSender> first = new LinkedHashSet<>();
     private final Set<LogSender> running = ConcurrentHashMap.newKeySet();
     private final AtomicLong announced = new AtomicLong(-1);
+    private volatile long busyDelayMillis;
+
+    /** As {@link kvstore.consensus.Consensus#expectEntriesEvery}. */
+    void expectEntriesEvery(long nanos) {
+        busyDelayMillis = Math.min(MAX_DELAY_MILLIS, TimeUnit.NANOSECONDS.toMillis(BATCHED_ENTRIES * nanos));
+    }
+
+    /** Returns how long a message that no commit waits for may wait for more entries; 0 unless the log is busy. */
+    long busyDelayMillis() {
+        return busyDelayMillis;
+    }
 
     /** Returns the senders that are running. Each adds and removes itself. */
     Set<LogSender> running() {

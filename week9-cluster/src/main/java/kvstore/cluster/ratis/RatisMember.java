@@ -114,6 +114,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
             Requests requests = new Requests(group, server.getId());
             RaftServer.Division division = server.getDivision(group);
             machine.beforeLogCloses(CacheEviction.stopperOf(division.getRaftLog()));
+            IdlePolling.end(server, division);
             LogRetention retention = new LogRetention(files, division, machine, options, receiver);
             RatisMember<E, R> member =
                     new RatisMember<>(server, division, requests, machine, watermark, retention, timing);
@@ -170,6 +171,11 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     @Override
     public void announceCommits() {
         followers().announce(committed());
+    }
+
+    @Override
+    public void expectEntriesEvery(long nanos) {
+        followers().expectEntriesEvery(nanos);
     }
 
     private PreferredFollowers followers() {

@@ -10,6 +10,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import kvstore.cluster.group.MovingAverage;
 import kvstore.cluster.group.RequestCoalescer;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.NotProposedException;
@@ -27,11 +28,16 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 final class ReadIndex implements Closeable {
-    private static final long QUICK_MILLIS = 5;
+    /** A round is slow after this multiple of the average time, within the bounds below. */
+    private static final int SLOW_FACTOR = 4;
+
+    private static final long MIN_SLOW_MILLIS = 5;
+    private static final long MAX_SLOW_MILLIS = 50;
 
     private final Consensus<?, ?> member;
     private final Duration roundTimeout;
     private final RequestCoalescer<Long> confirmations = new RequestCoalescer<>(this::confirm);
+    private final MovingAverage roundNanos = new MovingAverage();
     private final AtomicBoolean watching = new AtomicBoolean();
     private final ScheduledExecutorService timer =
             Executors.newSingleThreadScheduledExecutor(Workers.named("kvstore-confirm"));
@@ -94,8 +100,14 @@ final class ReadIndex implements Closeable {
     /** Schedules a check that probes all peers if the round is slow. */
     private void watchOver() {
         if (watching.compareAndSet(false, true)) {
-            var unused = timer.schedule(this::helpRound, QUICK_MILLIS, TimeUnit.MILLISECONDS);
+            var unused = timer.schedule(this::helpRound, slowMillis(), TimeUnit.MILLISECONDS);
         }
+    }
+
+    /** With a fixed limit, an overloaded node would probe all peers in every round, and add to the load. */
+    private long slowMillis() {
+        long millis = TimeUnit.NANOSECONDS.toMillis(SLOW_FACTOR * roundNanos.get());
+        return Math.max(MIN_SLOW_MILLIS, Math.min(millis, MAX_SLOW_MILLIS));
     }
 
     private void helpRound() {
@@ -117,7 +129,7 @@ final class ReadIndex implements Closeable {
         TermProbe asked = others;
         if (millis >= roundTimeout.toMillis()) {
             current.confirmed.completeExceptionally(new TimeoutException("the other nodes do not answer"));
-        } else if (millis >= QUICK_MILLIS && !current.allAsked && asked != null) {
+        } else if (millis >= slowMillis() && !current.allAsked && asked != null) {
             current.allAsked = true;
             asked.askAll(current.number);
         }
@@ -171,7 +183,8 @@ final class ReadIndex implements Closeable {
         }
 
         synchronized void look() {
-            if (member.isMajority(agreed)) {
+            if (!confirmed.isDone() && member.isMajority(agreed)) {
+                roundNanos.add(System.nanoTime() - begunNanos);
                 confirmed.complete(committed);
             }
         }

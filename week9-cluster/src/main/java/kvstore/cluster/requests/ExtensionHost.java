@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -23,6 +22,7 @@ import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.Reasons;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Failures;
+import kvstore.net.link.NetworkThread;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Reply;
@@ -63,8 +63,9 @@ public final class ExtensionHost {
                 && !member.votingRight().isSuspended()) { // a clone's term says nothing about the original's
             sync.setFollower(selfId).setTerm(member.term());
         }
-        return send(Request.newBuilder().setSync(sync))
-                .orTimeout(timing().responseTimeout().toNanos(), TimeUnit.NANOSECONDS)
+        return NetworkThread.orTimeout(
+                        send(Request.newBuilder().setSync(sync)),
+                        timing().responseTimeout().toNanos())
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(new RefusedException(
                         Reason.UNAVAILABLE, "no read index from the leader: " + Reasons.of(failure))));
     }

@@ -35,6 +35,7 @@ import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SoftwareVersion;
+import kvstore.net.store.LatencyAverage;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Found;
@@ -64,6 +65,7 @@ public final class GroupService implements Closeable {
     private final Watches watches;
     private final Forwarder forwarder;
     private final Executor readers;
+    private final InlineReads pointReads;
 
     /** The group ID put into forwarded requests, so that the leader need not route them again. */
     private final String group;
@@ -84,6 +86,7 @@ public final class GroupService implements Closeable {
         this.replica = new ShardReplica(member, shared.timer(), disks::refusalOf);
         this.forwarder = shared.forwarder();
         this.readers = shared.readers();
+        this.pointReads = new InlineReads(new LatencyAverage(), readers);
         this.watches =
                 new Watches(new WatchedGroup(member, neighbours.freshness()), ClusterLimits.MAX_KEY_BYTES, readers);
     }
@@ -154,7 +157,8 @@ public final class GroupService implements Closeable {
             }
         }
         if (!gets.isEmpty() && member.leads()) {
-            Callbacks.whenDone(member.fresh(), (fresh, failure) -> readers.execute(() -> get(gets, failure, answer)));
+            Callbacks.whenDone(
+                    member.fresh(), (fresh, failure) -> pointReads.runAll(gets, get -> get(get, failure, answer)));
         } else {
             gets.forEach(get -> passOn(get, answer));
         }
@@ -179,15 +183,13 @@ public final class GroupService implements Closeable {
         return fresh;
     }
 
-    private void get(List<Request> gets, @Nullable Throwable stale, Consumer<Reply> answer) {
-        for (Request request : gets) {
-            if (stale == null && replica.isLocked(request.getGet().getKey())) {
-                CompletableFuture<Void> unlocked =
-                        replica.awaitUnlocked(request.getGet().getKey());
-                answer(request, unlocked.thenApplyAsync(done -> found(request, 0), readers), reply -> reply, answer);
-            } else {
-                answer.accept(stale == null ? found(request, 0) : failed(request, stale));
-            }
+    private void get(Request request, @Nullable Throwable stale, Consumer<Reply> answer) {
+        if (stale == null && replica.isLocked(request.getGet().getKey())) {
+            CompletableFuture<Void> unlocked =
+                    replica.awaitUnlocked(request.getGet().getKey());
+            answer(request, unlocked.thenApplyAsync(done -> found(request, 0), readers), reply -> reply, answer);
+        } else {
+            answer.accept(stale == null ? found(request, 0) : failed(request, stale));
         }
     }
 

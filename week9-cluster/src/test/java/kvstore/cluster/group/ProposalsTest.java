@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import kvstore.cluster.state.GroupStore;
@@ -26,10 +27,18 @@ class ProposalsTest {
     private final List<Integer> entries = new ArrayList<>();
     private final Queue<CompletableFuture<GroupStore.Applied>> inFlight = new ArrayDeque<>();
     private final Queue<Runnable> moments = new ArrayDeque<>();
+    private long nowNanos;
+    private long lingerMillis;
+    private long entryIntervalNanos;
     private boolean pipelining;
     private LongSupplier clock = () -> 0;
-    private final Proposals proposals =
-            new Proposals(this::append, () -> pipelining, () -> clock.getAsLong(), now -> false, moments::add);
+    private final Proposals proposals = new Proposals(
+            this::append,
+            () -> pipelining,
+            () -> clock.getAsLong(),
+            now -> false,
+            nanos -> entryIntervalNanos = nanos,
+            new ManualTimer());
 
     @Test
     void aSingleWriterDoesNotWait() {
@@ -145,6 +154,75 @@ class ProposalsTest {
     }
 
     @Test
+    void congestedLogKeepsLingeringWhileThatEnlargesItsEntries() {
+        commitUnderLoad(1, 30);
+        write(4);
+        nowNanos += TimeUnit.MILLISECONDS.toNanos(30);
+        apply();
+        write(3);
+        endLinger();
+
+        assertThat(lingerMillis).isGreaterThan(10);
+        assertThat(entries).endsWith(7);
+    }
+
+    @Test
+    void stepOfATwoPhaseCommitEndsALongLinger() {
+        commitUnderLoad(1, 30);
+        nowNanos += TimeUnit.MILLISECONDS.toNanos(30);
+        apply();
+        assertThat(inFlight).isEmpty();
+
+        var unused = proposals.write(List.of(Steps.of(Step.newBuilder())));
+
+        assertThat(inFlight).hasSize(1);
+    }
+
+    @Test
+    void steadilySlowLogLingersOnlyForAMillisecond() {
+        commitUnderLoad(30, 30);
+
+        assertThat(lingerMillis).isEqualTo(1);
+        assertThat(entryIntervalNanos).isZero();
+    }
+
+    @Test
+    void singleWriterAfterABusyPeriodCausesNoDelays() {
+        commitUnderLoad(1, 30);
+        assertThat(entryIntervalNanos).isPositive();
+        apply();
+        endLinger();
+
+        for (int i = 0; i < 2; i++) {
+            write(1);
+            endLinger();
+            apply();
+        }
+        write(1);
+
+        assertThat(inFlight).hasSize(1);
+        assertThat(entryIntervalNanos).isZero();
+    }
+
+    /** Four writes arrive during each commit, and two more soon after it. */
+    private void commitUnderLoad(int firstMillis, int laterMillis) {
+        write(1);
+        for (int i = 0; i < 40; i++) {
+            write(4);
+            nowNanos += TimeUnit.MILLISECONDS.toNanos(i == 0 ? firstMillis : laterMillis);
+            apply();
+            write(2);
+            endLinger();
+        }
+    }
+
+    private void endLinger() {
+        while (!moments.isEmpty()) {
+            moments.remove().run();
+        }
+    }
+
+    @Test
     void aMomentThatEndsLateChangesNothing() {
         write(4);
         apply();
@@ -222,6 +300,24 @@ class ProposalsTest {
         write(1);
 
         assertThat(entries).containsExactly(1);
+    }
+
+    private final class ManualTimer implements Timer {
+        @Override
+        public long nanoTime() {
+            return nowNanos;
+        }
+
+        @Override
+        public boolean after(long millis, Runnable work) {
+            lingerMillis = millis;
+            return moments.add(work);
+        }
+
+        @Override
+        public void close() {
+            moments.clear();
+        }
     }
 
     private static long fail() {

@@ -33,6 +33,17 @@ class AppendWindowTest {
     }
 
     @Test
+    void followerThatWasBusyDuringTheFirstHeartbeatIsMeasuredAgain() throws IOException {
+        measure(10, 11);
+        millis += 1_000;
+        assertThat(window.needsHeartbeat()).isTrue();
+
+        exchange(0, 1);
+
+        assertThat(window.isDistant()).isFalse();
+    }
+
+    @Test
     void distanceIsUnknownUntilAHeartbeatIsAnswered() throws IOException {
         exchange(1, 30);
 

@@ -1,0 +1,36 @@
+package kvstore.cluster.peers;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicInteger;
+import kvstore.cluster.v1.Member;
+import kvstore.net.Login;
+
+/** A node's links to other nodes. Each is open while any group has that node as a member. Thread-safe. */
+public final class PeerLinks {
+    private final Login login;
+    private final Map<Member, Shared> links = new HashMap<>();
+
+    private record Shared(PeerLink link, AtomicInteger users) {}
+
+    PeerLinks(Login login) {
+        this.login = login;
+    }
+
+    /** Returns the link to a node. The caller must {@link #release} it exactly once. */
+    synchronized PeerLink acquire(Member member) {
+        Shared shared =
+                links.computeIfAbsent(member, first -> new Shared(new PeerLink(member, login), new AtomicInteger()));
+        shared.users.incrementAndGet();
+        return shared.link;
+    }
+
+    synchronized void release(Member member) {
+        Shared shared = Objects.requireNonNull(links.get(member));
+        if (shared.users.decrementAndGet() == 0) {
+            links.remove(member);
+            shared.link.close();
+        }
+    }
+}
