@@ -30,6 +30,9 @@ public final class RaftMetadata {
     /** The last durable term; negative if not known yet. */
     private volatile long keptTerm = -1;
 
+    // Guarded by this.
+    private boolean recreated;
+
     /** @param directory the directory of the member's Ratis files, which does not exist before the first start */
     public RaftMetadata(Path directory) {
         this.directory = directory;
@@ -77,8 +80,15 @@ public final class RaftMetadata {
 
     /** Like {@link #restore()}, but first adopts a newer vote left by a deleted replica. */
     synchronized void restore(Path left) throws IOException {
-        keepIfNewer(new SmallFile(left, RealDisk.instance()).read(), file(VOTE + COPY));
+        byte[] vote = new SmallFile(left, RealDisk.instance()).read();
+        recreated = vote.length > 0;
+        keepIfNewer(vote, file(VOTE + COPY));
         restore();
+    }
+
+    /** Returns whether {@link #restore(Path)} has found the vote of a deleted replica. */
+    synchronized boolean isRecreated() {
+        return recreated;
     }
 
     private static void keepIfNewer(byte[] vote, SmallFile file) throws IOException {

@@ -19,6 +19,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -266,6 +267,9 @@ final class RatisMachine<E, R> extends BaseStateMachine {
         oneCopy.acquireUninterruptibly();
         try {
             LogPosition copy = machine.fetch(leader);
+            if (notes.isRecreated()) {
+                requireAfterRemoval(copy);
+            }
             dropOverruled(copy);
             hasCopy = true;
             fetched.complete(TermIndex.valueOf(copy.term(), copy.index()));
@@ -276,6 +280,22 @@ final class RatisMachine<E, R> extends BaseStateMachine {
             return;
         }
         repeatOffer();
+    }
+
+    /**
+     * Rejects a snapshot that may precede the removal of this node's deleted replica, as from a leader that has just
+     * restarted. This member would replay configurations in which it is a voter, and vote without the entries that the
+     * deleted replica acknowledged. The leader repeats its notification.
+     */
+    private void requireAfterRemoval(LogPosition copy) throws IOException {
+        RaftServer server = getServer().join();
+        // Ratis starts the fetch before it adopts the configuration in the notification.
+        RaftConfiguration offered = ((Transport) server.getServerRpc())
+                .entries()
+                .betweenAppends(server.getDivision(getGroupId())::getRaftConf);
+        if (offered.getPeer(server.getId()) == null && copy.index() < offered.getLogEntryIndex()) {
+            throw new IOException("the snapshot is older than the group's configuration; will retry");
+        }
     }
 
     /**

@@ -302,22 +302,14 @@ public final class Receiver implements Closeable {
         }
     }
 
-    /**
-     * Handles a vote request. A learner returns an error instead of a negative vote, which would keep the first voter
-     * from being elected while the learner is becoming the second.
-     */
     private void vote(RequestVoteRequestProto request, Connection connection) throws IOException {
         RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
         awaitGroup(group);
         RaftServer server = server(request.getServerRequest());
         votingRight().check();
-        if (server.getDivision(group).getInfo().isListener()) {
-            connection.refuse("this member has no vote");
-        } else {
-            RequestVoteReplyProto vote = transport(server).entries().vote(request);
-            transport(server).keepVote(group);
-            connection.send(MessageKind.VOTE, vote);
-        }
+        RequestVoteReplyProto vote = transport(server).entries().vote(request);
+        transport(server).keepVote(group);
+        connection.send(MessageKind.VOTE, vote);
     }
 
     private void offerCopy(InstallSnapshotRequestProto offer, Connection connection) throws IOException {

@@ -5,7 +5,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -19,14 +21,18 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a voter that has missed a membership change vote for a member that the change added. Ratis rejects every
- * candidate outside the voter's own configuration, which can leave a group without a leader although a quorum is up.
+ * Lets a member vote although it has missed a membership change, or the end of one. Ratis grants a vote only if both the
+ * member and the candidate are voters in the member's own configuration, which can leave a group without a leader
+ * although a quorum is up. A learner is asked for its vote only by a candidate that counts it as a voter.
  *
  * <p>Raft requires this vote (section 4.1 of Ongaro's dissertation). Elections are safe because each candidate counts a
  * majority of its own configuration, and each voter grants one vote per term, never to an older log. The voter's
  * configuration is not part of that argument. A member whose removal is committed cannot win, because every quorum that
  * it could count includes a newer log. It cannot disrupt a leader either, because a voter that hears from a leader
  * grants no pre-vote (section 4.2.3).
+ *
+ * <p>The argument assumes that no voter forgets its log, but a replica that returns to a node has the ID of the deleted
+ * one. It keeps that replica's term and vote ({@link RaftMetadata}), and abstains until its log has passed the removal.
  *
  * <p>Thread-safe.
  */
@@ -42,33 +48,65 @@ final class StaleVoter {
         leaderHeardNanos = System.nanoTime();
     }
 
-    /** Grants a vote that Ratis would wrongly reject, and passes any other request to Ratis. */
+    /**
+     * Grants a vote that Ratis would wrongly reject, and passes any other request to Ratis.
+     *
+     * @throws IOException also if this member is a learner and does not grant the vote
+     */
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
         RaftRpcRequestProto header = request.getServerRequest();
         RaftServer.Division member = server.getDivision(ProtoUtils.toRaftGroupId(header.getRaftGroupId()));
         RaftPeerId candidate = RaftPeerId.valueOf(header.getRequestorId());
         synchronized (member) { // the lock under which Ratis changes the term, the vote and the role
-            if (isActiveVoter(member) && !isVoter(candidate, member)) {
+            if (mayVote(member) && !(isActiveVoter(member) && isVoter(candidate, member))) {
                 Object state = Objects.requireNonNull(call(member, "getState"));
-                if (call(state, "getLastEntry") instanceof TermIndex last && deservesVote(request, member, last)) {
-                    if (!request.getPreVote()) {
-                        call(member, "changeToFollowerAndPersistMetadata", request.getCandidateTerm(), false, "vote");
-                        call(state, "grantVote", candidate);
-                        call(state, "persistMetadata");
+                if (call(state, "getLastEntry") instanceof TermIndex last && !isJoining(member, last)) {
+                    int lead =
+                            TermIndex.valueOf(request.getCandidateLastEntry()).compareTo(last);
+                    // Only a newer log can contain a missed change that added the candidate.
+                    if ((lead > 0 || (lead == 0 && isVoter(candidate, member))) && isFreeToVote(request, member)) {
+                        if (!request.getPreVote()) {
+                            call(
+                                    member,
+                                    "changeToFollowerAndPersistMetadata",
+                                    request.getCandidateTerm(),
+                                    true,
+                                    "vote");
+                            call(state, "grantVote", candidate);
+                            call(state, "persistMetadata");
+                        }
+                        return granted(header, member, last);
                     }
-                    return granted(header, member, last);
+                    if (lead < 0 && isVoter(member.getId(), member)) {
+                        completePromotion(member);
+                    }
                 }
+            }
+            if (member.getInfo().isListener()) {
+                // A negative vote would keep the only voter from being elected while this member becomes the second.
+                throw new IOException("this member has no vote");
             }
         }
         return server.requestVote(request);
     }
 
-    /** A learner does not vote: it may be a new replica on a node that the candidate knows from a deleted one. */
+    /** A member that restarts while it is joining or leaving stays in the state STARTING until a leader contacts it. */
+    private static boolean mayVote(RaftServer.Division member) {
+        DivisionInfo info = member.getInfo();
+        return LifeCycle.States.STARTING_OR_RUNNING.contains(info.getLifeCycleState()) && !info.isLeader();
+    }
+
     private static boolean isActiveVoter(RaftServer.Division member) {
         DivisionInfo info = member.getInfo();
         return info.getLifeCycleState() == LifeCycle.State.RUNNING
-                && (info.isFollower() || info.isCandidate())
+                && !info.isListener()
                 && isVoter(member.getId(), member);
+    }
+
+    /** A new replica receives the leader's configuration first, and is not added before its log has reached it. */
+    private static boolean isJoining(RaftServer.Division member, TermIndex last) {
+        return !isVoter(member.getId(), member)
+                && last.getIndex() < member.getRaftConf().getLogEntryIndex();
     }
 
     private static boolean isVoter(RaftPeerId id, RaftServer.Division member) {
@@ -76,15 +114,26 @@ final class StaleVoter {
                 .anyMatch(voter -> voter.getId().equals(id));
     }
 
-    /** Only a newer log can contain a missed change. In a newer term, this member cannot have voted yet. */
-    private boolean deservesVote(RequestVoteRequestProto request, RaftServer.Division member, TermIndex last) {
-        if (TermIndex.valueOf(request.getCandidateLastEntry()).compareTo(last) <= 0) {
-            return false;
-        }
+    /** In a newer term, this member cannot have voted yet. */
+    private boolean isFreeToVote(RequestVoteRequestProto request, RaftServer.Division member) {
         return request.getPreVote()
                 ? System.nanoTime() - leaderHeardNanos
                         >= member.properties().minRpcTimeout().toLong(TimeUnit.NANOSECONDS)
                 : request.getCandidateTerm() > member.getInfo().getCurrentTerm();
+    }
+
+    /**
+     * Starts the election timer of a new voter, which Ratis does only after joint consensus has ended. With the newest
+     * log, this member may be the only one that can be elected.
+     */
+    private static void completePromotion(RaftServer.Division member) throws IOException {
+        DivisionInfo info = member.getInfo();
+        if (info.getLifeCycleState() == LifeCycle.State.STARTING) {
+            call(member, "startAsPeer", RaftPeerRole.FOLLOWER);
+        } else if (info.isListener()) {
+            call(member, "setRole", RaftPeerRole.FOLLOWER, "promotion");
+            call(member, "changeToFollower", info.getCurrentTerm(), true, false, "promotion", new AtomicBoolean());
+        }
     }
 
     private static RequestVoteReplyProto granted(
