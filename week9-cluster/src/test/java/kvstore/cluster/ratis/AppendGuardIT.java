@@ -13,8 +13,6 @@ import kvstore.StoreOptions;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.group.StateSource;
-import kvstore.cluster.state.GroupStore;
-import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
 import kvstore.io.FileTree;
 import kvstore.io.RealDisk;
@@ -132,7 +130,7 @@ class AppendGuardIT {
     void entriesThatACopyHasOverruledDoNotStayInTheLog() throws Exception {
         diskWorks.countDown();
         long next = 3 * FIRST_TERM;
-        try (TestMember follower = start((from, target, cancelled) -> writeStore(target, next, 2));
+        try (TestMember follower = start((from, target, cancelled) -> TestGroup.writeStore(target, next, 2));
                 Connection leader = connect()) {
             AppendEntriesRequestProto.Builder neverCommitted = request(2 * FIRST_TERM);
             LongStream.range(0, 5).forEach(index -> neverCommitted.addEntries(entry(2 * FIRST_TERM, index)));
@@ -154,7 +152,7 @@ class AppendGuardIT {
     void memberWithTheLeadersFirstEntryNeedsNoSnapshot() throws Exception {
         diskWorks.countDown();
         long term = 2 * FIRST_TERM;
-        try (TestMember follower = start((from, target, cancelled) -> writeStore(target, term, 2));
+        try (TestMember follower = start((from, target, cancelled) -> TestGroup.writeStore(target, term, 2));
                 Connection leader = connect()) {
             AppendEntriesRequestProto.Builder five = request(term);
             LongStream.range(0, 5).forEach(index -> five.addEntries(entry(term, index)));
@@ -200,16 +198,6 @@ class AppendGuardIT {
                         .setFirstAvailableTermIndex(
                                 TermIndex.valueOf(term, firstInLog).toProto()))
                 .build();
-    }
-
-    private static void writeStore(Path target, long term, long index) throws IOException {
-        try (GroupStore store = GroupStore.open(target, StoreOptions.defaults())) {
-            store.apply(
-                    term,
-                    index,
-                    LogEntry.newBuilder().addWrites(TestGroup.put("a", "1")).build());
-            store.flush();
-        }
     }
 
     @Test

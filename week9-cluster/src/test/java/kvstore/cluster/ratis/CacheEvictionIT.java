@@ -10,7 +10,6 @@ import org.apache.ratis.util.AutoCloseableLock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.platform.commons.support.ReflectionSupport;
 
 @Timeout(600)
 @LongTest
@@ -21,7 +20,7 @@ class CacheEvictionIT {
             group.startAll();
             group.write(TestGroup.put("a", "1"));
             String name = group.nameOf(group.leader());
-            RaftServer.Division member = (RaftServer.Division) field(field(group.leader(), "log"), "division");
+            RaftServer.Division member = RatisInternals.divisionOf(group.leader());
             Thread eviction = Thread.getAllStackTraces().keySet().stream()
                     .filter(thread -> thread.getName().startsWith(member.getMemberId() + "-cacheEviction"))
                     .findFirst()
@@ -39,10 +38,5 @@ class CacheEvictionIT {
 
             shutdown.get();
         }
-    }
-
-    private static Object field(Object owner, String name) throws Exception {
-        return ReflectionSupport.tryToReadFieldValue(owner.getClass().getDeclaredField(name), owner)
-                .get();
     }
 }

@@ -2,20 +2,24 @@ package kvstore.cluster.ratis;
 
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
-import kvstore.cluster.group.Members;
+import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.v1.Member;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import kvstore.waiting.Eventually;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Liveness of real Ratis members: after outages and membership changes, any quorum of the voters commits writes. */
@@ -35,7 +39,7 @@ class QuorumLivenessIT {
             Member added = TestGroup.newMember("n4");
             group.start(added, List.of());
             if (wasLearner) {
-                change(group, new Members(first, List.of(added)));
+                group.change(first, List.of(added));
                 Eventually.isTrue(
                         () -> group.member("n1").configuration().members().has("n4"));
             }
@@ -46,6 +50,68 @@ class QuorumLivenessIT {
             group.start("n1");
 
             assertCommits(group, "n1 and n4 are up");
+        }
+    }
+
+    @Test
+    void learnerThatMissedItsPromotionVotes() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            group.startAll();
+            group.elect("n1");
+            Member promoted = TestGroup.newMember("n4");
+            promoteWhileDown(group, group.members(), group.members().get(2), promoted);
+
+            group.stopAll();
+            group.start("n1");
+            group.start(promoted, List.of());
+
+            assertCommits(group, "n1 and n4 are up");
+        }
+    }
+
+    /**
+     * The leader, n2, fails while it replaces n3 by n4. Entry 1 is the joint configuration, so an election needs all
+     * three survivors. The numbers are their last indexes.
+     */
+    @ParameterizedTest
+    @CsvSource({"1, 0, 0, false", "1, 1, 1, false", "1, 1, 1, true", "1, 1, 2, false", "1, 1, 2, true"})
+    void survivorsOfJointConsensusElectALeader(int staying, int outgoing, int incoming, boolean restart)
+            throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3, TestCluster.FAST)) {
+            List<Member> old = group.members();
+            Member added = TestGroup.newMember("n4");
+            List<LogEntryProto> log = List.of(
+                    ScriptedPeer.stable(0, old, List.of(added)),
+                    ScriptedPeer.joint(1, old, List.of(old.get(0), old.get(1), added)),
+                    ScriptedPeer.noOp(2));
+            List<Member> survivors = List.of(old.get(0), old.get(2), added);
+            List<Integer> lastIndexes = List.of(staying, outgoing, incoming);
+            for (int i = 0; i < survivors.size(); i++) {
+                Member member = survivors.get(i);
+                start(group, member).partitions().set(survivors);
+                new ScriptedPeer(group, "n2", member.getId()).append(log.subList(0, lastIndexes.get(i) + 1));
+                if (restart) {
+                    group.stop(member.getId());
+                    start(group, member).partitions().set(survivors);
+                }
+            }
+
+            group.running().forEach(member -> member.partitions().set(List.of()));
+
+            assertCommits(group, "n1, n3 and n4 are up");
+        }
+    }
+
+    @Test
+    void onlyVoterIsElectedWhileAnEmptyLearnerBecomesTheSecond() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 2, TestCluster.FAST)) {
+            List<Member> both = group.members();
+            group.start(both.get(1), List.of());
+            group.start("n1");
+
+            new ScriptedPeer(group, "n2", "n1").append(List.of(ScriptedPeer.joint(0, both.subList(0, 1), both)));
+
+            assertCommits(group, "n2 cannot vote yet");
         }
     }
 
@@ -64,15 +130,37 @@ class QuorumLivenessIT {
                     voters = replace(group, voters, anyExcept(down, voters, random), added);
                 }
                 Member returning = down;
+                if (random.nextBoolean()) {
+                    returning = TestGroup.newMember("p" + round);
+                    voters = promoteWhileDown(group, voters, down, returning);
+                }
                 down = anyExcept(returning, voters, random);
 
                 group.stop(down.getId());
-                group.start(returning, group.members().contains(returning) ? group.members() : List.of());
+                start(group, returning);
 
                 assertCommits(
                         group, "round " + round + ": " + returning.getId() + " is back, " + down.getId() + " is down");
             }
         }
+    }
+
+    private static GroupMember start(TestGroup group, Member member) throws IOException {
+        return group.start(member, group.members().contains(member) ? group.members() : List.of());
+    }
+
+    /** Adds a learner, stops it, promotes it in place of a follower, and returns the new voters. */
+    private static List<Member> promoteWhileDown(TestGroup group, List<Member> voters, Member removed, Member learner)
+            throws Exception {
+        GroupMember started = group.start(learner, List.of());
+        group.change(voters, List.of(learner));
+        started.reach(group.leader().lastIndex()).get();
+        group.stop(learner.getId());
+        List<Member> next = voters.stream()
+                .map(voter -> voter.equals(removed) ? learner : voter)
+                .toList();
+        group.change(next, List.of());
+        return next;
     }
 
     private static Member anyExcept(Member excluded, List<Member> voters, Random random) {
@@ -84,19 +172,14 @@ class QuorumLivenessIT {
             throws Exception {
         List<Member> all = new ArrayList<>(voters);
         all.add(added);
-        change(group, new Members(all, List.of()));
+        group.change(all, List.of());
         if (group.nameOf(group.leader()).equals(removed.getId())) {
             group.leader().handOver(added.getId());
         }
         all.remove(removed);
-        change(group, new Members(all, List.of()));
+        group.change(all, List.of());
         group.stop(removed.getId());
         return all;
-    }
-
-    private static void change(TestGroup group, Members members) throws Exception {
-        group.write(TestGroup.put("key", "value")); // a new member needs some state to fetch
-        group.leader().configuration().change(members);
     }
 
     private static void assertCommits(TestGroup group, String situation) {

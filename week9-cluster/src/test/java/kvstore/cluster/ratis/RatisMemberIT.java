@@ -187,7 +187,7 @@ class RatisMemberIT {
             group.startAll();
             String away = group.nameOf(group.follower());
             long last = goOnWithout(group, away, 1);
-            shortenLog(group, group.leader(), last); // otherwise the next leader could send log entries
+            group.purge(group.leader(), last + 1); // otherwise the next leader could send log entries
             group.letSourcesEnd();
 
             group.start(away);
@@ -202,7 +202,7 @@ class RatisMemberIT {
     private static void leaveBehind(TestGroup group, String away, int round) throws Exception {
         long last = goOnWithout(group, away, round);
         for (GroupMember member : group.running()) {
-            shortenLog(group, member, last);
+            group.purge(member, last + 1);
         }
     }
 
@@ -216,14 +216,6 @@ class RatisMemberIT {
         group.leader().handOver(next); // a new term starts a new segment, so the old one can be deleted
         writeAll(group, 1_000 * round, 10);
         return last;
-    }
-
-    private static void shortenLog(TestGroup group, GroupMember member, long upTo) throws Exception {
-        Eventually.isTrue(() -> {
-            TestGroup.flush(member);
-            member.shortenLog();
-            return group.logOf(group.nameOf(member)).get(0).first() > upTo + 1;
-        });
     }
 
     /** The learner starts with a log that lists other members, as after an interrupted join. */

@@ -19,9 +19,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
+import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.group.Members;
 import kvstore.cluster.group.SnapshotWriteException;
+import kvstore.cluster.group.StateSource;
 import kvstore.cluster.node.LimitedDisk;
+import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.state.StateDirectories;
@@ -29,7 +33,10 @@ import kvstore.cluster.v1.Checksum;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.Progress;
+import kvstore.io.FileTree;
 import kvstore.io.RealDisk;
+import kvstore.net.Address;
+import kvstore.net.link.Encryption;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import kvstore.ports.FreePorts;
@@ -42,6 +49,7 @@ public final class TestGroup implements Closeable {
     private static final int MAX_ATTEMPTS = 10;
 
     private final Path directory;
+    private final ClusterTiming timing;
     private final UUID id = UUID.randomUUID();
     private final List<Member> members = new ArrayList<>();
     private final Map<String, TestMember> running = new ConcurrentSkipListMap<>();
@@ -52,7 +60,12 @@ public final class TestGroup implements Closeable {
     private volatile boolean copiesFindNoRoom;
 
     public TestGroup(Path directory, int size) throws IOException {
+        this(directory, size, TestCluster.STABLE);
+    }
+
+    TestGroup(Path directory, int size, ClusterTiming timing) throws IOException {
         this.directory = directory;
+        this.timing = timing;
         for (int i = 1; i <= size; i++) {
             members.add(newMember("n" + i));
         }
@@ -85,13 +98,18 @@ public final class TestGroup implements Closeable {
 
     /** @param first the initial members; empty for a member that joins later */
     GroupMember start(Member member, List<Member> first) throws IOException {
+        return start(member, first, this::copy);
+    }
+
+    GroupMember start(Member member, List<Member> first, StateSource snapshots) throws IOException {
         TestMember started = TestMember.start(
                 directory.resolve(member.getId()),
                 id,
                 member,
                 first,
                 StoreOptions.defaults().withMemtableBytes(1 << 20).withDisk(disk.disk()),
-                this::copy);
+                snapshots,
+                Receiver.listen(Address.parse(member.getLogAddress()), Encryption.NONE, timing));
         running.put(member.getId(), started);
         return started.member();
     }
@@ -167,6 +185,13 @@ public final class TestGroup implements Closeable {
         Objects.requireNonNull(running.remove(name), name).close();
     }
 
+    /** Stops a member and deletes its files, as a node does after its replica has moved. */
+    void delete(String name) throws IOException {
+        stop(name);
+        RatisMember.forget(directoryOf(name), id, RealDisk.instance());
+        FileTree.delete(directoryOf(name));
+    }
+
     void stopAll() throws IOException {
         InParallel.close(running.values());
         running.clear();
@@ -208,6 +233,30 @@ public final class TestGroup implements Closeable {
                 }
             }
         }
+    }
+
+    /** Changes the membership through the leader. */
+    void change(List<Member> voters, List<Member> learners) throws Exception {
+        write(put("key", "value")); // a new member needs some state to fetch
+        leader().configuration().change(new Members(voters, learners));
+    }
+
+    /** Transfers leadership to a voter, unless it is the leader already. */
+    GroupMember elect(String name) throws Exception {
+        if (!nameOf(leader()).equals(name)) {
+            leader().handOver(name);
+        }
+        Eventually.isTrue(member(name)::leads);
+        return member(name);
+    }
+
+    /** Purges a member's log up to and including an entry, which must be in a closed segment. */
+    void purge(GroupMember member, long index) throws Exception {
+        Eventually.isTrue(() -> {
+            flush(member);
+            member.shortenLog();
+            return logOf(nameOf(member)).get(0).first() > index;
+        });
     }
 
     GroupMember follower() throws Exception {
@@ -254,6 +303,15 @@ public final class TestGroup implements Closeable {
         return member.use(store -> store.get(ByteString.copyFromUtf8(key)))
                 .getValue()
                 .toStringUtf8();
+    }
+
+    /** Creates a snapshot that ends at the given entry. */
+    static void writeStore(Path target, long term, long index) throws IOException {
+        try (GroupStore store = GroupStore.open(target, StoreOptions.defaults())) {
+            store.apply(
+                    term, index, LogEntry.newBuilder().addWrites(put("a", "1")).build());
+            store.flush();
+        }
     }
 
     static void flush(GroupMember member) throws IOException {

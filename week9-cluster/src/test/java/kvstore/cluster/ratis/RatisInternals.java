@@ -1,0 +1,66 @@
+package kvstore.cluster.ratis;
+
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import kvstore.cluster.group.GroupMember;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.leader.LogAppenderBase;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.platform.commons.support.ReflectionSupport;
+
+/** Reflective access to a running member, for faults that cannot be injected from outside. */
+final class RatisInternals {
+    private RatisInternals() {}
+
+    static RaftServer.Division divisionOf(GroupMember member) throws Exception {
+        return (RaftServer.Division) field(member, "log", "division");
+    }
+
+    /** Follows a chain of private fields. */
+    static Object field(Object owner, String... names) throws Exception {
+        Object value = owner;
+        for (String name : names) {
+            value = ReflectionSupport.tryToReadFieldValue(value.getClass().getDeclaredField(name), value)
+                    .get();
+        }
+        return value;
+    }
+
+    /** Runs an action once, on the thread of a log appender that is about to read the given entry. */
+    static void beforeRead(GroupMember leader, String follower, long index, Executable action) throws Exception {
+        RaftServer.Division division = divisionOf(leader);
+        AtomicBoolean pending = new AtomicBoolean(true);
+        RaftLog log = proxy(RaftLog.class, (self, method, arguments) -> {
+            if (Set.of("get", "getEntryWithData").contains(method.getName())
+                    && arguments[0].equals(index)
+                    && pending.getAndSet(false)) {
+                action.execute();
+            }
+            return ReflectionSupport.invokeMethod(method, division.getRaftLog(), arguments);
+        });
+        RaftServer.Division intercepted = proxy(
+                RaftServer.Division.class,
+                (self, method, arguments) -> method.getName().equals("getRaftLog")
+                        ? log
+                        : ReflectionSupport.invokeMethod(method, division, arguments));
+        Field server = LogAppenderBase.class.getDeclaredField("server");
+        server.setAccessible(true);
+        AtomicReference<?> state = (AtomicReference<?>) field(division, "role", "leaderState");
+        for (Object sender : (Iterable<?>) field(Objects.requireNonNull(state.get()), "senders")) {
+            if (((LogAppender) sender).getFollowerId().toString().equals(follower)) {
+                server.set(sender, intercepted);
+            }
+        }
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+}
