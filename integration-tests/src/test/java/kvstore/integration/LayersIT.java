@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.junit.AnalyzeClasses;
 import com.tngtech.archunit.junit.ArchTag;
 import com.tngtech.archunit.junit.ArchTest;
+import com.tngtech.archunit.junit.ArchTests;
 import com.tngtech.archunit.lang.ArchRule;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
@@ -417,6 +418,9 @@ class LayersIT {
                     "kvstore.waiting")
             .should(ACCESS_STANDARD_STREAMS)
             .as("libraries print nothing");
+
+    @ArchTest
+    static final ArchTests storeService = ArchTests.in(StoreServiceRules.class);
 
     @ArchTest
     static final ArchRule exceptionsHaveTypes = NO_CLASSES_SHOULD_THROW_GENERIC_EXCEPTIONS;

@@ -32,6 +32,7 @@ import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.net.v1.WatchRequest;
 import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
@@ -110,6 +111,26 @@ public final class PatientService implements StoreService, Closeable {
     @Override
     public CompletableFuture<Snapshot> scanSnapshot(KeyRange range) {
         return service.scanSnapshot(range);
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> transactionSnapshot() {
+        return service.transactionSnapshot();
+    }
+
+    @Override
+    public boolean scansMayGoOn() {
+        return service.scansMayGoOn();
+    }
+
+    @Override
+    public CompletableFuture<Snapshot> snapshotOf(String group, boolean forwarded) {
+        return service.snapshotOf(group, forwarded);
+    }
+
+    @Override
+    public WatchReceiver.Source watch(WatchRequest request, WatchReceiver receiver) {
+        return service.watch(request, receiver);
     }
 
     @Override

@@ -87,9 +87,7 @@ public interface StoreService {
 
     /** Returns the entry with its value emptied, as {@code Get.without_value} requires. */
     static Found withoutValue(Found entry) {
-        return entry.getValue().isEmpty()
-                ? entry
-                : entry.toBuilder().setValue(ByteString.EMPTY).build();
+        return SnapshotGets.withoutValue(entry);
     }
 
     /**

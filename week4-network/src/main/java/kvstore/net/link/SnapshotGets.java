@@ -1,5 +1,6 @@
 package kvstore.net.link;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import kvstore.Entry;
 import kvstore.Snapshot;
-import kvstore.net.StoreService;
 import kvstore.net.VersionedSnapshot;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Serves several gets from one snapshot, for implementations of {@link StoreService#getAtomically}. */
+/** Serves several gets from one snapshot, for implementations of {@code getAtomically}. */
 public final class SnapshotGets {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotGets.class);
 
@@ -74,7 +74,7 @@ public final class SnapshotGets {
         Found found = found(entry, 0);
         return Reply.newBuilder()
                 .setId(get.getId())
-                .setFound(get.getGet().getWithoutValue() ? StoreService.withoutValue(found) : found)
+                .setFound(get.getGet().getWithoutValue() ? withoutValue(found) : found)
                 .build();
     }
 
@@ -104,5 +104,12 @@ public final class SnapshotGets {
         entry.timeToLive().ifPresent(left -> found.setTtlMillis(left.toMillis()));
         entry.expiry().ifPresent(expiry -> found.setDeadlineMillis(expiry.toEpochMilli()));
         return found.build();
+    }
+
+    /** Returns the entry with its value emptied, as {@code Get.without_value} requires. */
+    public static Found withoutValue(Found entry) {
+        return entry.getValue().isEmpty()
+                ? entry
+                : entry.toBuilder().setValue(ByteString.EMPTY).build();
     }
 }
