@@ -201,6 +201,31 @@ class ClusterStoreCommandsIT {
     }
 
     @Test
+    void formatHoldAppearsInTheStatusAndRejectsTheEtcdApi() {
+        Run run = run();
+
+        assertThat(run.kv("cluster", "set", "format", "hold")).as(run::errors).isZero();
+        try {
+            assertThat(run.kv("cluster", "status")).isZero();
+            assertThat(run.output()).containsPattern("rollback: to .* or later; format changes are held");
+            assertThat(run.kv("etcd", "enable")).isEqualTo(2);
+            assertThat(run.errors()).contains("node n1 holds format changes");
+        } finally {
+            assertThat(run.kv("cluster", "set", "format", "auto")).isZero();
+        }
+        assertThat(run.output()).contains("format changes are automatic");
+    }
+
+    @Test
+    void formatAcceptsOnlyHoldOrAuto() {
+        Run run = run();
+
+        assertThat(run.kv("cluster", "set", "format", "6")).isEqualTo(2);
+
+        assertThat(run.errors()).contains("format is 'hold' or 'auto', not '6'");
+    }
+
+    @Test
     void checkWorksThroughTheAddressOfANode() {
         Run run = new Run(directory.resolve("data"));
 

@@ -24,7 +24,7 @@ import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cluster.members.NodeIdentity;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.RealDisk;
@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A rolling upgrade of three nodes from a released version to the current one, followed by a rolling downgrade. */
@@ -85,6 +86,48 @@ class RollingUpgradeIT {
         } catch (Exception | AssertionError e) {
             throw ExplainedFailure.of(e, cluster.nodes());
         }
+    }
+
+    /** Only 0.3.0 supports the format that {@code RENAME} needs, so only its rollback also works after the hold. */
+    @ParameterizedTest
+    @CsvSource({"ffe21a13, hold, 0.2.0-SNAPSHOT", "fde75ba2, auto, 0.3.0"})
+    void clientsCannotEndARollbackWhileTheFormatIsHeld(String commit, String finalMode, String oldestRelease)
+            throws Exception {
+        Path released = jarOf(commit);
+        LocalCluster cluster = beginWithTheReleasedProgram(released);
+        String addresses = cluster.nodes().stream().map(LocalNode::address).collect(Collectors.joining(","));
+        try (KvClient client = KvClient.connect(addresses, TIMEOUT);
+                CountingLoad load = new CountingLoad(client)) {
+            assertThat(kv("cluster", "set", "format", "hold")).contains("upgrade one node first");
+            for (String name : List.of("n3", "n2", "n1")) {
+                replace(cluster.node(name), TODAY, load::awaitMore);
+                if (name.equals("n3")) { // through n1, which does not know the hold
+                    assertThat(kv("cluster", "set", "format", "hold")).contains("format changes are held");
+                }
+                assertRenameWorks(cluster.node(name));
+            }
+            assertThat(kv("cluster", "set", "disk-warn", "1%")).contains("n3 holds format changes");
+            assertThat(kv("cluster", "status"))
+                    .contains("rollback: to " + ClusterFeature.BASE_RELEASE, "held only by n3");
+
+            assertThat(kv("cluster", "set", "format", finalMode)).startsWith("rollback:");
+            Eventually.isTrue(() -> {
+                assertRenameWorks(cluster.node("n1"));
+                return kv("cluster", "status").contains("rollback: to " + oldestRelease);
+            });
+            replaceAll(released, load::awaitMore);
+
+            System.out.println("a rolling upgrade with a hold, and the way back: " + load.stopAndCheck());
+            assertThat(Set.copyOf(cluster.checksums())).hasSize(1);
+        } catch (Exception | AssertionError e) {
+            throw ExplainedFailure.of(e, cluster.nodes());
+        }
+    }
+
+    private static void assertRenameWorks(LocalNode node) throws Exception {
+        assertThat(redis(node, "SET {tag}old value EX 100000")).containsExactly("OK");
+        assertThat(redis(node, "RENAME {tag}old {tag}new")).containsExactly("OK");
+        assertThat(redis(node, "GETDEL {tag}new")).containsExactly("value");
     }
 
     @Test
@@ -147,10 +190,13 @@ class RollingUpgradeIT {
                     .contains("backup verified")
                     .doesNotContain("warning");
             Eventually.isTrue(() ->
-                    NodeIdentity.read(old.directory(), RealDisk.instance()).format() == Settings.WITH_TWO_PHASE_COMMIT);
+                    NodeIdentity.read(old.directory(), RealDisk.instance()).format()
+                            == ClusterFeature.TWO_PHASE_COMMIT.nodeFormat());
             stop(old);
             assertThat(start(old, released).waitFor()).isNotZero();
-            assertThat(old.log()).content().contains("has node format version " + Settings.WITH_TWO_PHASE_COMMIT);
+            assertThat(old.log())
+                    .content()
+                    .contains("has node format version " + ClusterFeature.TWO_PHASE_COMMIT.nodeFormat());
         } catch (Exception | AssertionError e) {
             throw ExplainedFailure.of(e, cluster.nodes());
         }
@@ -263,11 +309,15 @@ class RollingUpgradeIT {
         List<LocalNode> others =
                 cluster.nodes().stream().filter(node -> !node.equals(leader)).toList();
         for (LocalNode node : List.of(others.get(0), leader, others.get(1))) {
-            stop(node);
-            load.awaitMore(); // the stopped node misses writes and must catch up
-            awaitCaughtUp(node, start(node, jar), cluster);
-            load.awaitMore();
+            replace(node, jar, load);
         }
+    }
+
+    private void replace(LocalNode node, Path jar, Load load) throws Exception {
+        stop(node);
+        load.awaitMore(); // the stopped node misses writes and must catch up
+        awaitCaughtUp(node, start(node, jar), new LocalCluster(nodes(), program(jar)));
+        load.awaitMore();
     }
 
     private static void stop(LocalNode node) throws Exception {

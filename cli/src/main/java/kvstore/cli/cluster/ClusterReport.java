@@ -17,6 +17,7 @@ import java.util.function.Function;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 
@@ -187,6 +188,11 @@ public final class ClusterReport {
         return up.toMinutes() >= 1 ? up.toMinutes() + " min" : up.toSeconds() + " s";
     }
 
+    /** Returns the line that states the oldest release to which the cluster can return. */
+    public String rollback() {
+        return "rollback: " + Escaping.visible(new Rollback(state).describe());
+    }
+
     /** Returns the line that states how many further failures the cluster survives. */
     public String tolerance() {
         return "tolerates: " + FaultTolerance.of(state).describe();
@@ -268,6 +274,14 @@ public final class ClusterReport {
             fields.put("last_backup_seconds", status.getLastBackupSeconds());
             fields.put("warnings", status.getWarningsList());
         });
+        Rollback rollback = new Rollback(state);
+        fields.put(
+                "rollback_release",
+                rollback.format().map(FormatStatus::getOldestRelease).orElse(null));
+        fields.put(
+                "rollback_log_version",
+                rollback.format().map(FormatStatus::getRequiredLogVersion).orElse(null));
+        fields.put("format_held", rollback.isHeld());
         fields.put("tolerated_node_failures", tolerance.nodes());
         fields.put(
                 "tolerated_zone_failures",

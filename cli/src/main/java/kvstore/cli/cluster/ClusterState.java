@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -108,7 +108,7 @@ public final class ClusterState {
     public boolean supportsSettings() {
         return nodes.stream()
                 .flatMap(node -> node.status().stream())
-                .allMatch(status -> status.getLogVersion() >= Settings.LOG_VERSION);
+                .allMatch(status -> ClusterFeature.SETTINGS.isSupportedBy(status.getLogVersion()));
     }
 
     int groupCount() {

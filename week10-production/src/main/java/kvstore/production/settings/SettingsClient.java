@@ -8,7 +8,7 @@ import java.util.concurrent.locks.LockSupport;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.peers.LeaderOnly;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.SettingsReply;
 import kvstore.net.RefusedException;
@@ -40,12 +40,12 @@ public final class SettingsClient {
 
     /** Returns whether the cluster has ever stored a setting, after which older releases can no longer run it. */
     public boolean hasRaisedFormat() throws IOException {
-        return all().containsKey(Settings.FORMAT);
+        return ClusterFeature.SETTINGS.isEnabled(all());
     }
 
     /** Returns whether the etcd API is enabled. */
     public boolean hasEtcd() throws IOException {
-        return Settings.formatOf(all()) >= Settings.WITH_EXTENSION;
+        return ClusterFeature.EXTENSION.isEnabled(all());
     }
 
     /** Enables the etcd API, which raises the cluster's format. Waits briefly until every reachable node knows. */
@@ -55,7 +55,7 @@ public final class SettingsClient {
 
     /** Returns whether the etcd API is enabled in its newest format. */
     public boolean hasUpgradedEtcd() throws IOException {
-        return Settings.hasUpgradedExtension(all());
+        return ClusterFeature.UPGRADED_EXTENSION.isEnabled(all());
     }
 
     /** Raises the etcd API to its newest format. Waits briefly until every reachable node knows. */

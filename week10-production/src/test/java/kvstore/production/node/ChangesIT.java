@@ -11,7 +11,7 @@ import kvstore.KeyRange;
 import kvstore.WriteBatch;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.JoinRequest;
 import kvstore.net.KvClient;
 import kvstore.net.Login;
@@ -129,7 +129,7 @@ class ChangesIT {
         byte[] key = "key".getBytes(UTF_8);
         JoinRequest ofOlder = JoinRequest.newBuilder()
                 .setMember(TestCluster.newMember("n4"))
-                .setLogVersion(Settings.LOG_VERSION)
+                .setLogVersion(ClusterFeature.SETTINGS.logVersion())
                 .build();
         try (KvClient client = cluster.client(cluster.admin())) {
             boolean exists = client.transact(transaction -> transaction.get(key) != null);

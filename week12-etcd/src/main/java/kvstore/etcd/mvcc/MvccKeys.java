@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import kvstore.Reader;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.etcd.v1.KeyChange;
 import kvstore.etcd.v1.KeySpaceState;
 import kvstore.etcd.v1.KeyVersion;
@@ -62,7 +62,7 @@ public final class MvccKeys {
 
     /** Upgrades a new or bulk-loaded key space, which has nothing to migrate. Its first change stores that state. */
     void adoptFormat(Map<String, ByteString> settings) {
-        if (Settings.hasUpgradedExtension(settings) && !isUpgraded()) {
+        if (ClusterFeature.UPGRADED_EXTENSION.isEnabled(settings) && !isUpgraded()) {
             state = state.toBuilder()
                     .setUpgraded(true)
                     .setShortRevisions(state.getShortRevisions() || revision() == 1)

@@ -3,7 +3,7 @@ package kvstore.etcd.mvcc;
 import com.google.protobuf.ByteString;
 import java.util.Map;
 import java.util.regex.Pattern;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 
 /**
  * The limits that are cluster settings, like etcd's {@code --max-request-bytes} and {@code --max-txn-ops}. Settings are
@@ -26,7 +26,7 @@ public record RequestLimits(int bytes, int operations) {
 
     /** Returns the limits in force. While the cluster's format admits nodes that ignore the settings, all nodes do. */
     public static RequestLimits in(Map<String, ByteString> settings) {
-        return Settings.hasUpgradedExtension(settings)
+        return ClusterFeature.UPGRADED_EXTENSION.isEnabled(settings)
                 ? new RequestLimits(
                         read(settings, BYTES_SETTING, DEFAULT.bytes, HIGHEST.bytes),
                         read(settings, OPERATIONS_SETTING, DEFAULT.operations, HIGHEST.operations))

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 import kvstore.ReadSet.Read;
 import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.requests.InlineReads;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.CountCache;
 import kvstore.etcd.mvcc.EtcdException;
@@ -216,7 +216,7 @@ final class Backend implements Replica, Closeable {
             return propose(command, response, call.ended()::isDone);
         }
         List<ByteString> writable = call.permissions().rights().writes();
-        if (Settings.hasUpgradedExtension(host.settings())) {
+        if (ClusterFeature.UPGRADED_EXTENSION.isEnabled(host.settings())) {
             return propose(
                     call.permissions().restrict(command.toBuilder(), true).build(), response, call.ended()::isDone);
         }

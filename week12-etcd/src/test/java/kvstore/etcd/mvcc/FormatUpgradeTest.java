@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Settings;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.testing.RandomRequests;
@@ -40,10 +41,10 @@ class FormatUpgradeTest {
     private static final String PREFIX = "a/" + "k".repeat(16_000);
 
     @AutoClose
-    private final LocalReplica replica = new LocalReplica(Settings.WITH_EXTENSION);
+    private final LocalReplica replica = new LocalReplica(ClusterFeature.EXTENSION.nodeFormat());
 
     @AutoClose
-    private final LocalReplica other = new LocalReplica(Settings.WITH_EXTENSION);
+    private final LocalReplica other = new LocalReplica(ClusterFeature.EXTENSION.nodeFormat());
 
     @Test
     @GateTest
@@ -86,7 +87,7 @@ class FormatUpgradeTest {
     }
 
     private static void upgrade(LocalReplica replica) throws IOException {
-        replica.write(Settings.raiseFormat(Settings.WITH_UPGRADED_EXTENSION));
+        replica.write(Settings.raiseFormat(ClusterFeature.UPGRADED_EXTENSION.nodeFormat()));
     }
 
     @Test

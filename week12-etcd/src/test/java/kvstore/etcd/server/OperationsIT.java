@@ -30,8 +30,8 @@ import kvstore.KeyRange;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.RestoredData;
-import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.JoinRequest;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.BulkLoader;
@@ -328,12 +328,12 @@ class OperationsIT {
                 NodeClient admin = cluster.admin()) {
             JoinRequest older = JoinRequest.newBuilder()
                     .setMember(TestCluster.newMember("old"))
-                    .setLogVersion(Settings.TRANSACTIONS_LOG_VERSION)
+                    .setLogVersion(ClusterFeature.TRANSACTIONS.logVersion())
                     .build();
 
             assertThatThrownBy(() -> admin.join(older)).hasMessageContaining("this cluster uses the etcd API");
             assertThatThrownBy(() -> admin.join(older.toBuilder()
-                            .setLogVersion(Settings.EXTENSION_LOG_VERSION)
+                            .setLogVersion(ClusterFeature.EXTENSION.logVersion())
                             .build()))
                     .hasMessageContaining("this cluster uses a newer etcd format");
             Eventually.isTrue(

@@ -25,6 +25,7 @@ import java.time.Clock;
 import java.util.List;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.etcd.mvcc.KeySpan;
@@ -173,7 +174,7 @@ class UsersIT {
                         EtcdClient.to(older.leader().server().url(), Login.certificates(certificates.of("gus")))) {
             var unused = admin.changeSetting(ChangeSettingRequest.newBuilder()
                     .setName(Settings.FORMAT)
-                    .setValue(Settings.formatValue(Settings.WITH_EXTENSION))
+                    .setValue(Settings.formatValue(ClusterFeature.EXTENSION.nodeFormat()))
                     .build());
             SettingsClient settings = new SettingsClient(admin);
             settings.enableEtcd();

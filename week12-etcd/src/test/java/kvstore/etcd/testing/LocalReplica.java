@@ -20,6 +20,7 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Settings;
@@ -53,7 +54,7 @@ public final class LocalReplica implements Replica, Closeable {
     private long clockMillis;
 
     public LocalReplica() {
-        this(Settings.WITH_UPGRADED_EXTENSION);
+        this(ClusterFeature.UPGRADED_EXTENSION.nodeFormat());
     }
 
     public LocalReplica(int format) {

@@ -9,7 +9,7 @@ import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.peers.PeerClient;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinRequest;
 import kvstore.cluster.v1.Member;
@@ -38,7 +38,7 @@ public final class JoiningNode {
      */
     public void join(PeerClient cluster, String replaces) throws IOException {
         JoinRequest request = JoinRequest.newBuilder()
-                .setLogVersion(Settings.TWO_PHASE_COMMIT_LOG_VERSION)
+                .setLogVersion(ClusterFeature.newest().logVersion())
                 .setMember(self)
                 .setReplaces(replaces.isEmpty() ? "" : idOf(replaces, cluster.members()))
                 .build();

@@ -13,7 +13,7 @@ import kvstore.cluster.group.Members;
 import kvstore.cluster.peers.Housekeeping;
 import kvstore.cluster.peers.LeaderOnly;
 import kvstore.cluster.peers.PeerClient;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinRequest;
 import kvstore.cluster.v1.LeaveRequest;
@@ -97,31 +97,8 @@ public final class Membership {
     }
 
     private void refuseOlder(JoinRequest request) {
-        if (voters.members().has(request.getMember().getId())) {
-            return;
-        }
-        int format = Settings.formatOf(member.settings());
-        if (format >= Settings.WITH_EXTENSION && request.getLogVersion() < Settings.EXTENSION_LOG_VERSION) {
-            throw new IllegalArgumentException(
-                    "this cluster uses the etcd API, which the release of the new node does not support; upgrade it first");
-        }
-        if (format >= Settings.WITH_UPGRADED_EXTENSION
-                && request.getLogVersion() < Settings.UPGRADED_EXTENSION_LOG_VERSION) {
-            throw new IllegalArgumentException(
-                    "this cluster uses a newer etcd format than the release of the new node; upgrade it first");
-        }
-        if (format >= Settings.WITH_TRANSACTIONS && request.getLogVersion() < Settings.TRANSACTIONS_LOG_VERSION) {
-            throw new IllegalArgumentException(
-                    "this cluster uses transactions, which the release of the new node does not support; upgrade it first");
-        }
-        if (Settings.hasTwoPhaseCommit(member.settings(), member.group())
-                && request.getLogVersion() < Settings.TWO_PHASE_COMMIT_LOG_VERSION) {
-            throw new IllegalArgumentException(
-                    "this cluster uses a newer log format than the release of the new node; upgrade it first");
-        }
-        if (format >= Settings.WITH_SETTINGS && request.getLogVersion() < Settings.LOG_VERSION) {
-            throw new IllegalArgumentException(
-                    "this cluster has users or limits, which the release of the new node does not know; upgrade it first");
+        if (!voters.members().has(request.getMember().getId())) {
+            ClusterFeature.requireCanJoin(request.getLogVersion(), member.settings(), member.group());
         }
     }
 

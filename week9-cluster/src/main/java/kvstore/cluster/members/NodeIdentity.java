@@ -9,7 +9,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.Member;
 import kvstore.codec.Crc32c;
 import kvstore.directory.DataDirectory;
@@ -30,8 +30,8 @@ import kvstore.io.ReadFile;
  * </pre>
  *
  * @param firstMembers the initial members; the current ones are in the log
- * @param format 1; 2 if the log has settings; 3 if it may also have transactions; 4 and 5 with the etcd API; 6
- *     with two-phase commit. The lines are the same, but a release without those features refuses to start
+ * @param format 1, or the {@link ClusterFeature#nodeFormat} of the newest enabled feature. The lines are the same, but
+ *     a release without that feature refuses to start
  */
 public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> firstMembers, int format) {
     private static final String FILE = "NODE";
@@ -39,7 +39,7 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
     /** The file that an interrupted {@link #write} may leave behind. */
     public static final String TEMPORARY_FILE = FileNames.temporary(FILE);
 
-    private static final int FORMAT_VERSION = Settings.WITH_TWO_PHASE_COMMIT;
+    private static final int FORMAT_VERSION = ClusterFeature.newest().nodeFormat();
     private static final String FIRST_LINE = "kvstore node format ";
     private static final int MAX_BYTES = 64 << 10;
 
@@ -50,11 +50,6 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
     /** Creates an identity in format 1, which all releases accept. */
     public NodeIdentity(UUID cluster, UUID group, Member self, List<Member> firstMembers) {
         this(cluster, group, self, firstMembers, 1);
-    }
-
-    /** Returns this identity in the format for a cluster with settings. */
-    public NodeIdentity withSettings() {
-        return withFormat(Settings.WITH_SETTINGS);
     }
 
     /** Returns this identity in another format. */

@@ -109,11 +109,20 @@ public final class ClusterNode implements Closeable {
         this.leadership = new LeadershipTransfer(groups);
         leadership.warmUp();
         this.balancer = new Balancer(groups, shared.forwarder());
+        ClusterSettings settings = new ClusterSettings(first, identity, directory, disk);
         this.status = new StatusReport(
-                directory, disk, identity, groups, leadership, balancer, experiments, shared.room(), clones.start());
+                directory,
+                disk,
+                identity,
+                groups,
+                leadership,
+                balancer,
+                experiments,
+                settings,
+                shared.room(),
+                clones.start());
         status.isInZone(options.zone());
         this.control = new NodeControl(groups, status, shared.room(), leadership);
-        ClusterSettings settings = new ClusterSettings(first, identity, directory, disk);
         status.setJoining(joining);
         NodeRights rights = new NodeRights(first.neighbours()::mayHaveOlderNode);
         this.service = new ClusterService(groups, shared, rights, settings);

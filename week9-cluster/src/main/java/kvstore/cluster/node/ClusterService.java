@@ -31,6 +31,7 @@ import kvstore.cluster.scatter.MergedWatch;
 import kvstore.cluster.scatter.ScatterGather;
 import kvstore.cluster.scatter.SlotMap;
 import kvstore.cluster.scatter.WriteSplitter;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.cluster.v1.ShardCall;
@@ -81,8 +82,8 @@ final class ClusterService implements StoreService, Closeable {
     ClusterService(HostedGroups groups, NodeResources shared, NodeRights rights, ClusterSettings settings) {
         this.groups = groups;
         this.rights = rights;
-        this.transactions = new TransactionGate(settings::allowTransactions, settings::enableTransactions);
-        this.twoPhaseCommits = new TransactionGate(settings::allowTwoPhaseCommit, settings::enableTwoPhaseCommit);
+        this.transactions = settings.gate(ClusterFeature.TRANSACTIONS);
+        this.twoPhaseCommits = settings.gate(ClusterFeature.TWO_PHASE_COMMIT);
         this.timer = shared.timer();
         this.snapshots = new ConsistentSnapshots(shards, timer);
         this.maintenance = new Maintenance(

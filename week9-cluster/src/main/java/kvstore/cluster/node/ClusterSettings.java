@@ -7,28 +7,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.NodeStatuses;
+import kvstore.cluster.requests.TransactionGate;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.ChangeSettingRequest;
+import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.GetSettingsRequest;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.SettingsReply;
 import kvstore.io.Disk;
-import kvstore.net.CrossSlotException;
 import kvstore.net.v1.Write;
 
 /**
  * Reads and changes a cluster's {@link Settings} for an operator.
  *
- * <p>An older release cannot read a log with settings, transactions or etcd commands. The first of each is therefore
- * written only after every member has reported support. Each node then raises its directory's format, so that an older
- * release refuses to start with a clear error.
+ * <p>A {@link ClusterFeature} is enabled only after every member has reported support, and none a {@link FormatHold}.
+ * Each node then raises its directory's format, so that an older release refuses to start with a clear error.
  *
  * <p><b>Threads.</b> Thread-safe; the methods block.
  */
@@ -37,36 +39,25 @@ final class ClusterSettings {
     private static final int MAX_BYTES = 2 << 20;
     private static final Pattern NAME = Pattern.compile("[a-z]+/[!-~]{1,200}");
 
-    /** The only requests that change the format directly. */
-    private static final ChangeSettingRequest ENABLE_TRANSACTIONS = raising(Settings.WITH_TRANSACTIONS);
-
-    static final ChangeSettingRequest ENABLE_EXTENSION = raising(Settings.WITH_EXTENSION);
-    static final ChangeSettingRequest UPGRADE_EXTENSION = raising(Settings.WITH_UPGRADED_EXTENSION);
-
-    private static final ChangeSettingRequest ENABLE_TWO_PHASE_COMMIT =
-            ChangeSettingRequest.newBuilder().setName(Settings.TWO_PHASE_COMMIT).build();
-
     private final HostedGroup first;
     private final GroupMember member;
     private final Path directory;
     private final Disk disk;
+    private final FormatHold hold;
 
-    // Guarded by this.
-    private NodeIdentity identity;
+    /** Written under this object's lock. */
+    private volatile NodeIdentity identity;
 
-    ClusterSettings(HostedGroup first, NodeIdentity identity, Path directory, Disk disk) {
+    /** The log index of the last linearizable read of the settings since the hold was set. */
+    private volatile long heldIndex = Long.MAX_VALUE;
+
+    ClusterSettings(HostedGroup first, NodeIdentity identity, Path directory, Disk disk) throws IOException {
         this.first = first;
         this.member = first.member();
         this.identity = identity;
         this.directory = directory;
         this.disk = disk;
-    }
-
-    private static ChangeSettingRequest raising(int format) {
-        return ChangeSettingRequest.newBuilder()
-                .setName(Settings.FORMAT)
-                .setValue(Settings.formatValue(format))
-                .build();
+        this.hold = new FormatHold(directory, disk);
     }
 
     SettingsReply get(GetSettingsRequest request) throws IOException {
@@ -80,13 +71,45 @@ final class ClusterSettings {
     }
 
     SettingsReply change(ChangeSettingRequest request) throws IOException {
+        if (request.getName().equals(FormatHold.NAME)) {
+            heldIndex = Long.MAX_VALUE;
+            hold.set(!request.getValue().isEmpty());
+            return member.settingsWithIndex();
+        }
         return first.leader()
                 .run(
                         "cannot change the setting",
                         request.getForwarded(),
-                        () -> after(member.write(writeFor(request))),
+                        () -> changeAsLeader(request),
                         leading -> leading.changeSetting(
                                 request.toBuilder().setForwarded(true).build()));
+    }
+
+    private SettingsReply changeAsLeader(ChangeSettingRequest request) throws IOException {
+        Optional<ClusterFeature> requested = ClusterFeature.requestedBy(request);
+        if (requested.isPresent()) {
+            return write(requested.get().enablingWrite(member.group()), requested.get());
+        }
+        check(request);
+        return write(
+                Settings.change(request.getName(), request.getExpected(), request.getValue()), ClusterFeature.SETTINGS);
+    }
+
+    /** Proposes a write that enables a feature, if the feature is enabled already or every member agrees. */
+    private SettingsReply write(Write write, ClusterFeature feature) throws IOException {
+        if (isEnabled(feature)) {
+            return after(member.write(write));
+        }
+        if (feature == ClusterFeature.EXTENSION || feature == ClusterFeature.UPGRADED_EXTENSION) {
+            var unused = Extension.load(); // without it, applying the new format would stop this node
+        }
+        return hold.raise(() -> {
+            if (!isEnabled(feature)) {
+                // Only this exception type reaches a forwarding node as a final rejection.
+                requireAgreement(feature, IllegalArgumentException::new);
+            }
+            return after(member.write(write));
+        });
     }
 
     private SettingsReply after(CompletableFuture<?> done) throws IOException {
@@ -99,7 +122,7 @@ final class ClusterSettings {
         return member.settingsWithIndex();
     }
 
-    private void check(ChangeSettingRequest request) throws IOException {
+    private void check(ChangeSettingRequest request) {
         int bytes = request.getValue().size();
         if (!NAME.matcher(request.getName()).matches() || bytes > MAX_VALUE_BYTES) {
             throw new IllegalArgumentException("a setting has a name such as user/shop, and at most " + MAX_VALUE_BYTES
@@ -113,152 +136,109 @@ final class ClusterSettings {
             throw new IllegalArgumentException(
                     "all settings together have at most " + MAX_BYTES + " bytes; remove users first");
         }
-        if (!member.settings().containsKey(Settings.FORMAT)) {
-            requireSettingsSupport();
-        }
     }
 
-    /** Returns whether the locally applied settings allow transactions. */
-    boolean allowTransactions() {
-        return Settings.formatOf(member.settings()) >= Settings.WITH_TRANSACTIONS;
+    /** Returns a gate that enables a feature for the first client request that needs it. */
+    TransactionGate gate(ClusterFeature feature) {
+        return new TransactionGate(() -> isEnabled(feature), () -> enable(feature));
     }
 
-    /**
-     * Raises the format for transactions, unless that has been done.
-     *
-     * @throws UnsupportedOperationException if a member runs an older release
-     * @throws IOException if a member or the quorum is unreachable
-     */
-    void enableTransactions() throws IOException {
-        Map<String, ByteString> latest =
-                get(GetSettingsRequest.getDefaultInstance()).getSettingsMap();
-        if (Settings.formatOf(latest) < Settings.WITH_TRANSACTIONS) {
-            requireTransactionSupport(); // the leader checks too, but only if it is not an older node itself
-            var unused = change(ENABLE_TRANSACTIONS);
-        }
-    }
-
-    /** Returns whether the locally applied settings allow two-phase commit. */
-    boolean allowTwoPhaseCommit() {
-        return Settings.hasTwoPhaseCommit(member.settings(), member.group());
+    /** Returns whether the locally applied settings enable a feature. */
+    private boolean isEnabled(ClusterFeature feature) {
+        return feature.isEnabled(member.settings(), member.group());
     }
 
     /**
-     * Raises the format for two-phase commit, unless that has been done.
+     * Enables a feature unless that has been done, or throws its {@link ClusterFeature#rejection}.
      *
-     * @throws CrossSlotException if a member runs an older release or is down. Callers that split a write after this
-     *     error, as they must for older releases, keep working
-     * @throws IOException if the quorum is unreachable
+     * @throws IOException if a retry may succeed
      */
-    void enableTwoPhaseCommit() throws IOException {
-        if (!Settings.hasTwoPhaseCommit(
-                get(GetSettingsRequest.getDefaultInstance()).getSettingsMap(), member.group())) {
-            requireTwoPhaseCommitSupport(); // the leader checks too, but only if it is not an older node itself
-            var unused = change(ENABLE_TWO_PHASE_COMMIT);
-        }
-    }
-
-    private void requireTwoPhaseCommitSupport() throws IOException {
-        Optional<Unsupported> node = findMemberBelow(Settings.TWO_PHASE_COMMIT_LOG_VERSION);
-        if (node.isPresent()) {
-            throw new CrossSlotException("nothing was written: the first write across shards needs all nodes to"
-                    + " support two-phase commit, and " + node.get().describe() + ", or give the keys the same {tag}");
-        }
-    }
-
-    /** Validates a request on the leader, and returns its write. */
-    private Write writeFor(ChangeSettingRequest request) throws IOException {
-        ChangeSettingRequest original = request.toBuilder().clearForwarded().build();
-        if (original.equals(ENABLE_EXTENSION)) {
-            requireExtensionSupport(Settings.WITH_EXTENSION, Settings.EXTENSION_LOG_VERSION);
-            return Settings.raiseFormat(Settings.WITH_EXTENSION);
-        }
-        if (original.equals(UPGRADE_EXTENSION)) {
-            requireExtensionSupport(Settings.WITH_UPGRADED_EXTENSION, Settings.UPGRADED_EXTENSION_LOG_VERSION);
-            return Settings.raiseFormat(Settings.WITH_UPGRADED_EXTENSION);
-        }
-        if (original.equals(ENABLE_TRANSACTIONS)) {
-            if (!allowTransactions()) {
-                requireTransactionSupport();
-            }
-            return Settings.raiseFormat(Settings.WITH_TRANSACTIONS);
-        }
-        if (original.equals(ENABLE_TWO_PHASE_COMMIT)) {
-            if (!allowTwoPhaseCommit()) {
-                requireTwoPhaseCommitSupport();
-            }
-            return Settings.enableTwoPhaseCommit(member.group());
-        }
-        check(request);
-        return Settings.change(request.getName(), request.getExpected(), request.getValue());
-    }
-
-    private void requireSettingsSupport() throws IOException {
-        Optional<Unsupported> node = findMemberBelow(Settings.LOG_VERSION);
-        if (node.isPresent()) {
-            throw new IllegalArgumentException(
-                    "nothing was changed: older releases do not support users or limits, and "
-                            + node.get().describe());
-        }
-    }
-
-    private void requireExtensionSupport(int format, int logVersion) throws IOException {
-        if (Settings.formatOf(member.settings()) >= format) {
+    private void enable(ClusterFeature feature) throws IOException {
+        if (feature.isEnabled(currentSettings(), member.group())) {
             return;
         }
-        var unused = Extension.load(); // without it, applying the new format would stop this node
-        Optional<Unsupported> node = findMemberBelow(logVersion);
-        if (node.isPresent()) {
-            throw new IllegalArgumentException("nothing was changed: all nodes must support the etcd API's format, and "
-                    + node.get().describe());
+        requireAgreement(feature, feature::rejection); // the leader checks too, unless it is an older node
+        try {
+            var unused = change(feature.request());
+        } catch (IllegalArgumentException e) { // for example, a hold that was set after the check
+            RuntimeException rejection = feature.rejection(String.valueOf(e.getMessage()));
+            rejection.addSuppressed(e);
+            throw rejection;
         }
     }
 
-    private void requireTransactionSupport() throws IOException {
-        Optional<Unsupported> node = findMemberBelow(Settings.TRANSACTIONS_LOG_VERSION);
-        if (node.isEmpty()) {
-            return;
+    /** A hold may last for days, so the requests that fall back meanwhile must not each cause a call to the leader. */
+    private Map<String, ByteString> currentSettings() throws IOException {
+        boolean held = hold.isHeld();
+        if (held && member.applied() >= heldIndex) {
+            return member.settings();
         }
-        String message = "the first transaction of a cluster needs all nodes to support transactions, and "
-                + node.get().describe();
-        if (node.get().reachable) {
-            throw new UnsupportedOperationException(message);
+        SettingsReply latest = get(GetSettingsRequest.getDefaultInstance());
+        if (held) {
+            heldIndex = latest.getIndex();
         }
-        throw new IOException(message);
+        return latest.getSettingsMap();
     }
 
-    /** A member that runs an older release, or may do so because it is unreachable. */
-    private record Unsupported(String id, boolean reachable) {
-        String describe() {
-            return "node " + NodeName.of(id)
-                    + (reachable
-                            ? " runs an older release; upgrade it first"
-                            : " has not reported its release; start or remove it first");
+    /** Checks that no member holds format changes, and that every member supports a feature. */
+    private void requireAgreement(ClusterFeature feature, Function<String, RuntimeException> rejection)
+            throws IOException {
+        if (hold.isHeld()) {
+            throw rejection.apply(
+                    feature.heldMessage(NodeName.of(identity.self().getId())));
         }
-    }
-
-    private Optional<Unsupported> findMemberBelow(int logVersion) throws IOException {
         Map<String, NodeStatus> statuses = NodeStatuses.of(member.members(), member.contacts());
+        for (NodeStatus status : statuses.values()) {
+            if (status.getFormat().getHeld()) {
+                throw rejection.apply(feature.heldMessage(NodeName.of(status.getNode())));
+            }
+        }
         for (Member node : member.members()) {
             NodeStatus status = statuses.get(node.getId());
-            if (status == null
-                    && first.neighbours().heard().stream()
-                            .anyMatch(heard -> heard.getNode().equals(node.getId()))) {
-                throw new IOException(
-                        "node " + NodeName.of(node.getId()) + " has not reported its release yet; try again");
+            if (status == null) {
+                throw rejection.apply(unreachableMessage(feature, node.getId()));
             }
-            if (status == null || status.getLogVersion() < logVersion) {
-                return Optional.of(new Unsupported(node.getId(), status != null));
+            if (!feature.isSupportedBy(status.getLogVersion())) {
+                throw rejection.apply(olderMessage(feature, node.getId()));
             }
         }
-        return Optional.empty();
+    }
+
+    static String olderMessage(ClusterFeature feature, String node) {
+        return feature.unsupportedMessage("node " + NodeName.of(node) + " runs an older release; upgrade it first");
+    }
+
+    /** @throws IOException if the caller should retry instead */
+    private String unreachableMessage(ClusterFeature feature, String node) throws IOException {
+        if (first.neighbours().heard().stream()
+                .anyMatch(heard -> heard.getNode().equals(node))) {
+            throw new IOException("node " + NodeName.of(node) + " has not reported its release yet; try again");
+        }
+        String message = feature.unsupportedMessage(
+                "node " + NodeName.of(node) + " has not reported its release; start or remove it first");
+        if (feature == ClusterFeature.TRANSACTIONS) { // a commit has no fallback, so its client waits for the node
+            throw new IOException(message);
+        }
+        return message;
+    }
+
+    FormatStatus formatStatus() {
+        Optional<ClusterFeature> newest = newestEnabled();
+        return FormatStatus.newBuilder()
+                .setRequiredLogVersion(newest.map(ClusterFeature::logVersion).orElse(ClusterFeature.BASE_LOG_VERSION))
+                .setOldestRelease(newest.map(ClusterFeature::release).orElse(ClusterFeature.BASE_RELEASE))
+                .setHeld(hold.isHeld())
+                .build();
+    }
+
+    /** The directory's format counts too, because the settings are outdated while a restarted node replays its log. */
+    private Optional<ClusterFeature> newestEnabled() {
+        return ClusterFeature.newest(feature -> isEnabled(feature) || feature.nodeFormat() == identity.format());
     }
 
     /** Raises the directory's format to that of the log. Call periodically. */
     synchronized void markDirectory() throws IOException {
-        int format = allowTwoPhaseCommit()
-                ? Settings.WITH_TWO_PHASE_COMMIT
-                : Math.min(Settings.formatOf(member.settings()), Settings.WITH_UPGRADED_EXTENSION);
+        int format = newestEnabled().map(ClusterFeature::nodeFormat).orElse(identity.format());
         if (identity.format() < format) {
             identity.withFormat(format).write(directory, disk);
             identity = identity.withFormat(format);

@@ -18,7 +18,7 @@ import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.NewGroups;
 import kvstore.cluster.placement.PlacementSettings;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.BackUpRequest;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
@@ -195,43 +195,54 @@ public final class NodeClient extends PeerClient {
      * Raises the cluster's format for the etcd API, unless that has been done. Chooses the newest format that all
      * nodes support.
      *
-     * @throws IllegalArgumentException if a member is unreachable or runs an older release
+     * @throws IllegalArgumentException if a member is unreachable, runs an older release or holds format changes
      */
     public SettingsReply enableExtension() throws IOException {
-        boolean isEnabled = Settings.formatOf(settings().getSettingsMap()) >= Settings.WITH_EXTENSION;
-        boolean supportsUpgrade = requireLogVersion(Settings.EXTENSION_LOG_VERSION).stream()
-                .allMatch(status -> status.getLogVersion() >= Settings.UPGRADED_EXTENSION_LOG_VERSION);
+        boolean isEnabled = ClusterFeature.EXTENSION.isEnabled(settings().getSettingsMap());
+        boolean supportsUpgrade = requireSupport(ClusterFeature.EXTENSION).stream()
+                .allMatch(status -> ClusterFeature.UPGRADED_EXTENSION.isSupportedBy(status.getLogVersion()));
         return changeSetting(
-                supportsUpgrade && !isEnabled ? ClusterSettings.UPGRADE_EXTENSION : ClusterSettings.ENABLE_EXTENSION);
+                supportsUpgrade && !isEnabled
+                        ? ClusterFeature.UPGRADED_EXTENSION.request()
+                        : ClusterFeature.EXTENSION.request());
     }
 
     /**
      * Raises the cluster's format to the newest one of the etcd API, unless that has been done.
      *
-     * @throws IllegalArgumentException if a member is unreachable or runs an older release
+     * @throws IllegalArgumentException if a member is unreachable, runs an older release or holds format changes
      */
     public SettingsReply upgradeExtension() throws IOException {
-        var unused = requireLogVersion(Settings.UPGRADED_EXTENSION_LOG_VERSION);
-        return changeSetting(ClusterSettings.UPGRADE_EXTENSION);
+        var unused = requireSupport(ClusterFeature.UPGRADED_EXTENSION);
+        return changeSetting(ClusterFeature.UPGRADED_EXTENSION.request());
     }
 
     /** Returns the statuses that it has checked. The leader checks too, but only if it is not an older node itself. */
-    private List<NodeStatus> requireLogVersion(int logVersion) throws IOException {
+    private List<NodeStatus> requireSupport(ClusterFeature feature) throws IOException {
         List<NodeStatus> statuses = statuses();
         for (NodeStatus status : statuses) {
-            if (status.getLogVersion() < logVersion) {
-                throw new IllegalArgumentException(
-                        "nothing was changed: all nodes must support the etcd API's format, and node "
-                                + NodeName.of(status.getNode()) + " runs an older release; upgrade it first");
+            if (!feature.isSupportedBy(status.getLogVersion())) {
+                throw feature.rejection(ClusterSettings.olderMessage(feature, status.getNode()));
             }
         }
         return statuses;
     }
 
+    /**
+     * Holds format changes, so that a rollback stays possible, or makes them automatic again. Skips the nodes whose
+     * release is older than 0.4.0. A concurrent format change completes before a hold returns, or is rejected.
+     *
+     * @throws IllegalArgumentException if no reachable node supports the hold
+     * @throws IOException if a member is unreachable; the other nodes may have been changed
+     */
+    public void holdFormat(boolean held) throws IOException {
+        FormatHold.setOnAllNodes(this, login, held);
+    }
+
     /** Notifies all nodes that a backup has just been made. Unreachable and older nodes are skipped. */
     public void noteBackup() throws IOException {
         for (NodeStatus status : statuses()) {
-            if (status.getLogVersion() >= Settings.LOG_VERSION) {
+            if (ClusterFeature.SETTINGS.isSupportedBy(status.getLogVersion())) {
                 try (NodeClient other = new NodeClient(status.getAddress(), login)) {
                     var unused =
                             other.ask(CALL_TIMEOUT, node -> node.noteBackup(NoteBackupRequest.getDefaultInstance()));

@@ -16,7 +16,7 @@ import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.placement.PlacementSettings;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -38,6 +38,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     private final LeadershipTransfer leadership;
     private final Balancer balancer;
     private final FaultInjection experiments;
+    private final ClusterSettings settings;
     private final long start;
     private final DiskFullState room;
     private final LastBackup lastBackup;
@@ -56,6 +57,7 @@ final class StatusReport implements Supplier<NodeStatus> {
             LeadershipTransfer leadership,
             Balancer balancer,
             FaultInjection experiments,
+            ClusterSettings settings,
             DiskFullState room,
             long start)
             throws IOException {
@@ -67,6 +69,7 @@ final class StatusReport implements Supplier<NodeStatus> {
         this.leadership = leadership;
         this.balancer = balancer;
         this.experiments = experiments;
+        this.settings = settings;
         this.start = start;
     }
 
@@ -124,7 +127,8 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setSoftware(SoftwareVersion.VERSION)
                 .setRedisAddress(redisAddress)
                 .setEtcdUrl(etcdUrl)
-                .setLogVersion(Settings.TWO_PHASE_COMMIT_LOG_VERSION)
+                .setLogVersion(ClusterFeature.newest().logVersion())
+                .setFormat(settings.formatStatus())
                 .setPlacementVersion(PlacementSettings.VERSION)
                 .setZone(zone)
                 .setRests(joining || leadership.rests() || room.isFull())

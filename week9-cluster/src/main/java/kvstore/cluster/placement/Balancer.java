@@ -26,6 +26,7 @@ import kvstore.cluster.peers.Forwarder;
 import kvstore.cluster.peers.LeaderOnly;
 import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.state.Bootstrap;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
@@ -45,9 +46,6 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 public final class Balancer implements Membership.CopyKeeper {
-    /** The minimum {@link NodeStatus#getLogVersion} of a node that supports starting shards incrementally. */
-    private static final int LOG_VERSION = 2;
-
     private static final long LOOK_AGAIN_NANOS = TimeUnit.MILLISECONDS.toNanos(400);
     private static final long PAUSE_MILLIS = 500;
 
@@ -161,7 +159,7 @@ public final class Balancer implements Membership.CopyKeeper {
     /** The shards start as hard links to the old tables, whose space is freed only when the last shard has compacted. */
     static void requireCanShard(NodeStatus node) {
         String name = NodeIds.nameOf(node.getNode());
-        if (node.getLogVersion() < LOG_VERSION) {
+        if (node.getLogVersion() < ClusterFeature.BASE_LOG_VERSION) {
             throw new IllegalArgumentException(
                     "node " + name + " runs an older version, which does not support sharding; upgrade it first");
         }

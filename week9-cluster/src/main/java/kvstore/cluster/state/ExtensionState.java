@@ -37,7 +37,7 @@ public final class ExtensionState {
 
     /** Opens the extension once the settings enable it. Call between log entries. */
     void follow(Settings settings) throws IOException {
-        if (active == null && settings.format() >= Settings.WITH_EXTENSION) {
+        if (active == null && settings.format() >= ClusterFeature.EXTENSION.nodeFormat()) {
             Extension extension = Extension.load();
             active = new Active(extension, extension.open(store, settings.all()));
         }

@@ -73,7 +73,8 @@ public final class RestoredData implements Closeable {
     public KeyValueStore enableExtension() {
         batch.put(
                 Settings.record(Settings.FORMAT),
-                Settings.formatValue(Settings.WITH_UPGRADED_EXTENSION).toByteArray());
+                Settings.formatValue(ClusterFeature.UPGRADED_EXTENSION.nodeFormat())
+                        .toByteArray());
         return store;
     }
 

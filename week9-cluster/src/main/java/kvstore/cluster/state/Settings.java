@@ -21,43 +21,8 @@ import kvstore.net.v1.Write;
  * <p><b>Threads.</b> One writer; any number of readers.
  */
 public final class Settings {
-    /** The setting that determines which releases can read the log. If it is absent, all can. */
+    /** The setting that enables the first {@link ClusterFeature}s. If it is absent, all releases can read the log. */
     public static final String FORMAT = "format";
-
-    /** The value of {@link #FORMAT} when the log has settings. */
-    public static final int WITH_SETTINGS = 2;
-
-    /** The log version that a node reports in its status if it supports settings. */
-    public static final int LOG_VERSION = 3;
-
-    /** The value of {@link #FORMAT} when the logs of all groups may also have transactions. */
-    public static final int WITH_TRANSACTIONS = 3;
-
-    /** The log version that a node reports in its status if it also supports transactions. */
-    public static final int TRANSACTIONS_LOG_VERSION = 4;
-
-    /** The value of {@link #FORMAT} when the first group also runs the {@link Extension}. */
-    public static final int WITH_EXTENSION = 4;
-
-    /** The log version that a node reports in its status if it also supports the extension. */
-    public static final int EXTENSION_LOG_VERSION = 5;
-
-    /** The value of {@link #FORMAT} when the extension uses its second record layout, and the rules that come with it. */
-    public static final int WITH_UPGRADED_EXTENSION = 5;
-
-    /** The log version that a node reports in its status if it also supports that layout. */
-    public static final int UPGRADED_EXTENSION_LOG_VERSION = 6;
-
-    /**
-     * The setting that allows two-phase commit and conditions on deadlines. It is not a value of {@link #FORMAT},
-     * because a higher one would enable the extension. Its value is the first group's ID, so that it has no effect in a
-     * restored cluster, whose nodes may be older.
-     */
-    public static final String TWO_PHASE_COMMIT = "two-phase-commit";
-    /** The format of a node's directory once the cluster has that setting. */
-    public static final int WITH_TWO_PHASE_COMMIT = 6;
-    /** The log version that a node reports in its status if it also supports two-phase commit. */
-    public static final int TWO_PHASE_COMMIT_LOG_VERSION = 7;
 
     private static final ByteString RECORD = ByteString.copyFrom(new byte[] {0, 'o'});
 
@@ -100,7 +65,7 @@ public final class Settings {
                 .addConditions(Condition.newBuilder()
                         .setKey(ByteString.copyFromUtf8(name))
                         .setValue(expected))
-                .addChanges(change(FORMAT, formatValue(WITH_SETTINGS)))
+                .addChanges(change(FORMAT, formatValue(ClusterFeature.SETTINGS.nodeFormat())))
                 .addChanges(change(name, value))
                 .build();
     }
@@ -110,17 +75,6 @@ public final class Settings {
         return Write.newBuilder()
                 .addChanges(change(FORMAT, formatValue(format)))
                 .build();
-    }
-
-    /** Returns a write that sets {@link #TWO_PHASE_COMMIT}, and raises the format for transactions. */
-    public static Write enableTwoPhaseCommit(String firstGroup) {
-        return raiseFormat(WITH_TRANSACTIONS).toBuilder()
-                .addChanges(change(TWO_PHASE_COMMIT, ByteString.copyFromUtf8(firstGroup)))
-                .build();
-    }
-
-    public static boolean hasTwoPhaseCommit(Map<String, ByteString> settings, String firstGroup) {
-        return ByteString.copyFromUtf8(firstGroup).equals(settings.get(TWO_PHASE_COMMIT));
     }
 
     /** Encodes a value of {@link #FORMAT}. */
@@ -134,15 +88,11 @@ public final class Settings {
         return value == null ? 1 : parseFormat(value);
     }
 
-    public static boolean hasUpgradedExtension(Map<String, ByteString> settings) {
-        return formatOf(settings) >= WITH_UPGRADED_EXTENSION;
-    }
-
     private static int parseFormat(ByteString value) {
         return Integer.parseInt(value.toStringUtf8());
     }
 
-    private static Change.Builder change(String name, ByteString value) {
+    static Change.Builder change(String name, ByteString value) {
         return Change.newBuilder()
                 .setKind(Change.Kind.SETTING)
                 .setKey(ByteString.copyFromUtf8(name))

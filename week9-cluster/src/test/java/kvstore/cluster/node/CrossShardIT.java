@@ -29,7 +29,7 @@ import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.requests.ClusterLimits;
-import kvstore.cluster.state.Settings;
+import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.Hold;
 import kvstore.cluster.v1.ShardCall;
 import kvstore.io.RealDisk;
@@ -105,7 +105,7 @@ class CrossShardIT {
         }
 
         assertThat(values(client.snapshot(), "pipeline")).containsOnly("1");
-        assertThat(settings()).doesNotContainKey(Settings.TWO_PHASE_COMMIT);
+        assertThat(settings()).doesNotContainKey(ClusterFeature.TWO_PHASE_COMMIT.setting());
     }
 
     @Test
@@ -117,7 +117,7 @@ class CrossShardIT {
         Reply reply = ask(Request.newBuilder().setWrite(write).build());
 
         assertThat(reply.getFailure().getReason()).isEqualTo(Reason.INVALID);
-        assertThat(settings()).doesNotContainKey(Settings.TWO_PHASE_COMMIT);
+        assertThat(settings()).doesNotContainKey(ClusterFeature.TWO_PHASE_COMMIT.setting());
     }
 
     @Test
@@ -127,7 +127,7 @@ class CrossShardIT {
         for (String name : cluster.statuses().keySet()) {
             Eventually.isTrue(() -> NodeIdentity.read(cluster.directoryOf(name), RealDisk.instance())
                             .format()
-                    == Settings.WITH_TWO_PHASE_COMMIT);
+                    == ClusterFeature.TWO_PHASE_COMMIT.nodeFormat());
         }
     }
 

@@ -50,13 +50,13 @@ class RestoredDataTest {
 
     @Test
     void restoredClusterKeepsTheFormatForTransactionsWhenASettingChanges() throws IOException {
-        original.once(0, Settings.raiseFormat(Settings.WITH_TRANSACTIONS));
+        original.once(0, Settings.raiseFormat(ClusterFeature.TRANSACTIONS.nodeFormat()));
         TestStore restored = restore(NOW, original);
 
         restored.once(0, Settings.change("user/a", TestStore.bytes(""), TestStore.bytes("rights")));
 
         assertThat(restored.store().settings()).containsKey("user/a");
-        assertThat(Settings.formatOf(restored.store().settings())).isEqualTo(Settings.WITH_TRANSACTIONS);
+        assertThat(Settings.formatOf(restored.store().settings())).isEqualTo(ClusterFeature.TRANSACTIONS.nodeFormat());
     }
 
     @Test

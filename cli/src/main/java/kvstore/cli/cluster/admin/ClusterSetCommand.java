@@ -8,6 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongFunction;
 import java.util.function.ToIntFunction;
+import kvstore.cli.cluster.ClusterNodes;
+import kvstore.cli.cluster.ClusterReport;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
@@ -40,9 +42,13 @@ import picocli.CommandLine.Parameters;
             "The etcd API compacts history that is older than etcd-history; 'off' keeps it.",
             "etcd-request-size and etcd-txn-ops raise its limits for one request.",
             "",
+            "'format hold' keeps a rollback possible during an upgrade: features that would",
+            "raise the cluster's format fall back or fail, until 'format auto'.",
+            "",
             "Example: kv cluster set disk-refuse 3%%"
         })
 final class ClusterSetCommand extends Subcommand {
+    private static final String FORMAT = "format";
     private static final String REPLICAS = "replicas";
     private static final String REBUILD_AFTER = "rebuild-after";
     private static final String ETCD_HISTORY = "etcd-history";
@@ -54,14 +60,15 @@ final class ClusterSetCommand extends Subcommand {
             arity = "0..1",
             paramLabel = "LIMIT",
             description =
-                    "disk-warn, disk-refuse, replicas, rebuild-after, etcd-history, etcd-request-size or etcd-txn-ops.")
+                    "disk-warn, disk-refuse, replicas, rebuild-after, format, etcd-history, etcd-request-size or etcd-txn-ops.")
     String name = "";
 
     @Parameters(
             index = "1",
             arity = "0..1",
             paramLabel = "VALUE",
-            description = "A percentage such as 3%%, a size such as 2GB, a time such as 12h, a number, or default.")
+            description =
+                    "A percentage such as 3%%, a size such as 2GB, a time such as 12h, a number, hold, auto or default.")
     String value = "";
 
     @Mixin
@@ -77,6 +84,7 @@ final class ClusterSetCommand extends Subcommand {
             return ClusterCommand.nodes(context).ask(node -> show(new SettingsClient(node)));
         }
         return switch (name) {
+            case FORMAT -> setFormat();
             case REPLICAS -> set(PlacementSettings.REPLICAS, replicas(), false);
             case REBUILD_AFTER -> set(PlacementSettings.REBUILD_AFTER, rebuildAfter(), false);
             case ETCD_HISTORY -> set(HistoryRetention.SETTING, retention(), false);
@@ -103,6 +111,22 @@ final class ClusterSetCommand extends Subcommand {
             }
             settings.change(setting, before -> wanted);
             return show(settings);
+        });
+    }
+
+    private int setFormat() throws IOException, InterruptedException {
+        boolean held = switch (value) {
+            case "hold" -> true;
+            case "auto", DiskLimit.DEFAULT -> false;
+            default ->
+                throw new IllegalArgumentException(
+                        name + " is 'hold' or 'auto', not '" + Escaping.visible(value) + "'");
+        };
+        ClusterNodes nodes = ClusterCommand.nodes(context);
+        return nodes.ask(node -> {
+            node.holdFormat(held);
+            context.out().println(ClusterReport.of(nodes.state()).rollback());
+            return ExitStatus.DONE;
         });
     }
 

@@ -16,6 +16,7 @@ import picocli.CommandLine.Option;
         footer = {
             "",
             "'behind' is the replication lag: log entries that a node has not applied yet.",
+            "'rollback' is the oldest release that can still run the cluster.",
             "'tolerates' is how many more failures the cluster survives in the worst case.",
             "Exit status: 0 if all nodes are healthy, 4 if there is a problem.",
             "",
@@ -40,6 +41,7 @@ final class ClusterStatusCommand extends Subcommand {
             for (String line : report.table()) {
                 context.out().println(line);
             }
+            context.out().println(report.rollback());
             context.out().println(report.tolerance());
         }
         context.out().flush(); // so that a terminal shows the table before the problems
