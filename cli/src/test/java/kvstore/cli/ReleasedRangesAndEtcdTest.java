@@ -141,7 +141,7 @@ class ReleasedRangesAndEtcdTest {
         return node.open(node.firstGroup(), scratch, OPTIONS, (store, placement) -> {});
     }
 
-    private static List<String> etcdKeys(StoppedNode.Data node, long revision) throws IOException {
+    static List<String> etcdKeys(StoppedNode.Data node, long revision) throws IOException {
         RangeRequest all = RangeRequest.newBuilder()
                 .setKey(KeySpan.ALL.key())
                 .setRangeEnd(KeySpan.ALL.end())
