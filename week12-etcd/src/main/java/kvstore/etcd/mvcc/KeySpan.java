@@ -11,11 +11,19 @@ import kvstore.KeyRange;
  * @param end the exclusive end; empty to select only {@code key}; a single zero byte for no upper bound
  */
 public record KeySpan(ByteString key, ByteString end) {
-    public static final Comparator<ByteString> KEY_ORDER = ByteString.unsignedLexicographicalComparator();
+    public static final Comparator<ByteString> KEY_ORDER = KeySpan::compare;
 
     private static final ByteString ZERO = ByteString.copyFrom(new byte[1]);
 
     public static final KeySpan ALL = new KeySpan(ZERO, ZERO);
+
+    /** Unsigned lexicographic order. Protobuf's comparator iterates byte by byte, which is slow for long prefixes. */
+    private static int compare(ByteString a, ByteString b) {
+        int index = a.asReadOnlyByteBuffer().mismatch(b.asReadOnlyByteBuffer());
+        return index < 0 || index == Math.min(a.size(), b.size())
+                ? Integer.compare(a.size(), b.size())
+                : Byte.compareUnsigned(a.byteAt(index), b.byteAt(index));
+    }
 
     public static KeySpan only(ByteString key) {
         return new KeySpan(key, ByteString.EMPTY);
