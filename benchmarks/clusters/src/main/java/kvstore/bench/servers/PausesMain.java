@@ -35,6 +35,9 @@ public final class PausesMain {
     /** New tables are cached only while they fit into a quarter of the heap. */
     private static final int HEAP_PER_DATA = 5;
 
+    /** Small memtables would make compactions take most of the run. */
+    private static final String MEMTABLE = "--memtable-size=512MB";
+
     private PausesMain() {}
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -81,7 +84,13 @@ public final class PausesMain {
     private static Process start(String collector, long mebibytes, Path directory) throws IOException {
         String launcher = Path.of(System.getProperty("kvstore.home"), "kv").toString();
         ProcessBuilder node = new ProcessBuilder(
-                launcher, "node", "--data=n1", "--new", "--address=" + ADDRESS, "--cache-size=" + 2 * mebibytes + "MB");
+                launcher,
+                "node",
+                "--data=n1",
+                "--new",
+                "--address=" + ADDRESS,
+                MEMTABLE,
+                "--cache-size=" + 2 * mebibytes + "MB");
         String heap = "-XX:+Use" + collector + "GC -Xmx" + HEAP_PER_DATA * mebibytes + "m";
         node.environment().put("KV_JAVA_OPTS", heap + " -Xlog:" + GcLog.TAGS + ":file=gc.log::filecount=0");
         return node.directory(directory.toFile())
