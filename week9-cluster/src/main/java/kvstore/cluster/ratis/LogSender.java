@@ -390,7 +390,7 @@ final class LogSender extends LogAppenderBase {
                         > transport.timing().get(APPEND_TIMEOUT).toMillis();
     }
 
-    /** Keeps this sender running. Ratis would start a replacement, but ignore the acknowledgements that it receives. */
+    /** Keeps this sender running. Ratis would start a replacement, which treats the follower as a new member. */
     private void failed(Exception e) throws InterruptedException {
         order.left(this);
         disconnect();

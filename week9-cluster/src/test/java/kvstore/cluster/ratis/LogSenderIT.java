@@ -3,10 +3,13 @@ package kvstore.cluster.ratis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kvstore.cluster.group.GroupMember;
 import kvstore.repeat.LongTest;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -15,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 @Timeout(600)
 class LogSenderIT {
+    private static final String BEFORE_SNAPSHOT = "RaftServerImpl.installSnapshot";
 
     @TempDir
     private Path directory;
@@ -35,9 +39,11 @@ class LogSenderIT {
     }
 
     @Test
-    void acknowledgementsCountAfterAFailedLogRead() throws Exception {
+    void failedLogReadIsRetriedWithoutASnapshotNotification() throws Exception {
         try (TestGroup group = new TestGroup(directory, 3)) {
             long firstMissing = stopFollower(group) + 1;
+            Set<Object> notified = ConcurrentHashMap.newKeySet();
+            CodeInjectionForTesting.put(BEFORE_SNAPSHOT, (local, remote, more) -> notified.add(local));
             AtomicBoolean failed = new AtomicBoolean();
             RatisInternals.beforeRead(startSegment(group), "n3", firstMissing, () -> {
                 failed.set(true);
@@ -47,6 +53,9 @@ class LogSenderIT {
             assertFollowerCompletesTheQuorum(group);
 
             assertThat(failed).isTrue();
+            assertThat(notified).isEmpty();
+        } finally {
+            CodeInjectionForTesting.remove(BEFORE_SNAPSHOT);
         }
     }
 

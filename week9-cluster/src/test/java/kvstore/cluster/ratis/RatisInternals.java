@@ -12,6 +12,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.platform.commons.support.ReflectionSupport;
 
@@ -33,6 +34,20 @@ final class RatisInternals {
         return value;
     }
 
+    /** Sets an election timeout beyond the range of {@code ClusterTiming}. */
+    static void setElectionTimeout(GroupMember member, TimeDuration timeout) throws Exception {
+        Object properties = divisionOf(member).properties();
+        set(properties.getClass(), properties, "rpcTimeoutMax", timeout);
+        set(properties.getClass(), properties, "rpcTimeoutMin", timeout);
+    }
+
+    private static void set(Class<?> type, Object owner, String name, Object value)
+            throws ReflectiveOperationException {
+        Field field = type.getDeclaredField(name);
+        field.setAccessible(true);
+        field.set(owner, value);
+    }
+
     /** Runs an action once, on the thread of a log appender that is about to read the given entry. */
     static void beforeRead(GroupMember leader, String follower, long index, Executable action) throws Exception {
         RaftServer.Division division = divisionOf(leader);
@@ -50,12 +65,10 @@ final class RatisInternals {
                 (self, method, arguments) -> method.getName().equals("getRaftLog")
                         ? log
                         : ReflectionSupport.invokeMethod(method, division, arguments));
-        Field server = LogAppenderBase.class.getDeclaredField("server");
-        server.setAccessible(true);
         AtomicReference<?> state = (AtomicReference<?>) field(division, "role", "leaderState");
         for (Object sender : (Iterable<?>) field(Objects.requireNonNull(state.get()), "senders")) {
             if (((LogAppender) sender).getFollowerId().toString().equals(follower)) {
-                server.set(sender, intercepted);
+                set(LogAppenderBase.class, sender, "server", intercepted);
             }
         }
     }

@@ -6,23 +6,23 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.TimingOption;
+import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.node.TestCluster;
 import kvstore.net.Address;
 import kvstore.net.link.Sockets;
 import kvstore.repeat.LongTest;
-import kvstore.waiting.Eventually;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Elections in which a peer responds late or never. */
 @LongTest
@@ -63,22 +63,31 @@ class SlowElectionIT {
         try (TestGroup group = new TestGroup(directory, 2, timing);
                 ServerSocket peer =
                         Sockets.listen(Address.parse(group.members().get(0).getLogAddress()))) {
-            group.start("n2");
-            RaftProperties settings = RatisInternals.divisionOf(group.member("n2"))
-                    .getRaftServer()
-                    .getProperties();
-            Eventually.isTrue(() -> RaftServerConfigKeys.Rpc.firstElectionTimeoutMin(settings)
-                    .equals(RaftServerConfigKeys.Rpc.timeoutMin(settings)));
-            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(settings, TimeDuration.ONE_DAY);
-            RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(settings, TimeDuration.ONE_DAY);
+            GroupMember learner = group.start(group.members().get(1), List.of()); // starts no election on its own
+            RatisInternals.setElectionTimeout(learner, TimeDuration.ONE_DAY);
             ScriptedPeer rival = new ScriptedPeer(group, "n1", "n2");
-            rival.startElection(TermIndex.valueOf(0, 0));
+            rival.append(List.of(ScriptedPeer.stable(0, group.members(), List.of())));
+            rival.startElection(TermIndex.valueOf(ScriptedPeer.TERM, 0));
 
-            try (Socket request = peer.accept()) {
+            try (Socket request = acceptRequest(peer)) {
                 request.getOutputStream().write(0); // the start of a response
 
                 assertThat(rival.getsVote(0)).isTrue();
             }
         }
+    }
+
+    /** Accepts a request and echoes its greeting. Skips the probes of {@link EarlyElection}, which send no request. */
+    private static Socket acceptRequest(ServerSocket peer) throws Exception {
+        byte[] greeting =
+                (byte[]) ReflectionSupport.tryToReadFieldValue(Connection.class.getDeclaredField("GREETING"), null)
+                        .get();
+        Socket socket = peer.accept();
+        while (socket.getInputStream().readNBytes(greeting.length + 1).length <= greeting.length) {
+            socket.close();
+            socket = peer.accept();
+        }
+        socket.getOutputStream().write(greeting);
+        return socket;
     }
 }
