@@ -135,7 +135,10 @@ final class OptimisticBatch {
             finish(decisions.answers());
             return;
         }
-        Write write = decisions.write();
+        submit(decisions.write(), decisions, entries, outbox);
+    }
+
+    private void submit(Write write, TentativeResults decisions, BatchReads entries, WriteBatcher outbox) {
         Consumer<Reply> receiver = reply -> loop.run(() -> written(write, reply, decisions, entries));
         try {
             checkSize(write);
@@ -166,16 +169,16 @@ final class OptimisticBatch {
             shared.contended().enter(new ContendedKeys.Key(shared.claim(), key(refused, write)), this);
         } else if (!reply.hasFailure()) {
             finish(decisions.answers());
-        } else if (!nothingDone(reply.getFailure()) || !isDivided(write, reply.getFailure(), decisions, entries)) {
+        } else if (!nothingDone(reply.getFailure()) || !resubmit(write, reply.getFailure(), decisions, entries)) {
             finish(decisions.refused(RedisErrors.of(reply.getFailure()).answer()));
         }
     }
 
     /**
-     * Splits a batch that the service cannot execute as one write, and continues with the parts. Returns false if it
-     * cannot be split.
+     * Continues a batch whose write the service has rejected, usually in parts. Returns false if there is no other way
+     * to execute it.
      */
-    private boolean isDivided(Write write, Failure failure, TentativeResults decisions, BatchReads entries) {
+    private boolean resubmit(Write write, Failure failure, TentativeResults decisions, BatchReads entries) {
         List<OnEntries> together = decisions.actions();
         if (write.getChangesCount() == 0) {
             // Conditions across shards would need two-phase commit, but reads from a snapshot need no check.
@@ -184,6 +187,11 @@ final class OptimisticBatch {
             Collection<List<Integer>> groups = Failures.isCrossSlot(failure) ? decisions.bySlots() : List.of();
             if (groups.size() > 1) {
                 startAtOnce(together, groups, entries, this::finish);
+            } else if (groups.size() == 1 && write.getOneShard() && decisions.hasWriteAcrossSlots()) {
+                // The commands depend on each other, so they share one two-phase commit instead of taking turns.
+                WriteBatcher outbox = new WriteBatcher();
+                submit(write.toBuilder().setOneShard(false).build(), decisions, entries, outbox);
+                outbox.sendTo(shared.service());
             } else {
                 startHalves(together); // Bisect: one command is invalid, or the batch is too large.
             }

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.net.Slots;
 import kvstore.net.redis.Action.OnEntries;
@@ -85,8 +86,13 @@ final class TentativeResults {
         for (int i = 0; i < actions.size(); i++) {
             apart &= changeCounts[i + 1] <= changeCounts[i] + 1;
         }
-        // Only a single command that changes something is worth a two-phase commit. Any other batch can be split.
+        // Splitting a batch may avoid a two-phase commit, so a cluster first has to report that it spans shards.
         return draft.write(apart, actions.size() > 1 || !hasChanges());
+    }
+
+    /** Whether a command changes something and uses several slots, so that even alone it may need two-phase commit. */
+    boolean hasWriteAcrossSlots() {
+        return IntStream.range(0, actions.size()).anyMatch(i -> !changed(i).isEmpty() && slots(i).length > 1);
     }
 
     /**

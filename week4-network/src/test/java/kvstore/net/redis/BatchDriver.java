@@ -26,12 +26,16 @@ import kvstore.StoreOptions;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
+import kvstore.net.CrossSlotException;
 import kvstore.net.Protection;
 import kvstore.net.ServedStore;
+import kvstore.net.Slots;
 import kvstore.net.SteppedTime;
 import kvstore.net.StoreService;
 import kvstore.net.link.Failures;
 import kvstore.net.redis.Action.OnEntries;
+import kvstore.net.v1.Change;
+import kvstore.net.v1.Condition;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
@@ -53,6 +57,9 @@ final class BatchDriver implements StoreService, Closeable {
 
     /** Runs before each write, and returns the reason to fail it, if any. */
     Function<Write, Optional<Reason>> beforeWrite = write -> Optional.empty();
+
+    /** Whether to act as a cluster in which each slot is a shard. */
+    boolean sharded;
 
     private final KeyValueStore store = StorageEngine.named("map")
             .open(
@@ -124,6 +131,10 @@ final class BatchDriver implements StoreService, Closeable {
     @Override
     public void ask(List<Request> requests, Consumer<Reply> answer) {
         for (Request request : requests) {
+            if (sharded && request.getWrite().getOneShard() && needsTwoPhases(request.getWrite())) {
+                answer.accept(Failures.reply(request.getId(), Failures.of(new CrossSlotException("several shards"))));
+                continue;
+            }
             Optional<Reason> failure = request.hasWrite() ? beforeWrite.apply(request.getWrite()) : Optional.empty();
             CompletableFuture<Reply> reply = new CompletableFuture<>();
             failure.ifPresentOrElse(
@@ -131,6 +142,13 @@ final class BatchDriver implements StoreService, Closeable {
                     () -> served.ask(List.of(request), reply::complete));
             answer.accept(reply.join());
         }
+    }
+
+    static boolean needsTwoPhases(Write write) {
+        Stream<ByteString> keys = Stream.concat(
+                write.getConditionsList().stream().map(Condition::getKey),
+                write.getChangesList().stream().map(Change::getKey));
+        return !write.getApart() && keys.map(Slots::of).distinct().count() > 1;
     }
 
     @Override

@@ -90,6 +90,14 @@ class DividedKeysTest {
     }
 
     @Test
+    void commandSucceedsBesideOneThatNeedsAnUnsupportedTwoPhaseCommit() throws IOException {
+        client.sendAll(List.of(List.of("MSET", "a", "5", "b", "6"), List.of("INCR", "a")));
+
+        assertThat(client.reply()).startsWith("-CROSSSLOT ");
+        assertThat(client.reply()).isEqualTo(":2");
+    }
+
+    @Test
     void flushDeletesMoreKeysThanFitIntoOneBatchFromAllShards() throws IOException {
         List<String> fill = new ArrayList<>(List.of("MSET"));
         for (int i = 0; i < 2500; i++) {

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.net.redis.BatchDriver.Sent;
 import kvstore.net.v1.Failure.Reason;
@@ -19,6 +20,8 @@ import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the same random commands of several connections on two stores: as one batch, and one at a time. */
 class MergedCommandsTest {
@@ -48,6 +51,38 @@ class MergedCommandsTest {
     @GateTest
     void mergingChangesNoReplyAndNoState() {
         compare(write -> Optional.empty(), reply -> false);
+    }
+
+    @Test
+    @GateTest
+    void mergingAcrossShardsChangesNoReplyAndNoState() {
+        merged.sharded = true;
+
+        compare(write -> Optional.empty(), reply -> false);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MULTI; INCR a; INCR b; EXEC, 1",
+        "MULTI; GET a; INCR b; EXEC, 1",
+        "MSET a 1 b 2, 1",
+        "MSET a 1 b 2; MSET c 3 d 4, 2",
+        "INCR a; INCR b; MGET a b, 0"
+    })
+    void onlyAtomicWritesOfTheSameKeysShareATwoPhaseCommit(String commands, int commits) {
+        List<Write> writes = new ArrayList<>();
+        merged.sharded = true;
+        merged.beforeWrite = write -> {
+            writes.add(write);
+            return Optional.empty();
+        };
+
+        merged.execute(IntStream.range(0, 16)
+                .boxed()
+                .flatMap(connection -> Stream.of(commands.split("; ")).map(command -> new Sent(connection, command)))
+                .toList());
+
+        assertThat(writes.stream().filter(BatchDriver::needsTwoPhases).count()).isEqualTo(commits);
     }
 
     @Test
