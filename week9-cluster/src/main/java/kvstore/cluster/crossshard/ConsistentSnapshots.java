@@ -1,5 +1,6 @@
 package kvstore.cluster.crossshard;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.cluster.crossshard.ValidatedSnapshot.Changes;
@@ -34,14 +36,20 @@ import org.slf4j.LoggerFactory;
  * shard. The second round {@linkplain Cut validates} them: each leader reports the keys that have changed since, and
  * those that a prepared transaction may write.
  *
- * <p>If keys that the reader needs keep changing, the retry pauses the writes with a {@linkplain WriteHolds hold}.
+ * <p>If keys that the reader needs keep changing, the retry pauses the writes {@linkplain KeyHolds of those
+ * keys}. It pauses {@linkplain WriteHolds whole shards} for a range, if a shard could not list its changed
+ * keys, and as a last resort.
  */
 public final class ConsistentSnapshots {
 
     private static final Logger LOG = LoggerFactory.getLogger(ConsistentSnapshots.class);
 
     private static final int OPTIMISTIC_ATTEMPTS = 2;
+    private static final int LAST_KEY_HOLD_ATTEMPT = 4;
     private static final int MAX_ATTEMPTS = 6;
+
+    /** Bounds the size of a call, and the leader's work for it. */
+    private static final int MAX_HELD_KEY_BYTES = 64 << 10;
 
     /** The limit of the first hold, which doubles with each retry. Validation normally ends it much sooner. */
     private static final int FIRST_HOLD_MILLIS = 400;
@@ -65,7 +73,7 @@ public final class ConsistentSnapshots {
         List<PlacedGroup> involved = slots.groups().stream()
                 .filter(shard -> owners.contains(shard.getGroup()))
                 .toList();
-        return attempt(1, slots, involved, ranges);
+        return attempt(1, true, slots, involved, ranges);
     }
 
     /**
@@ -98,9 +106,10 @@ public final class ConsistentSnapshots {
     }
 
     private CompletableFuture<Snapshot> attempt(
-            int number, SlotMap slots, List<PlacedGroup> involved, List<KeyRange> ranges) {
+            int number, boolean mayHoldKeys, SlotMap slots, List<PlacedGroup> involved, List<KeyRange> ranges) {
         int holdMillis = number <= OPTIMISTIC_ATTEMPTS ? 0 : FIRST_HOLD_MILLIS << (number - OPTIMISTIC_ATTEMPTS - 1);
-        Cut cut = cut(involved, holdMillis);
+        boolean holdsKeys = mayHoldKeys && holdMillis > 0 && number <= LAST_KEY_HOLD_ATTEMPT;
+        Cut cut = cut(involved, holdMillis).holding(holdsKeys ? keysByShard(slots, ranges) : Map.of());
         CompletableFuture<Boolean> held = holdMillis == 0
                 ? CompletableFuture.completedFuture(true)
                 : cut.begin().handle((points, failure) -> failure == null);
@@ -116,10 +125,26 @@ public final class ConsistentSnapshots {
                         }
                         discard(snapshot);
                         return number < MAX_ATTEMPTS
-                                ? attempt(number + 1, slots, involved, ranges)
+                                ? attempt(number + 1, validation.listsKeys(), slots, involved, ranges)
                                 : CompletableFuture.failedFuture(ShardReplica.locked());
                     });
         });
+    }
+
+    /** Returns an empty map unless the ranges are single keys that fit into a hold. */
+    private static Map<String, List<ByteString>> keysByShard(SlotMap slots, List<KeyRange> ranges) {
+        List<ByteString> keys = new ArrayList<>();
+        int bytes = 0;
+        for (KeyRange range : ranges) {
+            byte[] key = range.onlyKey();
+            if (key == null || bytes + key.length > MAX_HELD_KEY_BYTES) {
+                return Map.of();
+            }
+            bytes += key.length;
+            keys.add(ByteString.copyFrom(key));
+        }
+        return keys.stream()
+                .collect(Collectors.groupingBy(key -> slots.groupOf(key).getGroup()));
     }
 
     /**
@@ -176,7 +201,7 @@ public final class ConsistentSnapshots {
 
     /** Returns a cut whose ID the caller chooses, so that separate calls can begin and validate it. */
     public Cut cut(List<String> groups, long id, int holdMillis) {
-        return new Cut(shards, groups, id, holdMillis);
+        return new Cut(shards, groups, id, holdMillis, Map.of());
     }
 
     /** Runs both rounds, and returns the snapshot of each shard. */

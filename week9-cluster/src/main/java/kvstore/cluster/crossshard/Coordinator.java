@@ -57,6 +57,7 @@ final class Coordinator {
     private final Waits waits;
     private final LockWaits locks;
     private final WriteHolds holds;
+    private final KeyHolds keyHolds;
     private final Resolver resolver;
 
     /** Lets only one of this coordinator's batches at a time compete for the lock on a key. */
@@ -65,11 +66,13 @@ final class Coordinator {
     /** Set by every conflict. It outlasts the request, so that the client's retry counts as contended too. */
     private volatile long contendedUntilMillis = Long.MIN_VALUE;
 
-    Coordinator(GroupMember member, Waits waits, LockWaits locks, WriteHolds holds, Resolver resolver) {
+    Coordinator(
+            GroupMember member, Waits waits, LockWaits locks, WriteHolds holds, KeyHolds keyHolds, Resolver resolver) {
         this.member = member;
         this.waits = waits;
         this.locks = locks;
         this.holds = holds;
+        this.keyHolds = keyHolds;
         this.resolver = resolver;
     }
 
@@ -110,10 +113,12 @@ final class Coordinator {
 
     /** Retries after an attempt has yielded to another, with a random backoff. */
     private CompletableFuture<Outcome> attemptUntil(long deadline, int backoffMillis, Parts parts, Shards shards) {
-        CompletableFuture<Outcome> attempt = waits.until(() -> !holds.isHeld(), deadline)
-                .thenCompose(free -> free
-                        ? attempt(locks.priority(deadline), parts, shards)
-                        : CompletableFuture.completedFuture(Outcome.LOCKED));
+        CompletableFuture<Outcome> attempt = keyHolds.inTurn(
+                parts.home().write(),
+                () -> waits.until(() -> !holds.isHeld(), deadline)
+                        .thenCompose(free -> free
+                                ? attempt(locks.priority(deadline), parts, shards)
+                                : CompletableFuture.completedFuture(Outcome.LOCKED)));
         Callbacks.whenDone(attempt, (outcome, failure) -> {
             if (failure == null && outcome.kind() == Outcome.Kind.LOCKED) {
                 contendedUntilMillis = waits.nowMillis() + CONTENTION_MILLIS;

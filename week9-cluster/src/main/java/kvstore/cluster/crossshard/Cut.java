@@ -1,9 +1,9 @@
 package kvstore.cluster.crossshard;
 
+import com.google.protobuf.ByteString;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import kvstore.cluster.v1.ChangedKeys;
@@ -22,25 +22,34 @@ import kvstore.net.v1.ReadPoint;
  * @param groups the shards, in slot order
  * @param id identifies the holds
  * @param holdMillis the longest pause of the writes; 0 for none
+ * @param keys the keys to hold in each shard; empty to hold whole shards
  */
-public record Cut(Shards shards, List<String> groups, long id, int holdMillis) {
+public record Cut(Shards shards, List<String> groups, long id, int holdMillis, Map<String, List<ByteString>> keys) {
+
+    Cut holding(Map<String, List<ByteString>> keysByShard) {
+        return new Cut(shards, groups, id, holdMillis, keysByShard);
+    }
 
     /**
      * Holds the shards, and completes with a read point for each that precedes any copy taken afterwards. The first
-     * shard goes first and paces the holds, so that the others are not paused while it waits for its turn.
+     * shard goes first and paces the holds, so that the others are not paused while it waits for its turn. Keys are
+     * held one shard after the other, because readers that queued in different orders could deadlock.
      */
     public CompletableFuture<Map<String, ReadPoint>> begin() {
-        CompletableFuture<ReadPoint> first = hold(groups.get(0), true);
-        return first.thenCompose(paced -> {
-                    Map<String, CompletableFuture<ReadPoint>> all = new LinkedHashMap<>();
-                    groups.forEach(group -> all.put(group, all.isEmpty() ? first : hold(group, false)));
-                    return CompletableFuture.allOf(all.values().toArray(CompletableFuture<?>[]::new))
-                            .thenApply(held -> groups.stream()
-                                    .collect(Collectors.toMap(
-                                            group -> group,
-                                            group -> Objects.requireNonNull(all.get(group))
-                                                    .join())));
-                })
+        Map<String, CompletableFuture<ReadPoint>> all = new LinkedHashMap<>();
+        CompletableFuture<?> previous = CompletableFuture.completedFuture(null);
+        for (String group : groups) {
+            boolean isFirst = all.isEmpty();
+            CompletableFuture<ReadPoint> point = previous.thenCompose(held -> hold(group, isFirst));
+            all.put(group, point);
+            if (isFirst || !keys.isEmpty()) {
+                previous = point;
+            }
+        }
+        return CompletableFuture.allOf(all.values().toArray(CompletableFuture<?>[]::new))
+                .thenApply(held -> all.entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, point -> point.getValue().join())))
                 .whenComplete((held, failure) -> {
                     if (failure != null) {
                         groups.forEach(this::release);
@@ -49,7 +58,11 @@ public record Cut(Shards shards, List<String> groups, long id, int holdMillis) {
     }
 
     private CompletableFuture<ReadPoint> hold(String group, boolean paced) {
-        Hold.Builder hold = Hold.newBuilder().setId(id).setMillis(holdMillis).setPaced(paced);
+        Hold.Builder hold = Hold.newBuilder()
+                .setId(id)
+                .setMillis(holdMillis)
+                .setPaced(paced)
+                .addAllKeys(keys.getOrDefault(group, List.of()));
         return shards.call(group, ShardCall.newBuilder().setHold(hold).build())
                 .thenCompose(result -> result.getBusy()
                         ? CompletableFuture.failedFuture(ShardReplica.locked())

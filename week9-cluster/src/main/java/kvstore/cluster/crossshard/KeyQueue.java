@@ -32,6 +32,15 @@ final class KeyQueue {
         return result;
     }
 
+    synchronized boolean isEmpty() {
+        return tails.isEmpty();
+    }
+
+    /** Returns whether a key has an unfinished task. */
+    synchronized boolean contains(ByteString key) {
+        return tails.containsKey(key);
+    }
+
     private synchronized void remove(List<ByteString> keys, CompletableFuture<?> finished) {
         keys.forEach(key -> tails.remove(key, finished));
     }

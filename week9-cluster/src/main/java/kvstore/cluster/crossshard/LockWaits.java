@@ -53,6 +53,11 @@ final class LockWaits {
         return ageMillis * TIE_BREAKERS + waits.random() % TIE_BREAKERS;
     }
 
+    /** Returns how long a write had competed when this attempt began. */
+    static long ageMillis(Attempt attempt) {
+        return attempt.getPriority() / TIE_BREAKERS;
+    }
+
     /** Completes with true once these attempts have no locks, or with false at the deadline. */
     CompletableFuture<Boolean> awaitResolved(List<Attempt> attempts, long deadline) {
         return waits.until(

@@ -46,6 +46,7 @@ public final class ShardReplica {
     private final LockWaits locks;
     private final Function<Write, @Nullable Failure> admission;
     private final WriteHolds holds;
+    private final KeyHolds keyHolds;
     private final Resolver resolver;
     private final Coordinator coordinator;
 
@@ -56,8 +57,9 @@ public final class ShardReplica {
         this.locks = new LockWaits(member, waits);
         this.admission = admission;
         this.holds = new WriteHolds(member, waits);
+        this.keyHolds = new KeyHolds(waits);
         this.resolver = new Resolver(member, waits);
-        this.coordinator = new Coordinator(member, waits, locks, holds, resolver);
+        this.coordinator = new Coordinator(member, waits, locks, holds, keyHolds, resolver);
     }
 
     /** Returns the error for a request that has waited too long for a lock. */
@@ -84,14 +86,22 @@ public final class ShardReplica {
                         resolved ? CompletableFuture.completedFuture(null) : CompletableFuture.failedFuture(locked()));
     }
 
-    /** As {@link GroupMember#write(List)}, but proposes a write again when the lock that stopped it is released. */
+    /** As {@link GroupMember#write(List)}, but a write waits for the holds and locks on its keys. */
     public List<CompletableFuture<Outcome>> write(List<Write> writes) {
+        if (writes.stream().anyMatch(keyHolds::defers)) {
+            return writes.stream().map(this::writeInTurn).toList();
+        }
         long deadline = locks.deadline();
         List<CompletableFuture<Outcome>> outcomes = new ArrayList<>(member.write(writes));
         for (int i = 0; i < writes.size(); i++) {
-            outcomes.set(i, locks.retryIfLocked(writes.get(i), outcomes.get(i), deadline));
+            Write write = writes.get(i);
+            outcomes.set(i, keyHolds.track(write, locks.retryIfLocked(write, outcomes.get(i), deadline)));
         }
         return outcomes;
+    }
+
+    private CompletableFuture<Outcome> writeInTurn(Write write) {
+        return keyHolds.inTurn(write, () -> locks.retryIfLocked(write, member.write(write), locks.deadline()));
     }
 
     /**
@@ -126,7 +136,7 @@ public final class ShardReplica {
                         .thenCompose(fresh -> awaitUnlocked(Ranges.of(call.getAwaitResolved())))
                         .thenApply(unlocked -> ShardResult.getDefaultInstance());
             case RELEASE -> {
-                holds.release(call.getRelease());
+                release(call.getRelease());
                 yield CompletableFuture.completedFuture(ShardResult.getDefaultInstance());
             }
             case KIND_NOT_SET -> refuse(Failures.of(Reason.UNSUPPORTED, "this node is older than the caller"));
@@ -151,11 +161,13 @@ public final class ShardReplica {
         if (refusal != null) {
             return refuse(refusal);
         }
+        Write part = Steps.part(write);
         // A prepare that waited for the hold would keep the locks in other held shards from draining.
-        BooleanSupplier mayLock = () -> !holds.isHeld() && !locks.hasWaitingWrite(Steps.part(write));
+        BooleanSupplier mayLock =
+                () -> !holds.isHeld() && !keyHolds.refuses(part, step.getPrepare()) && !locks.hasWaitingWrite(part);
         return !mayLock.getAsBoolean()
                 ? CompletableFuture.completedFuture(BUSY)
-                : locks.propose(write, step.getPrepare(), mayLock, locks.deadline())
+                : keyHolds.track(part, locks.propose(write, step.getPrepare(), mayLock, locks.deadline()))
                         .thenApply(outcome -> vote(step.getPrepare(), outcome));
     }
 
@@ -182,11 +194,17 @@ public final class ShardReplica {
         if (hold.getMillis() == 0) {
             return CompletableFuture.completedFuture(readPoint());
         }
-        if (resolver.oldestLockMillis() > LockWaits.MAX_MILLIS) {
+        boolean wholeShard = hold.getKeysCount() == 0;
+        BooleanSupplier isUnlocked = () -> wholeShard
+                ? member.locks().isEmpty()
+                : hold.getKeysList().stream().noneMatch(this::isLocked);
+        if (resolver.oldestLockMillis() > LockWaits.MAX_MILLIS && !isUnlocked.getAsBoolean()) {
             return CompletableFuture.completedFuture(BUSY); // the hold would pause the writers in vain
         }
-        return holds.acquire(hold, () -> member.isIdle() && member.locks().isEmpty() && !resolver.hasRunning())
-                .thenApply(drained -> drained ? readPoint() : BUSY);
+        CompletableFuture<Boolean> acquired = wholeShard
+                ? holds.acquire(hold, () -> member.isIdle() && isUnlocked.getAsBoolean() && !resolver.hasRunning())
+                : keyHolds.acquire(hold, isUnlocked);
+        return acquired.thenApply(drained -> drained ? readPoint() : BUSY);
     }
 
     private ShardResult readPoint() {
@@ -203,6 +221,11 @@ public final class ShardReplica {
                 .thenApply(fresh -> ShardResult.newBuilder()
                         .setChanged(member.history().since(validate.getSince().getLogIndex()))
                         .build())
-                .whenComplete((changed, failure) -> holds.release(validate.getHold()));
+                .whenComplete((changed, failure) -> release(validate.getHold()));
+    }
+
+    private void release(long hold) {
+        holds.release(hold);
+        keyHolds.release(hold);
     }
 }

@@ -61,6 +61,11 @@ final class ValidatedSnapshot implements VersionedSnapshot {
             byShard.put(group, changes);
         }
 
+        /** Returns whether every shard could list its changed keys. */
+        boolean listsKeys() {
+            return byShard.values().stream().allMatch(changes -> changes.keys != null);
+        }
+
         /** Records that an older node leads a shard. Each shard then shows its own instant, and none has locks. */
         void unsupported() {
             supported = false;
