@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import kvstore.cluster.simulated.Delivery.Call;
-import kvstore.net.v1.Change;
 import kvstore.repeat.GateTest;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.Test;
@@ -37,7 +36,7 @@ class ContentionTest {
             String[] orders = keyOrders.split(" ", -1);
 
             CompletableFuture<Void> all = CompletableFuture.allOf(IntStream.range(0, CLIENTS)
-                    .mapToObj(i -> new ShardClient(cluster, run).write(List.of(), puts(run, orders[i % orders.length])))
+                    .mapToObj(i -> new ShardClient(cluster, run).write(List.of(), run.puts(orders[i % orders.length])))
                     .toArray(CompletableFuture<?>[]::new));
             cluster.simulation().runUntil(all::isDone);
 
@@ -59,10 +58,10 @@ class ContentionTest {
                 own.at(
                         millis,
                         client -> client.write(
-                                List.of(client.unchanged(account), client.unchanged(setting)), puts(own, "a")));
+                                List.of(client.unchanged(account), client.unchanged(setting)), own.puts("a")));
             }
             AtomicBoolean written = new AtomicBoolean();
-            run.at(500, client -> client.write(List.of(), puts(run, "b")).thenRun(() -> written.set(true)));
+            run.at(500, client -> client.write(List.of(), run.puts("b")).thenRun(() -> written.set(true)));
             long start = cluster.simulation().now();
 
             cluster.simulation().runUntil(written::get);
@@ -71,9 +70,5 @@ class ContentionTest {
                     .as("simulated time until the put; the readers continue for 4 seconds")
                     .isLessThan(Duration.ofSeconds(2));
         }
-    }
-
-    private static List<Change> puts(ShardedRun run, String keys) {
-        return run.keys(keys).stream().map(key -> Changes.put(key, "x", 0)).toList();
     }
 }

@@ -49,7 +49,7 @@ class CrossShardScheduleTest {
     @Test
     void aKeyThatWasReadStaysUnchangedUntilTheDecision() {
         once(Call.PREPARE, 2, Delivery.slowRequest(1_200));
-        run.at(0, client -> client.transaction(only("ab"), puts("ac", "x")));
+        run.at(0, client -> client.transaction(run.ranges("ab"), puts("ac", "x")));
         put(750, "b", "y");
         get(1_000, "a");
 
@@ -60,7 +60,7 @@ class CrossShardScheduleTest {
     void aKeyThatWasReadDoesNotExpireBeforeTheDecision() {
         once(Call.PREPARE, 2, Delivery.slowRequest(1_200));
         run.at(0, client -> client.write(List.of(), List.of(Changes.put(key("b"), "x", 500))));
-        run.at(150, client -> client.transaction(only("ab"), puts("ac", "y")));
+        run.at(150, client -> client.transaction(run.ranges("ab"), puts("ac", "y")));
         get(900, "b");
         get(1_100, "a");
 
@@ -156,7 +156,7 @@ class CrossShardScheduleTest {
     @Test
     void theRetryOfACommitDoesNotConflictWithItself() {
         once(Call.WRITE, 0, Delivery.lostResponse(400));
-        run.at(0, client -> client.transaction(only("ab"), puts("ab", "x")));
+        run.at(0, client -> client.transaction(run.ranges("ab"), puts("ab", "x")));
 
         run.check();
     }
@@ -232,7 +232,7 @@ class CrossShardScheduleTest {
     @Test
     void aSnapshotOfOneShardDoesNotShowAPutThatOvertookACommit() {
         overtakeUnresolvedCommit();
-        run.at(0, client -> client.snapshot(only("be")));
+        run.at(0, client -> client.snapshot(run.ranges("be")));
 
         run.check();
     }
@@ -296,17 +296,11 @@ class CrossShardScheduleTest {
     }
 
     private void readOnly(int millis, String keys) {
-        run.at(millis, client -> client.transaction(only(keys), List.of()));
+        run.at(millis, client -> client.transaction(run.ranges(keys), List.of()));
     }
 
     private ByteString key(String letter) {
         return run.keys(letter).get(0);
-    }
-
-    private List<KeyRange> only(String keys) {
-        return run.keys(keys).stream()
-                .map(key -> KeyRange.only(key.toByteArray()))
-                .toList();
     }
 
     private List<Change> puts(String keys, String value) {

@@ -51,6 +51,7 @@ final class ShardClient {
     private final Coverage coverage;
     private final int id;
     private long lastNumber;
+    private int successes;
 
     /** The last value that the client has read or written for each key. */
     private final Map<ByteString, ByteString> known = new HashMap<>();
@@ -61,6 +62,11 @@ final class ShardClient {
         this.simulation = cluster.simulation();
         this.coverage = cluster.coverage();
         this.id = cluster.newId();
+    }
+
+    /** Returns the number of applied writes and commits, and of completed gets, snapshots and backups. */
+    int successes() {
+        return successes;
     }
 
     /** Returns the condition that a key is as this client has last seen it. */
@@ -74,7 +80,7 @@ final class ShardClient {
         long start = simulation.now();
         return untilAnswered(
                         () -> cluster.network().send(Call.GET, ShardNetwork.shardOf(key), server -> server.get(key)))
-                .thenAccept(found -> record("get", start, List.of(saw(key, Value.of(found)))));
+                .thenAccept(found -> recordSuccess("get", start, List.of(saw(key, Value.of(found)))));
     }
 
     /** Writes a batch, if its conditions hold. */
@@ -103,7 +109,7 @@ final class ShardClient {
                         .thenCompose(ShardClient::failIfLocked))
                 .thenAccept(outcome -> {
                     switch (outcome.kind()) {
-                        case DONE -> record(kind, start, applied(write, reads));
+                        case DONE -> recordSuccess(kind, start, applied(write, reads));
                         case REFUSED -> record("refused " + kind, start, refusal(write, outcome));
                         default -> throw new AssertionError("no session expires, and no slot moves: " + outcome);
                     }
@@ -204,7 +210,7 @@ final class ShardClient {
             for (KeyRange range : ranges) {
                 reads.addAll(read(snapshot, range).values());
             }
-            record("snapshot", start, reads);
+            recordSuccess("snapshot", start, reads);
             coverage.count(Situation.SNAPSHOT);
             return CompletableFuture.completedFuture(null);
         });
@@ -225,7 +231,7 @@ final class ShardClient {
                                                                     .contains(key))))
                                     .toArray(CompletableFuture<?>[]::new))
                             .thenRun(() -> {
-                                record("backup", start, List.copyOf(reads.values()));
+                                recordSuccess("backup", start, List.copyOf(reads.values()));
                                 coverage.count(Situation.BACKUP);
                             });
                 })));
@@ -291,6 +297,11 @@ final class ShardClient {
     private Access saw(ByteString key, @Nullable Value value) {
         known.put(key, value == null ? ByteString.EMPTY : value.bytes());
         return Access.read(key, value);
+    }
+
+    private void recordSuccess(String kind, long start, List<Access> accesses) {
+        successes++;
+        record(kind, start, accesses);
     }
 
     private void record(String kind, long start, List<Access> accesses) {

@@ -151,15 +151,15 @@ final class ShardNetwork {
                 complete(served, value, failure);
             }
         });
-        failIfKilled(server, served);
+        failIfUnreachable(server, served);
         return served;
     }
 
-    private void failIfKilled(ShardServer server, CompletableFuture<?> served) {
-        if (!server.member().isAlive()) {
+    private void failIfUnreachable(ShardServer server, CompletableFuture<?> served) {
+        if (!server.isReachable()) {
             served.completeExceptionally(new IOException("the connection was closed"));
         } else if (!served.isDone()) {
-            simulation.afterMillis(DISCONNECT_MILLIS, () -> failIfKilled(server, served));
+            simulation.afterMillis(DISCONNECT_MILLIS, () -> failIfUnreachable(server, served));
         }
     }
 

@@ -34,6 +34,8 @@ final class ShardServer {
     private final ShardReplica replica;
     private final Shards shards;
     private final Coverage coverage;
+    private boolean disconnected;
+    private boolean ignoresKeysOfHolds;
 
     ShardServer(SimulatedNode node, ShardNetwork network, Coverage coverage) {
         this.node = node;
@@ -56,6 +58,15 @@ final class ShardServer {
         return member;
     }
 
+    /** Fails the pending calls to this process, as its callers' failure detectors do. It can still call others. */
+    void disconnect() {
+        disconnected = true;
+    }
+
+    boolean isReachable() {
+        return member.isAlive() && !disconnected;
+    }
+
     CompletableFuture<Found> get(ByteString key) {
         return member.fresh()
                 .thenCompose(fresh -> awaitUnlocked(key))
@@ -76,8 +87,17 @@ final class ShardServer {
                 : replica.write(List.of(write)).get(0);
     }
 
+    /** Acts as a release that does not know {@code Hold.keys}. */
+    void ignoreKeysOfHolds() {
+        ignoresKeysOfHolds = true;
+    }
+
     CompletableFuture<ShardResult> serve(ShardCall call) {
-        return replica.serve(call).thenApply(result -> {
+        ShardCall.Builder understood = call.toBuilder();
+        if (ignoresKeysOfHolds && call.hasHold()) {
+            understood.getHoldBuilder().clearKeys();
+        }
+        return replica.serve(understood.build()).thenApply(result -> {
             if (result.hasDecision()) {
                 boolean committed = result.getDecision().hasAttempt();
                 coverage.count(committed ? Situation.RECOVERED_COMMIT : Situation.RECOVERED_ABORT);

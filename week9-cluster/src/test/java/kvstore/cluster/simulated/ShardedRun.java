@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kvstore.KeyRange;
 import kvstore.cluster.simulated.Coverage.Situation;
 import kvstore.cluster.simulated.SimulatedShard.Applied;
 import kvstore.net.link.Callbacks;
@@ -61,6 +62,18 @@ final class ShardedRun {
         return letters.chars()
                 .mapToObj(letter -> keys.get(KEYS.indexOf(letter)))
                 .toList();
+    }
+
+    /** Returns a range for each key with these letters. */
+    List<KeyRange> ranges(String letters) {
+        return keys(letters).stream()
+                .map(key -> KeyRange.only(key.toByteArray()))
+                .toList();
+    }
+
+    /** Returns a put for each key with these letters. */
+    List<Change> puts(String letters) {
+        return keys(letters).stream().map(key -> Changes.put(key, "x", 0)).toList();
     }
 
     /** Records an operation that ends now. */

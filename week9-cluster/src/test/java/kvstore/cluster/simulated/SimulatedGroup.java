@@ -9,14 +9,15 @@ import kvstore.consensus.Peer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Three nodes on a {@link SimulatedLog}, with fault injection. At most one is down at a time, so the group stays
- * available.
+ * Three nodes on a {@link SimulatedLog}, with fault injection. {@link #trouble()} takes at most one down at a time,
+ * so the group stays available.
  */
 final class SimulatedGroup extends Group {
     private static final int NODES = 3;
     private static final int SOME_NANOS = (int) TimeUnit.MILLISECONDS.toNanos(60);
 
     private final SimulatedLog log = new SimulatedLog(peers(NODES));
+    private final SimulatedNode.Setup setup;
     private boolean oneIsAway;
 
     SimulatedGroup(long seed) throws IOException {
@@ -26,19 +27,35 @@ final class SimulatedGroup extends Group {
     /** @param terms the number of initial elections; their log entries stand for the data on a new node's disk */
     SimulatedGroup(Simulation simulation, SimulatedNode.Setup setup, int terms) throws IOException {
         super(simulation);
+        this.setup = setup;
         for (int term = 1; term <= terms; term++) {
             log.elect("n1");
         }
         for (Peer peer : log.configuration().voters()) {
-            add(
-                    peer,
-                    machine -> {
-                        var member = new SimulatedMember<>(peer, log, simulation, machine);
-                        member.start();
-                        return member;
-                    },
-                    setup);
+            start(peer);
         }
+    }
+
+    private void start(Peer peer) throws IOException {
+        add(
+                peer,
+                machine -> {
+                    var member = new SimulatedMember<>(peer, log, simulation, machine);
+                    member.start();
+                    return member;
+                },
+                setup);
+    }
+
+    /** Starts a node with the initial data. It follows the log, but does not vote yet. */
+    Peer addNode() throws IOException {
+        Peer peer = peers(nodes.size() + 1).get(nodes.size());
+        start(peer);
+        return peer;
+    }
+
+    SimulatedLog log() {
+        return log;
     }
 
     @Override
@@ -79,7 +96,7 @@ final class SimulatedGroup extends Group {
         inLog(node(id)).cutOff(cutOff);
     }
 
-    private void kill(SimulatedNode node) throws IOException {
+    void kill(SimulatedNode node) throws IOException {
         log.end(node.id());
         node.kill();
     }

@@ -50,6 +50,19 @@ final class SimulatedLog {
         return leader;
     }
 
+    /** Returns whether a majority of the voters is running and connected. */
+    boolean hasQuorum() {
+        return configuration.voters().stream()
+                        .filter(voter -> isConnected(voter.id()))
+                        .count()
+                > configuration.voters().size() / 2;
+    }
+
+    boolean isConnected(@Nullable String id) {
+        SimulatedMember<?, ?> member = member(id);
+        return member != null && member.isAlive() && !member.isCutOff();
+    }
+
     long term() {
         return term;
     }

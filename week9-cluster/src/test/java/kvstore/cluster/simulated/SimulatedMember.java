@@ -133,7 +133,7 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
     }
 
     private void sendProposals() {
-        for (int some = simulation.draw(proposed.size() + 1); some > 0; some--) {
+        for (int some = simulation.draw(proposed.size() + 1); some > 0 && log.hasQuorum(); some--) {
             Proposal<R> next = proposed.remove();
             committed.put(log.append(new SimulatedLog.Entry(next.term, next.content)), next.result);
         }
@@ -193,7 +193,7 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
         long known = log.lastApplied();
         long asked = term;
         simulation.soon(() -> {
-            boolean follow = !cutOff && log.isLedBy(self.id(), asked);
+            boolean follow = !cutOff && log.hasQuorum() && log.isLedBy(self.id(), asked);
             simulation.soon(() -> {
                 if (follow) {
                     answer.complete(known);

@@ -61,6 +61,17 @@ public final class Simulation {
         after(SHORTEST_NANOS + draw(oneIn(ONE_IS_LONG_IN) ? LONG_NANOS : TYPICAL_NANOS), work);
     }
 
+    /** Runs events until the condition holds or the time has passed, and returns whether the condition holds. */
+    boolean reachesWithin(long millis, BooleanSupplier done) {
+        long end = now + TimeUnit.MILLISECONDS.toNanos(millis);
+        runUntil(() -> now >= end || done.getAsBoolean());
+        return done.getAsBoolean();
+    }
+
+    void runFor(long millis) {
+        reachesWithin(millis, () -> false);
+    }
+
     /** Runs events until the condition holds. Failures in callbacks propagate to the caller. */
     public void runUntil(BooleanSupplier done) {
         long deadline = now + MAX_NANOS;

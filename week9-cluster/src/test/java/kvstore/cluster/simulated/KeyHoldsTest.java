@@ -1,0 +1,129 @@
+package kvstore.cluster.simulated;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import kvstore.cluster.simulated.Coverage.Situation;
+import kvstore.cluster.simulated.Delivery.Call;
+import kvstore.cluster.v1.Hold;
+import kvstore.cluster.v1.ShardCall;
+import kvstore.net.v1.Write;
+import kvstore.repeat.Setting;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Atomic reads of keys that keep changing, as by {@code MGET}, and their effect on writers. All times are simulated. */
+class KeyHoldsTest {
+    private static final int HOLD_MILLIS = 400;
+
+    private final ShardedCluster cluster = new ShardedCluster(Setting.seed(), new Coverage());
+    private final Simulation simulation = cluster.simulation();
+    private final ShardedRun run = new ShardedRun(cluster);
+
+    KeyHoldsTest() throws IOException {}
+
+    @AfterEach
+    void close() throws IOException {
+        cluster.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "ab", "ba"})
+    void readsOfHotKeysAreNotPaced(String written) {
+        LoopingClient writer = write(written);
+        LoopingClient reader = readSlowly();
+
+        simulation.runFor(3_000);
+
+        assertThat(reader.successes()).isGreaterThanOrEqualTo(6);
+        assertThat(writer.successes()).isGreaterThanOrEqualTo(20);
+    }
+
+    @Test
+    void otherKeysOfTheShardAreWrittenDuringAHold() {
+        LoopingClient held = write("a");
+        LoopingClient other = write("d");
+        readSlowly();
+        simulation.runUntil(() -> cluster.coverage().reached().contains(Situation.SNAPSHOT_HOLD));
+        delayValidation(HOLD_MILLIS);
+        held.resetCount();
+        other.resetCount();
+
+        simulation.runFor(300);
+
+        assertThat(held.successes()).as("a response may have been in flight").isLessThanOrEqualTo(1);
+        assertThat(other.successes()).isGreaterThan(3);
+    }
+
+    /** The held key is written alone, in the home of a batch, and in a participant. */
+    @ParameterizedTest
+    @ValueSource(strings = {"a", "ab", "ba"})
+    void overlappingHoldsDoNotStarveAWriter(String written) {
+        IntStream.range(0, 20).forEach(i -> simulation.afterMillis(100L * i, this::holdUntilExpiry));
+        LoopingClient writer = write(written);
+
+        simulation.runFor(2_000);
+
+        assertThat(writer.successes()).isBetween(3, 8);
+    }
+
+    @Test
+    void deferredWritesOfAKeyKeepTheirOrder() {
+        List<String> values =
+                IntStream.range(0, 3_000).mapToObj(Integer::toString).toList();
+        holdUntilExpiry();
+
+        CompletableFuture<Void> all = CompletableFuture.allOf(values.stream()
+                .map(value -> Changes.put(run.keys("a").get(0), value, 0))
+                .map(put -> leader(0).write(Write.newBuilder().addChanges(put).build()))
+                .toArray(CompletableFuture<?>[]::new));
+        simulation.runUntil(all::isDone);
+
+        assertThat(cluster.shards().get(0).applied())
+                .map(change -> change.event().getValue().toStringUtf8())
+                .isEqualTo(values);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void readsSucceedIfAnOlderLeaderHoldsItsWholeShard(int shard) {
+        leader(shard).ignoreKeysOfHolds();
+        write("a");
+        write("b");
+        LoopingClient reader = readSlowly();
+
+        assertThat(simulation.reachesWithin(5_000, () -> reader.successes() == 2))
+                .isTrue();
+    }
+
+    private LoopingClient write(String keys) {
+        return new LoopingClient(
+                "writer", new ShardClient(cluster, run), 10, client -> client.write(List.of(), run.puts(keys)));
+    }
+
+    /** Starts a reader whose validation takes so long that it fails without a hold. */
+    private LoopingClient readSlowly() {
+        delayValidation(80);
+        return new LoopingClient(
+                "reader", new ShardClient(cluster, run), 1, client -> client.snapshot(run.ranges("ab")));
+    }
+
+    private void delayValidation(int millis) {
+        cluster.network().follow((call, shard) -> Delivery.slowRequest(call == Call.VALIDATE ? millis : 0));
+    }
+
+    private void holdUntilExpiry() {
+        Hold.Builder hold =
+                Hold.newBuilder().setId(cluster.newId()).setMillis(HOLD_MILLIS).addAllKeys(run.keys("a"));
+        var unused = leader(0).serve(ShardCall.newBuilder().setHold(hold).build());
+    }
+
+    private ShardServer leader(int shard) {
+        return cluster.shards().get(shard).server("n1");
+    }
+}
