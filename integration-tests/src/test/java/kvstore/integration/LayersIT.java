@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import kvstore.cluster.peers.Neighbours;
 import kvstore.repeat.LongTest;
 
 /** Enforces the dependency rules between packages. */
@@ -361,6 +362,22 @@ class LayersIT {
                             .matches("java\\.util\\.(Set|Map)\\.(of|copyOf|ofEntries)\\(.*"
                                     + "|java\\.lang\\.System\\.(nanoTime|currentTimeMillis)\\(.*")))
             .because("a run of the simulator is repeated by its seed, in any process");
+
+    @ArchTest
+    static final ArchRule rebuildDelayIgnoresTheWallClock = noClasses()
+            .that()
+            .resideInAPackage("kvstore.cluster.placement")
+            .or()
+            .belongToAnyOf(Neighbours.class)
+            .should()
+            .accessTargetWhere(
+                    describe(
+                            "it reads the wall clock",
+                            access -> access.getTarget()
+                                    .getFullName()
+                                    .matches(
+                                            "java\\.time\\.(Clock\\.|\\w+\\.now\\().*|.*System\\.currentTimeMillis.*|.*Moment\\.(ageNanos|nanosUntil).*")))
+            .because("a clock that is set forward must not start the rebuild of a node's replicas early");
 
     @ArchTest
     static final ArchRule onePackageKnowsRatis = noClasses()
