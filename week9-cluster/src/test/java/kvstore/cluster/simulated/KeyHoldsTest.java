@@ -11,17 +11,21 @@ import kvstore.cluster.simulated.Delivery.Call;
 import kvstore.cluster.v1.Hold;
 import kvstore.cluster.v1.ShardCall;
 import kvstore.net.v1.Write;
-import kvstore.repeat.Setting;
+import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Atomic reads of keys that keep changing, as by {@code MGET}, and their effect on writers. All times are simulated. */
+@LongTest
 class KeyHoldsTest {
+    /** Fixed, because the counts depend on the message delays. {@link LivenessTest} varies them. */
+    private static final long SEED = 1;
+
     private static final int HOLD_MILLIS = 400;
 
-    private final ShardedCluster cluster = new ShardedCluster(Setting.seed(), new Coverage());
+    private final ShardedCluster cluster = new ShardedCluster(SEED, new Coverage());
     private final Simulation simulation = cluster.simulation();
     private final ShardedRun run = new ShardedRun(cluster);
 

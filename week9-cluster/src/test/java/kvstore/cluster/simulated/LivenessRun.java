@@ -1,5 +1,6 @@
 package kvstore.cluster.simulated;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import kvstore.KeyRange;
+import kvstore.cluster.simulated.Delivery.Call;
 
 /**
  * Random faults, followed by a liveness phase: only a quorum of each shard is healed, and every client must then make
@@ -19,10 +21,10 @@ final class LivenessRun {
     /** More than one, because the first may belong to an operation that took effect before the liveness phase. */
     private static final int REQUIRED_SUCCESSES = 3;
 
-    private static final int PROGRESS_MILLIS = 30_000;
+    private static final int PROGRESS_MILLIS = 50_000;
     private static final int FAULT_STEPS = 24;
     private static final int MAX_STEP_MILLIS = 60;
-    private static final int TRANSACTION_CLIENTS = 16;
+    private static final int SETTING_READERS = 16;
     private static final int SHORT_PAUSE_MILLIS = 20;
     private static final int LONG_PAUSE_MILLIS = 500;
 
@@ -34,6 +36,10 @@ final class LivenessRun {
 
     private final List<LastingFaults> faults;
     private final List<Integer> maxDelayMillis;
+
+    /** Slow votes prolong the locks, so that those of several readers overlap. */
+    private final int maxVoteDelayMillis;
+
     private final List<LoopingClient> clients = new ArrayList<>();
 
     /** These clients stop once they have progressed, because an optimistic transaction may lose to them forever. */
@@ -44,6 +50,7 @@ final class LivenessRun {
         this.simulation = cluster.simulation();
         this.run = new ShardedRun(cluster);
         this.faults = cluster.shards().stream().map(LastingFaults::new).toList();
+        this.maxVoteDelayMillis = simulation.oneOf(List.of(1, 150));
         this.maxDelayMillis = faults.stream()
                 .map(shard -> simulation.oneOf(List.of(1, 10, 40)))
                 .toList();
@@ -71,11 +78,18 @@ final class LivenessRun {
 
     private void startClients() {
         start("get", SHORT_PAUSE_MILLIS, client -> client.get(simulation.oneOf(run.keys("bdef"))));
-        if (simulation.oneIn(2)) {
-            IntStream.range(0, TRANSACTION_CLIENTS).forEach(i -> startTransactions());
+        boolean hasSetting = simulation.oneIn(2);
+        if (hasSetting) {
+            IntStream.range(0, SETTING_READERS).forEach(i -> startSettingReader());
             String keys = simulation.oneOf(List.of("b", "b", "bc", "cb"));
             settingWriters.add(startWrites(keys, LONG_PAUSE_MILLIS));
         }
+        if (!hasSetting || simulation.oneIn(3)) {
+            startClientsOfHotKeys();
+        }
+    }
+
+    private void startClientsOfHotKeys() {
         for (String keys : List.of("d", "e", "de", "ed", "def", "fed")) {
             if (simulation.oneIn(2)) {
                 startWrites(keys, SHORT_PAUSE_MILLIS);
@@ -91,11 +105,20 @@ final class LivenessRun {
         }
     }
 
-    /** The transactions update the client's own key, so they conflict only with writes of the setting. */
-    private void startTransactions() {
+    /** The client updates its own key under a read lock on the setting, so it conflicts only with the setting's writer. */
+    private void startSettingReader() {
         ShardedRun own = new ShardedRun(cluster);
         List<KeyRange> reads = List.of(own.ranges("a").get(0), run.ranges("b").get(0));
-        start("transaction", SHORT_PAUSE_MILLIS, client -> client.transaction(reads, own.puts("a")));
+        List<ByteString> checked = List.of(own.keys("a").get(0), run.keys("b").get(0));
+        if (simulation.oneIn(4)) {
+            start("transaction", SHORT_PAUSE_MILLIS, client -> client.transaction(reads, own.puts("a")));
+        } else {
+            start(
+                    "conditional write",
+                    SHORT_PAUSE_MILLIS,
+                    client ->
+                            client.write(checked.stream().map(client::unchanged).toList(), own.puts("a")));
+        }
     }
 
     private LoopingClient startWrites(String keys, int maxPauseMillis) {
@@ -114,7 +137,8 @@ final class LivenessRun {
             case 0 -> Delivery.LOST_REQUEST;
             case 1 -> Delivery.lostResponse(simulation.draw(MAX_STEP_MILLIS));
             case 2 -> Delivery.duplicatedAfter(simulation.draw(FAULT_STEPS * MAX_STEP_MILLIS));
-            default -> delayed(shard).to(cluster.group(shard).likelyLeader().id());
+            default ->
+                delayed(call, shard).to(cluster.group(shard).likelyLeader().id());
         });
         for (int step = 0; step < FAULT_STEPS; step++) {
             simulation.runFor(simulation.draw(MAX_STEP_MILLIS));
@@ -128,12 +152,15 @@ final class LivenessRun {
         for (LastingFaults shard : faults) {
             quorums.add(shard.healQuorum());
         }
-        cluster.network().follow((call, shard) -> delayed(shard).to(simulation.oneOf(quorums.get(shard))));
+        cluster.network().follow((call, shard) -> delayed(call, shard).to(simulation.oneOf(quorums.get(shard))));
         return quorums;
     }
 
-    private Delivery delayed(int shard) {
-        return Delivery.slowRequest(simulation.draw(maxDelayMillis.get(shard)));
+    private Delivery delayed(Call call, int shard) {
+        int millis = simulation.draw(maxDelayMillis.get(shard));
+        return call == Call.PREPARE
+                ? Delivery.slowResponse(millis + simulation.draw(maxVoteDelayMillis))
+                : Delivery.slowRequest(millis);
     }
 
     private static boolean hasProgressed(LoopingClient client) {

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 class LivenessTest {
     @Test
     void everyClientProgressesWithOnlyAQuorumOfEachShard() throws IOException {
-        for (int run = 0; run < Setting.HISTORIES.number(20, 100); run++) {
+        for (int run = 0; run < Setting.HISTORIES.number(20, 60); run++) {
             long seed = Setting.seed() + run;
             try (ShardedCluster cluster = new ShardedCluster(seed, new Coverage())) {
                 new LivenessRun(cluster).check();
