@@ -115,7 +115,7 @@ final class PublishCommand implements Callable<Integer> {
         return results;
     }
 
-    /** Measures the README table with the default compression, and also inserts it into the results page. */
+    /** Measures the README table with the default compression. */
     private Results publishTable(Path file) throws IOException {
         ExternalCpuLoad others = ExternalCpuLoad.since();
         Plan plan = plan(ReadmeTable.WORKLOADS).with(TableOptions.DEFAULTS.compression(), COMPRESSIBLE_PERCENT, 0);
@@ -124,9 +124,7 @@ final class PublishCommand implements Callable<Integer> {
         others.require();
         String command = page == null ? "benchmarks/run readme" : "benchmarks/run publish";
         ReadmeTable table = new ReadmeTable(results, rounds + " rounds of " + Provenance.by(command));
-        for (Path target : page == null ? List.of(file) : List.of(file, page)) {
-            Files.writeString(target, table.putInto(Files.readString(target)));
-        }
+        Files.writeString(file, table.putInto(Files.readString(file)));
         return results;
     }
 

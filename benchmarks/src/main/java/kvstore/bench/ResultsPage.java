@@ -10,7 +10,6 @@ import kvstore.bench.report.MarkdownPage;
 import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Table;
 import kvstore.bench.sidebyside.Metric;
-import kvstore.bench.sidebyside.ReadmeTable;
 import kvstore.bench.sidebyside.Results;
 import kvstore.bench.sidebyside.StoreColumns;
 import kvstore.bench.workload.Keys;
@@ -60,14 +59,14 @@ public final class ResultsPage {
         results.failures().forEach(failure -> page.paragraph("**Failed:** " + failure));
         page.heading("With compression");
         page.paragraph(
-                "`leveled` compresses by default. This is the table of the README; the other sections are without"
-                        + " compression.");
-        page.paragraph(ReadmeTable.BEGIN + "\n" + ReadmeTable.END);
+                "`leveled` compresses by default, and [the README's table](../../README.md#performance) measures it that way.");
         page.heading("Operations a second");
         page.paragraph(
                 "Only the fillsync rows wait for an fsync. In the others, a write survives the end of the process, but not"
                         + " a power loss. MVStore, LMDB and MapDB have no log, so they do less.");
         page.table(columns.rates());
+        page.paragraph(
+                "The disk's fsync time changes within minutes, so the fillsync rows [vary severalfold between runs](README.md#limits).");
         page.heading("Latency");
         page.paragraph("Median / 99 % / 99.9 % of the operations, in µs. Every eighth operation is timed.");
         page.table(columns.latencies());

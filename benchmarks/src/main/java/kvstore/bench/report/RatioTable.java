@@ -46,7 +46,8 @@ public final class RatioTable {
     }
 
     private static String cell(Sample sample) {
-        return Numbers.rate(sample.median()) + " ±"
-                + Math.round(100 * sample.spread().orElse(0)) + "%";
+        String spread =
+                sample.size() > 1 ? " ±" + Math.round(100 * sample.spread().orElse(0)) + "%" : "";
+        return Numbers.rate(sample.median()) + spread;
     }
 }

@@ -18,8 +18,15 @@ final class ClosedLoop {
     static double rate(int inFlight, Duration time, Supplier<CompletableFuture<?>> request)
             throws InterruptedException {
         long started = System.nanoTime();
-        long requests = run(inFlight, sent -> System.nanoTime() - started < time.toNanos(), number -> request.get());
+        long requests = runFor(inFlight, time, request);
         return requests * 1e9 / (System.nanoTime() - started);
+    }
+
+    /** Sends requests for the given time, and returns their count. */
+    static long runFor(int inFlight, Duration time, Supplier<CompletableFuture<?>> request)
+            throws InterruptedException {
+        long started = System.nanoTime();
+        return run(inFlight, sent -> System.nanoTime() - started < time.toNanos(), number -> request.get());
     }
 
     /** Sends requests, numbered from 0, while the condition holds for the next number. Returns their count. */

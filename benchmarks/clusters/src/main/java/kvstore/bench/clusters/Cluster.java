@@ -33,7 +33,7 @@ interface Cluster extends Closeable {
 
     /** Kills the leader's process without a graceful shutdown. */
     default void killLeader() throws IOException, InterruptedException {
-        throw new UnsupportedOperationException(name() + " finds no other leader by itself");
+        throw new UnsupportedOperationException("failover is not measured for " + name());
     }
 
     List<ProcessHandle> processes() throws IOException;

@@ -8,7 +8,10 @@ import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.ObjDoubleConsumer;
 import java.util.function.Supplier;
+import kvstore.bench.process.CpuMeter;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.process.StoreRound;
@@ -46,6 +49,12 @@ public final class EtcdApiMain {
 
     private interface Load {
         double rate(Store store, Duration time) throws InterruptedException;
+    }
+
+    /** One store's turn in a round, which reports its results by row. */
+    private interface Turn {
+        void run(Store store, Duration time, ObjDoubleConsumer<String> results)
+                throws IOException, InterruptedException;
     }
 
     private EtcdApiMain(Store ours, Store etcd, int rounds, Duration measurement) {
@@ -95,9 +104,9 @@ public final class EtcdApiMain {
     }
 
     private void measureAll() throws IOException, InterruptedException {
-        measure("puts/s, one at a time", (store, time) -> ClosedLoop.rate(1, time, store.jetcd::put));
+        measureOneAtATime("puts/s, one at a time", "put", JetcdLoad::put);
         measure("puts/s, 64 in flight", (store, time) -> ClosedLoop.rate(IN_FLIGHT, time, store.jetcd::put));
-        measure("linearizable gets/s, one at a time", (store, time) -> ClosedLoop.rate(1, time, store.jetcd::get));
+        measureOneAtATime("linearizable gets/s, one at a time", "get", JetcdLoad::get);
         measure(
                 "linearizable gets/s, 64 in flight",
                 (store, time) -> ClosedLoop.rate(IN_FLIGHT, time, store.jetcd::get));
@@ -105,10 +114,7 @@ public final class EtcdApiMain {
                 "ranges of 100 keys/s, 8 in flight",
                 (store, time) -> ClosedLoop.rate(RANGES_IN_FLIGHT, time, store.jetcd::range));
         for (Store store : stores) {
-            table.add(
-                    "resident memory of all nodes after these rows, MB",
-                    store.name,
-                    Measurement.memoryMegabytes(store.nodes));
+            table.add("resident memory of all nodes, MB", store.name, Measurement.memoryMegabytes(store.nodes));
         }
         measure(
                 "events/s, 1,000 watchers of one key",
@@ -123,15 +129,36 @@ public final class EtcdApiMain {
                 (store, time) -> ClosedLoop.rate(IN_FLIGHT, time, store.fastestPut));
     }
 
-    private void measure(String row, Load load) throws InterruptedException {
+    private void measureOneAtATime(String row, String name, Function<JetcdLoad, CompletableFuture<?>> request)
+            throws IOException, InterruptedException {
+        takeTurns((store, time, results) -> {
+            CpuMeter meter = CpuMeter.start(store.nodes);
+            long started = System.nanoTime();
+            long requests = ClosedLoop.runFor(1, time, () -> request.apply(store.jetcd));
+            results.accept(row, requests * 1e9 / (System.nanoTime() - started));
+            CpuMeter.Usage usage = meter.read();
+            String cpuRow = "CPU µs of all nodes per single " + name;
+            results.accept(cpuRow, (usage.cpuNanos() + usage.compilerNanos()) / 1e3 / requests);
+            results.accept(cpuRow + ", without compilers", usage.cpuNanos() / 1e3 / requests);
+        });
+    }
+
+    private void measure(String row, Load load) throws IOException, InterruptedException {
+        takeTurns((store, time, results) -> results.accept(row, load.rate(store, time)));
+    }
+
+    private void takeTurns(Turn turn) throws IOException, InterruptedException {
         for (int round = -1; round < rounds; round++) {
+            boolean warmUp = round < 0;
             for (Store store : StoreRound.order(stores, round + 1)) {
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
-                double rate = load.rate(store, round < 0 ? WARM_UP : measurement);
-                System.err.printf(Locale.ROOT, "%s, round %d, %s: %.0f%n", row, round + 1, store.name, rate);
-                if (round >= 0) {
-                    table.add(row, store.name, rate);
-                }
+                turn.run(store, warmUp ? WARM_UP : measurement, (row, result) -> {
+                    System.err.printf(
+                            Locale.ROOT, "%s, %s: %.0f%s%n", row, store.name, result, warmUp ? " (warm-up)" : "");
+                    if (!warmUp) {
+                        table.add(row, store.name, result);
+                    }
+                });
             }
         }
     }

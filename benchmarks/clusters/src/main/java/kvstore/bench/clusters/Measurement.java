@@ -76,7 +76,6 @@ final class Measurement {
         }
         measure("scans of 100 entries a second, " + SCANS_IN_FLIGHT + " in flight", this::scansPerSecond);
         metrics.put("memory of three nodes, MB", memoryMegabytes(cluster.processes()));
-        measure("longest gap when the leader is killed, s", () -> WriteLatency.failoverMillis(cluster) / 1e3);
     }
 
     /** Measures a metric, or skips it if the cluster does not support the operation. */

@@ -1,12 +1,16 @@
 package kvstore.bench.clusters;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -14,13 +18,16 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.Cursor;
 import kvstore.KeyRange;
+import kvstore.bench.process.AtExit;
 import kvstore.bench.workload.Transfers;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.cluster.RebalanceDriver;
 import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.scatter.SlotMap;
+import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
 import kvstore.net.Address;
@@ -36,11 +43,16 @@ final class OurCluster implements Cluster {
     private static final int FIRST_RAFT_PORT = FIRST_PORT + 200;
     private static final int FIRST_ETCD_PORT = FIRST_PORT + 50;
     private static final long START_SECONDS = 60;
+    private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(30);
 
     private final Kind kind;
     private final Path directory;
     private final NodeProcesses program;
     private final LocalCluster cluster;
+
+    /** The nodes are detached, so Ctrl-C would not reach them. */
+    private final Closeable running;
+
     private @Nullable KvClient client;
 
     /** The node configurations. */
@@ -69,6 +81,7 @@ final class OurCluster implements Cluster {
         this.directory = directory;
         this.program = program(javaOptions);
         this.cluster = new LocalCluster(directory, program);
+        this.running = AtExit.closing(() -> kill(processes()));
     }
 
     /** Returns a node launcher that uses the build output of {@code ./kv}. */
@@ -97,7 +110,11 @@ final class OurCluster implements Cluster {
 
     @Override
     public void start() throws IOException, InterruptedException {
-        cluster.create(NODES, FIRST_PORT);
+        start(NODES);
+    }
+
+    void start(int nodes) throws IOException, InterruptedException {
+        cluster.create(nodes, FIRST_PORT);
         if (kind == Kind.ENCRYPTED) {
             cluster.certificates().create();
         }
@@ -105,12 +122,25 @@ final class OurCluster implements Cluster {
         connect();
     }
 
-    /** Starts the nodes and shards the data. Returns the shards once all replicas are in place. */
-    SlotMap startSharded(int nodes) throws IOException, InterruptedException {
-        cluster.create(nodes, FIRST_PORT);
-        cluster.start(cluster.nodes());
-        var unused = RebalanceDriver.of(cluster).finish(progress -> {});
-        connect();
+    /** Shards the data if necessary, and blocks until replicas and leaders are evenly distributed. */
+    void balance(int shards) throws IOException, InterruptedException {
+        var unused = RebalanceDriver.of(cluster, shards).finish(progress -> {});
+    }
+
+    /** Returns the number of log entries that all Raft groups together have committed. */
+    long committedEntries() throws IOException {
+        Map<String, Long> byGroup = new HashMap<>();
+        for (LocalNode node : cluster.nodes()) {
+            try (NodeClient connection = new NodeClient(node.address(), cluster.login())) {
+                for (GroupStatus group : connection.status(STATUS_TIMEOUT).getGroupsList()) {
+                    byGroup.merge(group.getGroup(), group.getCommitted(), Math::max);
+                }
+            }
+        }
+        return byGroup.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    SlotMap shards() throws IOException {
         return new SlotMap(
                 cluster.node("leader").status().orElseThrow().getPlacement().getGroupsList());
     }
@@ -239,7 +269,7 @@ final class OurCluster implements Cluster {
         if (client != null) {
             client.close();
         }
-        kill(processes());
+        running.close();
     }
 
     static void kill(List<ProcessHandle> nodes) {

@@ -25,6 +25,7 @@ import kvstore.cluster.scatter.SlotMap;
 public final class ShardsMain {
 
     private static final int NODES = 4;
+    private static final int SHARDS = 8;
     private static final int ACCOUNTS = 100_000;
     private static final int IN_FLIGHT = 64;
     private static final int WARM_UP_ROUNDS = 6;
@@ -52,7 +53,9 @@ public final class ShardsMain {
                 OurCluster cluster = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.STANDARD)) {
             ShardsMain benchmark = new ShardsMain(cluster, seconds);
             RatioTable table = new RatioTable(MEASURED, BASELINE);
-            benchmark.measureTransfers(cluster.startSharded(NODES), rounds, table);
+            cluster.start(NODES);
+            cluster.balance(SHARDS);
+            benchmark.measureTransfers(cluster.shards(), rounds, table);
             benchmark.measurePuts(rounds, table);
             System.out.print(table.markdown(String.format(
                     Locale.ROOT,

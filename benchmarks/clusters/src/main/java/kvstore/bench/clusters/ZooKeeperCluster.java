@@ -3,8 +3,6 @@ package kvstore.bench.clusters;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -65,8 +63,8 @@ final class ZooKeeperCluster implements Cluster {
             Path settings = node.resolve("zoo.cfg");
             Files.writeString(
                     settings,
-                    "tickTime=2000\ninitLimit=10\nsyncLimit=5\nadmin.enableServer=false\n4lw.commands.whitelist=srvr\ndataDir="
-                            + node + "\nclientPortAddress=127.0.0.1\nclientPort=" + (FIRST_PORT + i) + "\n" + members);
+                    "tickTime=2000\ninitLimit=10\nsyncLimit=5\nadmin.enableServer=false\ndataDir=" + node
+                            + "\nclientPortAddress=127.0.0.1\nclientPort=" + (FIRST_PORT + i) + "\n" + members);
             nodes.add(new ProcessBuilder(
                             Path.of(System.getProperty("java.home"), "bin", "java")
                                     .toString(),
@@ -188,24 +186,6 @@ final class ZooKeeperCluster implements Cluster {
             TimeUnit.MILLISECONDS.sleep(5);
         } catch (InterruptedException e) {
             throw new IOException(e);
-        }
-    }
-
-    @Override
-    public void killLeader() throws IOException, InterruptedException {
-        for (int i = 0; i < NODES; i++) {
-            if (leads(FIRST_PORT + i)) {
-                nodes.get(i).destroyForcibly().waitFor();
-                return;
-            }
-        }
-        throw new IOException("ZooKeeper has no leader");
-    }
-
-    private static boolean leads(int port) throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            socket.getOutputStream().write("srvr".getBytes(US_ASCII));
-            return new String(socket.getInputStream().readAllBytes(), US_ASCII).contains("Mode: leader");
         }
     }
 

@@ -38,8 +38,8 @@ record PartsReport(String command, String machine, List<ComponentResult> figures
         StringBuilder page = new StringBuilder("## Parts\n\n");
         page.append(
                 "Single parts of the engines, measured with JMH. Keys have 16 bytes, values 100. \"Bytes allocated\" are those of one"
-                        + " operation or entry.\n\n");
-        rows(page);
+                        + " operation or entry. Results whose error exceeds half the score are omitted; `benchmarks/run parts` prints all.\n\n");
+        rows(page, figures.stream().filter(ComponentResult::isPrecise).toList());
         page.append("\n### Bytes of an entry\n\n");
         page.append(
                 "Memory of an entry in a full memtable, and in the JDK's map. Its key and value are 116 bytes of it.\n\n");
@@ -64,14 +64,14 @@ record PartsReport(String command, String machine, List<ComponentResult> figures
 
     private void table(StringBuilder page) {
         page.append("## Figures\n\n");
-        rows(page);
+        rows(page, figures);
         page.append('\n');
     }
 
-    private void rows(StringBuilder page) {
+    private static void rows(StringBuilder page, List<ComponentResult> results) {
         page.append("| part | entries | threads | score | error | unit | bytes allocated |\n");
         page.append("|---|---:|---:|---:|---:|---|---:|\n");
-        for (ComponentResult metric : figures) {
+        for (ComponentResult metric : results) {
             page.append(String.format(
                     Locale.ROOT,
                     "| %s | %s | %d | %,.1f | ± %,.1f | %s | %,.1f |%n",

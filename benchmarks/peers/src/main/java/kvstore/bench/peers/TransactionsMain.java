@@ -31,8 +31,8 @@ public final class TransactionsMain {
         MachineInfo machine = MachineInfo.look(parent);
         String caption = RatioTable.caption(
                 rounds, machine, "benchmarks/run transactions " + rounds + " " + seconds + " " + keys);
+        RatioTable table = new RatioTable(OURS, PEER);
         for (TransactionsWorker.Suite suite : TransactionsWorker.Suite.values()) {
-            RatioTable table = new RatioTable(OURS, PEER);
             for (int round = 0; round < rounds; round++) {
                 for (String store : StoreRound.order(List.of(OURS, PEER), round)) {
                     System.err.println(suite + ", round " + (round + 1) + ": " + store);
@@ -48,7 +48,7 @@ public final class TransactionsMain {
                     measured.metrics().forEach((row, value) -> table.add(row, store, value));
                 }
             }
-            System.out.println(table.markdown(caption));
         }
+        System.out.print(table.markdown(caption));
     }
 }
