@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>Nothing is copied while the open tables exceed the cache. Most copies would then be evicted unread.
  *   <li>All stores of a process together use at most a quarter of the heap. With separate caches, they use 1/32 of
  *       the heap above 128 MiB: each is sized as if it were the only one, so their memtables may need nearly all of it.
+ *   <li>They also use at most 1/16 of the memory outside the heap. The heap grows by about twice the copies and rarely
+ *       shrinks, so a store that later outgrows the memory would lose that much of the page cache.
  * </ol>
  *
  * <p>A compaction's inputs stay cached until it commits, so its outputs may find no space. {@link #resume} loads the
@@ -28,10 +30,8 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Lifecycle.</b> The table releases this object when it is closed. If there is no table, the creator must.
  */
 public final class CachePrepopulation {
-    private static final long ONE_CACHE_BYTES = Runtime.getRuntime().maxMemory() / 4;
-    private static final long SEPARATE_CACHES_BYTES =
-            Math.max(0, Runtime.getRuntime().maxMemory() - (128 << 20)) / 32;
-    private static final AtomicLong HEAP_ALLOWANCE = new AtomicLong(ONE_CACHE_BYTES);
+    private static final long MAX_HEAP_BYTES = Runtime.getRuntime().maxMemory();
+    private static final AtomicLong HEAP_ALLOWANCE = new AtomicLong(MAX_HEAP_BYTES);
 
     /** The cache of each open store. Guarded by the class. */
     private static final Map<Object, BlockCache> CACHES = new WeakHashMap<>();
@@ -39,7 +39,7 @@ public final class CachePrepopulation {
     private final BlockCache cache;
     private final AtomicLong heapAllowance;
 
-    /** The part of the allowance that is left to the memtables of other stores. */
+    /** The part of the allowance that must stay unused. */
     private final long withheldBytes;
 
     /** The copies by block number; null for a block that is too large to cache. */
@@ -53,7 +53,10 @@ public final class CachePrepopulation {
     private boolean suspended;
 
     public CachePrepopulation(BlockCache cache) {
-        this(cache, HEAP_ALLOWANCE, isOnlyCache(cache) ? 0 : ONE_CACHE_BYTES - SEPARATE_CACHES_BYTES);
+        this(
+                cache,
+                HEAP_ALLOWANCE,
+                MAX_HEAP_BYTES - limitBytes(MAX_HEAP_BYTES, PhysicalMemory.BYTES, isOnlyCache(cache)));
     }
 
     CachePrepopulation(BlockCache cache, AtomicLong heapAllowance, long withheldBytes) {
@@ -61,6 +64,12 @@ public final class CachePrepopulation {
         this.heapAllowance = heapAllowance;
         this.withheldBytes = withheldBytes;
         this.suspended = !cache.fitsAllTables();
+    }
+
+    /** Returns the limit for the copies of all stores together. */
+    static long limitBytes(long maxHeapBytes, long memoryBytes, boolean onlyCache) {
+        long ofHeap = onlyCache ? maxHeapBytes / 4 : (maxHeapBytes - (128 << 20)) / 32;
+        return Math.max(0, Math.min(ofHeap, (memoryBytes - maxHeapBytes) / 16));
     }
 
     /** Records that a store is open and uses this cache. */

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 class CachePrepopulationTest {
@@ -125,6 +126,19 @@ class CachePrepopulationTest {
         write(KEYS).resumePrepopulation(() -> false);
 
         assertThat(cache.stats().usedBytes()).isBetween(45_000L, 55_000L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1024, 16384, true, 256",
+        "1024, 16384, false, 28",
+        "1024, 1536, true, 32",
+        "1024, 512, true, 0",
+        "64, 16384, false, 0"
+    })
+    void limitLeavesMemoryToMemtablesAndThePageCache(long heapMib, long memoryMib, boolean onlyCache, long limitMib) {
+        assertThat(CachePrepopulation.limitBytes(heapMib << 20, memoryMib << 20, onlyCache))
+                .isEqualTo(limitMib << 20);
     }
 
     @Test
