@@ -4,7 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.Proxy;
+import java.net.URI;
+import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -17,6 +22,7 @@ import kvstore.etcd.mvcc.MvccKeys;
 import kvstore.etcd.snapshot.SnapshotWriter;
 import kvstore.etcd.v3.KeyValue;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -64,6 +70,33 @@ class EtcdImportTest {
 
         assertThat(run.output() + run.errors()).contains("revision 7 (keys: 1, leases: 0)");
         assertThat(directory.resolve("n1/NODE")).exists();
+    }
+
+    @Test
+    @LongTest
+    void importedNodeServesItsKeysAsAService() throws Exception {
+        InstalledMachine machine = new InstalledMachine(directory.resolve("machine"));
+        String data = "--data=" + machine.file("var/lib/kvstore");
+        int etcdPort = machine.port() + 2;
+        assertThat(run.kv("etcd", "import", snapshot(1).toString(), data, "--address", machine.address()))
+                .isZero();
+
+        try {
+            assertThat(machine.setUp("new", "--etcd-port=" + etcdPort))
+                    .as(machine.run().errors())
+                    .isZero();
+
+            URLConnection range = URI.create("http://127.0.0.1:" + etcdPort + "/v3/kv/range")
+                    .toURL()
+                    .openConnection(Proxy.NO_PROXY);
+            range.setDoOutput(true);
+            range.getOutputStream().write("{\"key\": \"Y2l0eQ==\"}".getBytes(StandardCharsets.UTF_8));
+            try (InputStream response = range.getInputStream()) {
+                assertThat(response).asString(StandardCharsets.UTF_8).contains("Y2l0eQ==");
+            }
+        } finally {
+            machine.kill();
+        }
     }
 
     @Test

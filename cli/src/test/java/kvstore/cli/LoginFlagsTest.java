@@ -39,6 +39,9 @@ class LoginFlagsTest {
             cluster balance --shards 0           | a cluster has 2 to 32 shards, not 0
             cluster set etcd-txn-ops many        | is 128 to 10000
             serve --plain-too                    | add --certs DIR
+            node --reset colour                  | --reset takes certs, listen, zone
+            node --reset zone --zone a           | --zone and --reset zone are mutually exclusive
+            node --no-certs --certs a            | --certs and --no-certs are mutually exclusive
             node --new --log xml                 | text or json
             --connect 127.0.0.1 --user a get k   | KV_PASSWORD
             """)
@@ -52,7 +55,7 @@ class LoginFlagsTest {
 
     @Test
     void aNodeWhoseCertificatesAreGoneDoesNotStartWithoutThem() throws IOException {
-        PersistentOption.certificatesOf(directory).set(directory.resolve("gone").toString());
+        PersistentOption.CERTS.write(directory, directory.resolve("gone").toString());
         Run run = new Run(directory);
 
         assertThat(run.kv("node", "--new")).isEqualTo(ExitStatus.IO_ERROR);

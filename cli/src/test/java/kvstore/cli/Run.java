@@ -63,7 +63,12 @@ public final class Run {
 
     /** Returns when a command that runs in another thread has printed this. */
     void awaitOutput(String text) throws Exception {
-        Eventually.isTrue(() -> out.toString(StandardCharsets.UTF_8).contains(text));
+        Eventually.isTrue(() -> outputSoFar().contains(text));
+    }
+
+    /** Returns the output of a command that may still be running in another thread. */
+    String outputSoFar() {
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     public byte[] outputBytes() {

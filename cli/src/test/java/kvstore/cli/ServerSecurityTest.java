@@ -14,6 +14,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import kvstore.cli.cluster.ClusterBootstrap;
 import kvstore.cli.cluster.NodeProcesses;
+import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.launch.Launcher;
 import kvstore.cli.server.HangupHandler;
 import kvstore.cli.server.ServerFlags;
@@ -86,6 +87,15 @@ class ServerSecurityTest {
         Run run = packaged();
 
         assertThat(run.kv("node", "--no-certs")).isEqualTo(ExitStatus.USAGE);
+        assertThat(run.errors()).contains(REFUSAL);
+    }
+
+    @Test
+    void packagedNodeChecksItsRememberedBindAddress() throws IOException {
+        PersistentOption.LISTEN.write(Files.createDirectory(directory.resolve("data")), "[" + EXPOSED + "]");
+        Run run = packaged();
+
+        assertThat(run.kv("node")).isEqualTo(ExitStatus.USAGE);
         assertThat(run.errors()).contains(REFUSAL);
     }
 

@@ -87,7 +87,8 @@ public final class RestoreCommand extends Subcommand {
 
     private void warnOfEtcd(StoredBackup backup) {
         if (backup.hasEtcd()) {
-            context.note("kv: the keys of the etcd API are left out; restore them with --data and without --prefix");
+            context.note("kv: the keys of the etcd API are left out; restore them with --data and without --prefix,"
+                    + " and copy single keys from that cluster with etcdctl");
         }
     }
 

@@ -272,7 +272,7 @@ public final class ClusterReport {
             fields.put("disk_free_bytes", status.getDiskFreeBytes());
             fields.put("certificate_expiry_seconds", status.getCertificateExpirySeconds());
             fields.put("last_backup_seconds", status.getLastBackupSeconds());
-            fields.put("warnings", status.getWarningsList());
+            fields.put("warnings", ClusterWarnings.ofNode(status, state));
         });
         Rollback rollback = new Rollback(state);
         fields.put(

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.placement.Balancer;
@@ -29,7 +30,7 @@ final class ClusterWarnings {
     static List<String> of(ClusterState state, Instant now) {
         Map<String, List<String>> nodes = new LinkedHashMap<>();
         for (NodeState node : state.nodes()) {
-            node.status().map(NodeStatus::getWarningsList).stream()
+            node.status().map(status -> ofNode(status, state)).stream()
                     .flatMap(List::stream)
                     .forEach(warning -> nodes.computeIfAbsent(warning, first -> new ArrayList<>())
                             .add(node.name()));
@@ -49,6 +50,12 @@ final class ClusterWarnings {
             ofSpaceToShard(state).ifPresent(warnings::add);
         }
         return warnings;
+    }
+
+    /** Returns the warnings that a node reports, and those for its differences from the other nodes. */
+    static List<String> ofNode(NodeStatus node, ClusterState state) {
+        return Stream.concat(node.getWarningsList().stream(), NodeDifferences.of(node, state).stream())
+                .toList();
     }
 
     private static Optional<String> ofZone(String zone, ClusterState state) {

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import kvstore.cluster.node.ClusterNode;
@@ -18,6 +19,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Manages a cluster on this machine, whose node directories share one parent directory. */
 public final class LocalCluster implements ClusterNodes {
+    /** The options that the cluster's directory remembers for all nodes, including those that are added later. */
+    public static final List<PersistentOption> SHARED_OPTIONS = List.of(
+            PersistentOption.ELECTION_TIMEOUT,
+            PersistentOption.MEMTABLE_SIZE,
+            PersistentOption.CACHE_SIZE,
+            PersistentOption.COMPRESSION,
+            PersistentOption.COMPACTION);
+
     /** Offset of a node's Raft port from its client port. */
     static final int LOG_PORT_DISTANCE = 200;
 
@@ -66,8 +75,11 @@ public final class LocalCluster implements ClusterNodes {
         return certificates().login();
     }
 
-    public ElectionTimeout electionTimeout() {
-        return new ElectionTimeout(directory);
+    /** Stores values of {@link #SHARED_OPTIONS}, which apply from each node's next start. */
+    public void remember(Map<PersistentOption, String> options) throws IOException {
+        for (Map.Entry<PersistentOption, String> option : options.entrySet()) {
+            option.getKey().write(directory, option.getValue());
+        }
     }
 
     public LocalCertificates certificates() {
@@ -233,7 +245,9 @@ public final class LocalCluster implements ClusterNodes {
             arguments.addAll(etcdPorts.argumentsFor(node));
         }
         arguments.addAll(certificates().arguments());
-        arguments.addAll(electionTimeout().arguments());
+        for (PersistentOption option : SHARED_OPTIONS) {
+            option.read(directory).ifPresent(value -> arguments.addAll(List.of(option.flag(), value)));
+        }
         arguments.addAll(network().argumentsFor(node));
         return arguments;
     }

@@ -1,49 +1,129 @@
 package kvstore.cli.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Locale;
 import java.util.Optional;
+import kvstore.cli.command.StoreFlags;
+import kvstore.cli.server.ServeCommand;
+import kvstore.cli.server.ServerFlags;
+import kvstore.cli.terminal.ByteSize;
+import kvstore.cluster.members.BindAddress;
 import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
 import kvstore.io.RealDisk;
 
 /**
- * A node option that persists across restarts, in a file in the node's directory.
+ * The options of {@code kv node} that persist across restarts. The node's name and advertised addresses are not listed,
+ * because they are part of its identity file.
  *
- * @param directory the node's directory
- * @param name the file name
+ * <p><b>Format.</b> Each option is one line of text in its own file, which is replaced atomically. An older release
+ * reads and updates the files that it knows, and ignores the others.
  */
-public record PersistentOption(Path directory, String name) {
-    /** Marks an option that must be given explicitly at the node's first start. */
+public enum PersistentOption {
+    /** Declared first, so that it is written first and deleted last: a crash never leaves new ports without TLS. */
+    CERTS("CERTS"),
+    LISTEN("LISTEN"),
+    ZONE("ZONE"),
+    REDIS_PORT("REDIS"),
+    HTTP_PORT("HTTP"),
+    ETCD_PORT("ETCD"),
+    ETCD_CLIENT_CA("ETCD_CLIENT_CA"),
+    ELECTION_TIMEOUT("ELECTION_TIMEOUT"),
+    LOG("LOG_FORMAT"),
+    MEMTABLE_SIZE("MEMTABLE_SIZE"),
+    CACHE_SIZE("CACHE_SIZE"),
+    COMPRESSION("COMPRESSION"),
+    COMPACTION("COMPACTION");
+
+    /** The value of {@link #CERTS} for a restored node whose first start must enable or disable TLS explicitly. */
     public static final String UNDECIDED = "";
 
+    private static final int MAX_BYTES = 4_096;
+
+    private final String file;
+
+    PersistentOption(String file) {
+        this.file = file;
+    }
+
+    /** Returns the name without leading dashes, such as {@code redis-port}. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    public String flag() {
+        return "--" + label();
+    }
+
+    public boolean isPath() {
+        return this == CERTS || this == ETCD_CLIENT_CA;
+    }
+
     /**
-     * Returns the option for the certificate directory. It is persisted so that a node never silently starts without
-     * TLS.
+     * Validates a value.
+     *
+     * @throws IllegalArgumentException if it is malformed or out of range
      */
-    public static PersistentOption certificatesOf(Path directory) {
-        return new PersistentOption(directory, "CERTS");
-    }
-
-    public static PersistentOption zoneOf(Path directory) {
-        return new PersistentOption(directory, "ZONE");
-    }
-
-    /** Returns the stored value; empty if it was never set, or was cleared. */
-    public Optional<String> get() throws IOException {
-        Path file = directory.resolve(name);
-        return Files.exists(file) ? Optional.of(Files.readString(file).strip()) : Optional.empty();
-    }
-
-    public void set(String value) throws IOException {
-        if (!get().equals(Optional.of(value))) {
-            byte[] text = (value + "\n").getBytes(StandardCharsets.UTF_8);
-            DataDirectory.publish(directory, RealDisk.instance(), name, file -> file.append(text, 0, text.length));
+    public void check(String value) {
+        if (value.getBytes(UTF_8).length >= MAX_BYTES || value.chars().anyMatch(Character::isISOControl)) {
+            throw new IllegalArgumentException(flag() + " takes one line of less than " + MAX_BYTES + " bytes");
+        }
+        switch (this) {
+            case CERTS, ETCD_CLIENT_CA, ZONE -> {}
+            case LISTEN -> BindAddress.parse(value);
+            case REDIS_PORT, HTTP_PORT, ETCD_PORT -> ServeCommand.checkPort(flag(), Integer.parseInt(value));
+            case ELECTION_TIMEOUT -> ElectionTimeout.parse(value);
+            case LOG -> ServerFlags.checkLog(value);
+            case MEMTABLE_SIZE -> StoreFlags.memtableBytes(value);
+            case CACHE_SIZE -> ByteSize.parse(value);
+            case COMPRESSION -> StoreFlags.compressionNamed(value);
+            case COMPACTION -> StoreFlags.compactionNamed(value);
         }
     }
 
-    public void forget() throws IOException {
-        Files.deleteIfExists(directory.resolve(name));
+    /**
+     * Returns the value that is stored in a directory, if any.
+     *
+     * @throws IOException also if the value is invalid
+     */
+    public Optional<String> read(Path directory) throws IOException {
+        Optional<String> value = stored(directory).map(bytes -> new String(bytes, UTF_8).strip());
+        try {
+            value.ifPresent(this::check);
+        } catch (IllegalArgumentException e) {
+            throw new IOException(directory.resolve(file) + " holds no valid value; set one with " + flag(), e);
+        }
+        return value;
+    }
+
+    /** Stores a value durably. An unchanged value is not rewritten, so that a node can restart on a full disk. */
+    public void write(Path directory, String value) throws IOException {
+        byte[] line = (value + "\n").getBytes(UTF_8);
+        if (stored(directory).filter(old -> Arrays.equals(old, line)).isEmpty()) {
+            Files.deleteIfExists(directory.resolve(FileNames.temporary(file))); // left by a crash
+            DataDirectory.publish(directory, RealDisk.instance(), file, out -> out.append(line, 0, line.length));
+        }
+    }
+
+    /** Removes the value durably, so that a power loss does not bring back a port or a trusted CA. */
+    public void delete(Path directory) throws IOException {
+        if (Files.deleteIfExists(directory.resolve(file))) {
+            RealDisk.instance().forceDirectory(directory);
+        }
+    }
+
+    private Optional<byte[]> stored(Path directory) throws IOException {
+        if (!Files.exists(directory.resolve(file))) {
+            return Optional.empty();
+        }
+        try (InputStream in = Files.newInputStream(directory.resolve(file))) {
+            return Optional.of(in.readNBytes(MAX_BYTES));
+        }
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import kvstore.cli.cluster.NodeCertificate;
 import kvstore.cli.cluster.PersistentOption;
+import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
@@ -23,11 +24,15 @@ final class AccessCheck {
         if (!Files.isRegularFile(directory.resolve("NODE"))) {
             return List.of();
         }
-        Optional<String> certificates =
-                PersistentOption.certificatesOf(directory).get();
         try {
+            Optional<String> certificates = PersistentOption.CERTS.read(directory);
             Member self = ClusterNode.selfOf(directory, RealDisk.instance());
-            String address = self.getAddress();
+            String address = PersistentOption.LISTEN
+                    .read(directory)
+                    .map(listen -> BindAddress.parse(listen).forClients(self))
+                    .filter(bound -> !bound.isOnlyHere())
+                    .map(Address::toString)
+                    .orElse(self.getAddress());
             if (certificates.equals(Optional.of(PersistentOption.UNDECIDED))) {
                 return List.of(Finding.warning(
                         "access",

@@ -172,6 +172,12 @@ public final class EtcdCommand extends CommandGroup {
                 }
                 var unused = cluster.finish();
                 result.warning().ifPresent(warning -> context.note("kv: warning: " + warning));
+                context.note("kv: etcd's users are not imported; with TLS, add each client with 'kv users add', and"
+                        + " give every node --etcd-client-ca to keep the clients' certificates");
+                if (result.leases() > 0) {
+                    context.note("kv: leases restart with their full TTL when this node starts; their keys expire"
+                            + " unless the clients return in time");
+                }
                 context.printDone(String.format(
                         Locale.ROOT,
                         "Imported and verified revision %d (keys: %,d, leases: %,d); %s",

@@ -2,10 +2,13 @@ package kvstore.cli.node;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
 import kvstore.etcd.server.EtcdServer;
 import kvstore.net.Login;
+import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;
 import kvstore.production.node.Supervision;
 import kvstore.production.settings.SettingsClient;
@@ -14,14 +17,18 @@ import org.jspecify.annotations.Nullable;
 /** The etcd server of {@code kv node}, if it has one. Thread-safe, because a shutdown hook may close it. */
 final class EtcdPort implements Closeable {
     private final Encryption encryption;
+    private final Optional<Certificates> clientCa;
     private @Nullable EtcdServer server;
 
-    EtcdPort(Encryption encryption) {
-        this.encryption = encryption;
+    EtcdPort(Encryption ofNode, Optional<Certificates> clientCa) {
+        this.encryption = clientCa.map(ofNode::andClientCa).orElse(ofNode);
+        this.clientCa = clientCa;
     }
 
     /** Starts the server and returns its URL. */
     synchronized String start(ClusterNode node, Supervision supervision, int port) throws IOException {
+        supervision.reportEtcdClientCas(
+                () -> clientCa.map(Certificates::authorityFingerprints).orElse(List.of()));
         server = EtcdServer.start(node, supervision, port, encryption);
         return server.url();
     }

@@ -5,8 +5,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -23,10 +25,9 @@ import kvstore.cli.command.Subcommand;
 import kvstore.cli.server.HangupHandler;
 import kvstore.cli.server.ServerFlags;
 import kvstore.cli.server.Systemd;
+import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.contacts.ClusterTiming;
-import kvstore.cluster.members.AdvertisedAddress;
-import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.node.NodeOptions;
@@ -35,7 +36,6 @@ import kvstore.cluster.peers.PeersUnreachableException;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
-import kvstore.net.Address;
 import kvstore.net.Login;
 import kvstore.net.Protection;
 import kvstore.net.link.Certificates;
@@ -44,7 +44,9 @@ import kvstore.production.node.Supervision;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** {@code kv node}. */
 @Command(
@@ -52,8 +54,10 @@ import picocli.CommandLine.Option;
         description = "Runs one node of a cluster in the foreground, as a service manager expects.",
         footer = {
             "",
-            "An empty directory needs --new or --join. Later, --data is enough. For a cluster",
-            "on this machine only, use 'kv cluster start'.",
+            "An empty directory needs --new or --join. Later, --data is enough: a node",
+            "remembers its options until you give new values or --reset them. --insecure and",
+            "--plain-too are needed at each start. For a cluster on this machine only, use",
+            "'kv cluster start'.",
             "",
             "Example, on two machines:",
             "  kv node --data n1 --new --address 10.0.0.1:7401",
@@ -64,7 +68,6 @@ import picocli.CommandLine.Option;
             "  kv node --data n1 --new --address 10.0.0.1:7401 --listen 0.0.0.0"
         })
 public final class NodeCommand extends Subcommand {
-    private static final String FIRST_ADDRESS = "127.0.0.1:7401";
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
     private static final long LOOK_MILLIS = 1_000;
     private static final long AGAIN_MILLIS = 2_000;
@@ -109,29 +112,8 @@ public final class NodeCommand extends Subcommand {
     @Nullable
     String name;
 
-    @Option(
-            names = "--address",
-            paramLabel = "HOST:PORT",
-            description = "The advertised address, for clients and other nodes. Default: the previous one, or"
-                    + " 127.0.0.1:7401. With 0.0.0.0, the node listens on all interfaces.")
-    @Nullable
-    String address;
-
-    @Option(
-            names = "--listen",
-            paramLabel = "HOST[:PORT]",
-            description = "The bind address, if it differs from the advertised one, as in a container. Needed at"
-                    + " each start. Default: the advertised address. If a port is given, Raft uses that port plus"
-                    + " 200.")
-    @Nullable
-    String listen;
-
-    @Option(
-            names = "--log-address",
-            paramLabel = "HOST:PORT",
-            description = "The address for Raft traffic from other nodes. Default: the same host, port plus 200.")
-    @Nullable
-    String logAddress;
+    @Mixin
+    AddressFlags addresses = new AddressFlags();
 
     @Mixin
     NodePortFlags ports = new NodePortFlags();
@@ -139,8 +121,8 @@ public final class NodeCommand extends Subcommand {
     @Mixin
     ServerFlags server = new ServerFlags();
 
-    @Option(names = "--no-certs", description = "Disable TLS. Otherwise a node keeps using its previous certificates.")
-    boolean noCerts;
+    @Mixin
+    ResetFlags resets = new ResetFlags();
 
     @Option(
             names = "--check",
@@ -151,7 +133,7 @@ public final class NodeCommand extends Subcommand {
             names = "--zone",
             paramLabel = "NAME",
             description = "The node's failure domain, such as a data centre. 'kv cluster balance' places a shard's"
-                    + " replicas in different zones. An empty name removes it. Default: the previous setting.")
+                    + " replicas in different zones. An empty name removes it.")
     @Nullable
     String zone;
 
@@ -171,6 +153,10 @@ public final class NodeCommand extends Subcommand {
             description = "With --experiments: a node from which this node is partitioned.")
     List<String> cutOff = List.of();
 
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    CommandSpec spec;
+
     public NodeCommand(CommandContext context) {
         super(context);
     }
@@ -180,38 +166,47 @@ public final class NodeCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         Path directory = context.flags().directoryPath();
         checkFlags();
+        Set<PersistentOption> reset = resets.options(spec);
         if (check) {
             return NodeCheck.run(context, directory, options());
         }
-        PersistentOption kept = PersistentOption.certificatesOf(directory);
-        Optional<String> certificates = certificates(kept);
-        Encryption encryption = server.encryption(certificates);
-        checkExposure(directory, encryption);
-        try (HangupHandler ignored = server.reloadOnHangup(context, encryption)) {
-            return run(directory, kept, certificates, encryption);
+        addresses.expandWildcard();
+        RememberedOptions remembered = RememberedOptions.applyTo(spec, directory, reset);
+        server.setUpLog();
+        try (StartAttempt attempt = new StartAttempt(directory, remembered, note -> server.warn(context, note))) {
+            Encryption encryption = server.encryption(Optional.ofNullable(context.flags().certs));
+            Member self = addresses.advertised(attempt.stored(), seeds());
+            addresses.hostsOf(self).forEach(host -> server.plaintext.check(context.flags(), host, encryption));
+            try (HangupHandler ignored = server.reloadOnHangup(context, encryption)) {
+                return run(attempt, self, encryption);
+            }
         }
     }
 
     @SuppressWarnings("try") // the shutdown hook is never referenced in the body
-    private int run(Path directory, PersistentOption kept, Optional<String> certificates, Encryption encryption)
-            throws IOException, InterruptedException {
-        Encryption etcdEncryption = ports.etcdEncryption(encryption);
+    private int run(StartAttempt attempt, Member self, Encryption encryption) throws IOException, InterruptedException {
+        Optional<Certificates> clientCa = ports.loadEtcdClientCa(encryption);
         Future<?> overdue = Systemd.notifyReadyAfter(context, Duration.ofSeconds(Long.getLong(READY_AFTER, 60)));
-        boolean isNewCluster = begin && !ClusterNode.isNode(directory, RealDisk.instance());
         try (Supervision supervision = new Supervision(encryption);
-                ClusterNode node = open(directory, options(), supervision);
-                EtcdPort etcd = new EtcdPort(etcdEncryption);
+                ClusterNode node = open(attempt, self, supervision);
+                EtcdPort etcd = new EtcdPort(encryption, clientCa);
                 ShutdownHook ignored = ShutdownHook.closes(
                         () -> end(node, etcd), context.environment().err())) {
-            if (certificates.isPresent()) {
-                kept.set(certificates.get());
-            } else {
-                kept.forget();
-            }
-            if (isNewCluster && ports.etcdPort != null) {
+            attempt.options().saveCertificates();
+            if (begin && attempt.stored().isEmpty() && ports.etcdPort != null) {
                 EtcdPort.enable(node, Login.of(encryption));
             }
-            begin(node, directory, supervision, etcd);
+            if (experiments) {
+                node.allowExperiments(cutOff);
+            }
+            supervision.monitor(node, () -> RealDisk.instance().space(attempt.directory()));
+            List<String> endpoints = ports.serve(node, supervision, etcd);
+            attempt.commit();
+            server.say(context, "node " + NodeName.of(node.status().getNode()) + " listens on " + node.address());
+            for (String endpoint : endpoints) {
+                server.say(context, endpoint);
+            }
+            server.say(context, "options: " + describe(self, attempt.options()));
             server.warnOfDangers(context, node.listeningHost(), encryption);
             overdue.cancel(false);
             Systemd.notifyReady(context);
@@ -219,40 +214,22 @@ public final class NodeCommand extends Subcommand {
         }
     }
 
-    private Optional<String> certificates(PersistentOption kept) throws IOException {
-        String given = context.flags().certs;
-        if (given != null) {
-            return Optional.of(Path.of(given).toAbsolutePath().toString());
-        }
-        Optional<String> before = noCerts ? Optional.empty() : kept.get();
-        if (before.equals(Optional.of(PersistentOption.UNDECIDED))) {
-            throw new IllegalArgumentException("other machines can reach this restored data; start the node with"
-                    + " --certs DIR, or with --no-certs to allow unauthenticated access");
-        }
-        return before;
-    }
-
-    /**
-     * Applies the {@link kvstore.cli.server.PlaintextGuard} to the addresses on the command line and, without
-     * --address, to those in the directory.
-     */
-    private void checkExposure(Path directory, Encryption encryption) throws IOException {
-        List<String> addresses = new ArrayList<>();
-        if (address != null) {
-            addresses.add(DefaultPort.addedTo(address));
-        } else if (ClusterNode.isNode(directory, RealDisk.instance())) {
-            Member self = ClusterNode.selfOf(directory, RealDisk.instance());
-            addresses.addAll(List.of(self.getAddress(), self.getLogAddress()));
-        }
-        if (logAddress != null) {
-            addresses.add(logAddress);
-        }
-        for (String advertised : addresses) {
-            server.plaintext.check(context.flags(), Address.parse(advertised).host(), encryption);
-        }
-        if (listen != null) {
-            server.plaintext.check(context.flags(), BindAddress.parse(listen).host(), encryption);
-        }
+    /** Returns the effective options, including defaults and values from the environment. */
+    private String describe(Member self, RememberedOptions remembered) {
+        StoreOptions store = options();
+        Map<PersistentOption, String> defaults = Map.of(
+                PersistentOption.ELECTION_TIMEOUT, timing().electionTimeout().toMillis() + "ms",
+                PersistentOption.MEMTABLE_SIZE,
+                        ByteSize.exact(store.memtableBytes()).replace(" ", ""),
+                PersistentOption.CACHE_SIZE,
+                        ByteSize.exact(store.blockCacheBytes()).replace(" ", ""),
+                PersistentOption.COMPRESSION,
+                        store.tables().compression().name().toLowerCase(Locale.ROOT),
+                PersistentOption.COMPACTION, store.compaction().name().toLowerCase(Locale.ROOT));
+        return "--address " + self.getAddress() + " --log-address " + self.getLogAddress() + " "
+                + remembered.describe(defaults)
+                + (server.plainToo ? " --plain-too" : "")
+                + (server.plaintext.isDisabled(context.flags()) ? " --insecure" : "");
     }
 
     /**
@@ -265,31 +242,6 @@ public final class NodeCommand extends Subcommand {
             throw new IOException(faults.get(0));
         }
         faults.forEach(fault -> server.warn(context, fault));
-    }
-
-    private void begin(ClusterNode node, Path directory, Supervision supervision, EtcdPort etcd) throws IOException {
-        new ElectionTimeout(directory).save(electionTimeout);
-        if (zone != null) {
-            PersistentOption.zoneOf(directory).set(zone);
-        }
-        if (experiments) {
-            node.allowExperiments(cutOff);
-        }
-        supervision.monitor(node, () -> RealDisk.instance().space(directory));
-        // Bind before announcing the node, because these ports may be in use.
-        Optional<String> redis = ports.serveRedis(directory, node::serveRedis);
-        Optional<String> http = ports.serveHttp(directory, port -> supervision.serveHttp(node, port));
-        Optional<String> etcdUrl = ports.serveEtcd(directory, port -> etcd.start(node, supervision, port));
-        server.say(context, "node " + NodeName.of(node.status().getNode()) + " listens on " + node.address());
-        if (redis.isPresent()) {
-            server.say(context, "redis-cli finds it at " + redis.get());
-        }
-        if (etcdUrl.isPresent()) {
-            server.say(context, "etcd clients connect to " + etcdUrl.get());
-        }
-        if (http.isPresent()) {
-            server.say(context, "/metrics, /livez and /readyz are at " + http.get());
-        }
     }
 
     private static void end(ClusterNode node, EtcdPort etcd) throws IOException {
@@ -306,57 +258,44 @@ public final class NodeCommand extends Subcommand {
                 .withBlockCacheBytes(context.flags().cacheBytesOr("32MB"));
     }
 
-    private ClusterNode open(Path directory, StoreOptions store, Supervision supervision)
+    private ClusterTiming timing() {
+        return electionTimeout == null ? ClusterTiming.DEFAULT : ElectionTimeout.parse(electionTimeout);
+    }
+
+    private List<String> seeds() {
+        return join == null ? List.of() : List.of(DefaultPort.addedTo(join).split(",", -1));
+    }
+
+    private ClusterNode open(StartAttempt attempt, Member place, Supervision supervision)
             throws IOException, InterruptedException {
+        Path directory = attempt.directory();
+        boolean isNode = attempt.stored().isPresent();
+        StoreOptions store = options();
         Protection protection = supervision.protection();
-        ClusterTiming timing = new ElectionTimeout(directory).timing(electionTimeout);
-        List<String> others =
-                join == null ? List.of() : List.of(DefaultPort.addedTo(join).split(",", -1));
-        Address given = Address.parse(address == null ? FIRST_ADDRESS : DefaultPort.addedTo(address));
-        Address clients = given.isWildcard() ? AdvertisedAddress.of(given, others) : given;
-        Optional<BindAddress> everywhere =
-                given.isWildcard() ? Optional.of(new BindAddress(given.host(), OptionalInt.empty())) : Optional.empty();
-        boolean isNode = ClusterNode.isNode(directory, RealDisk.instance());
-        List<String> places = new ArrayList<>(others);
-        Address log = logAddress == null ? above(clients) : Address.parse(logAddress);
-        Member place = Member.newBuilder()
-                .setAddress(clients.toString())
-                .setLogAddress(log.toString())
-                .build();
         Optional<Certificates> certificates = protection.encryption().certificates();
         if (certificates.isPresent()) {
-            checkCertificateForPeers(
-                    certificates.get(),
-                    address == null && isNode ? ClusterNode.selfOf(directory, RealDisk.instance()) : place,
-                    join != null
-                            || (isNode
-                                    && ClusterNode.membersOf(directory, RealDisk.instance())
-                                                    .size()
-                                            > 1));
+            int members =
+                    isNode ? ClusterNode.membersOf(directory, store.disk()).size() : 0;
+            checkCertificateForPeers(certificates.get(), place, join != null || members > 1);
         }
-        if (address != null && isNode) {
-            String before = ClusterNode.selfOf(directory, RealDisk.instance()).getAddress();
-            if (!before.equals(clients.toString())) {
-                places.add(before); // if this node is a clone, the original may still run at the old address
+        List<String> others = new ArrayList<>(seeds());
+        String before = attempt.stored().orElse(place).getAddress();
+        if (!before.equals(place.getAddress())) {
+            others.add(before); // if this node is a clone, the original may still run at the old address
+            if (attempt.options().isRestored(PersistentOption.LISTEN)) {
+                server.warn(
+                        context,
+                        "the address has changed, but the node keeps --listen " + addresses.listen
+                                + "; if that is wrong, give a new value or --reset listen");
             }
-            ClusterNode.move(directory, clients.toString(), log.toString(), RealDisk.instance());
         }
+        attempt.moveTo(place);
         NodeOptions options = new NodeOptions(
-                store,
-                Optional.ofNullable(listen).map(BindAddress::parse).or(() -> everywhere),
-                places,
-                protection,
-                timing,
-                zone != null
-                        ? zone.strip()
-                        : PersistentOption.zoneOf(directory).get().orElse(""));
+                store, addresses.bindAddress(), others, protection, timing(), zone == null ? "" : zone.strip());
         if (join != null) {
             ports.serveLiveness(directory, place, options, supervision);
-            return join(
-                    new NodeJoin(String.join(",", others), Optional.ofNullable(name), replaces),
-                    directory,
-                    place,
-                    options);
+            NodeJoin joining = new NodeJoin(String.join(",", seeds()), Optional.ofNullable(name), replaces);
+            return join(joining, directory, place, options);
         }
         if (begin) {
             ClusterBootstrap.in(directory, Optional.ofNullable(name), place);
@@ -393,11 +332,6 @@ public final class NodeCommand extends Subcommand {
     }
 
     private void checkFlags() {
-        server.setUpLog();
-        ports.check();
-        if (noCerts && context.flags().certs != null) {
-            throw new IllegalArgumentException("--certs and --no-certs are mutually exclusive; use only one");
-        }
         if (begin && join != null) {
             throw new IllegalArgumentException("--new creates a cluster, and --join joins one; use only one");
         }
@@ -416,10 +350,6 @@ public final class NodeCommand extends Subcommand {
     private void sayState(String line) throws IOException {
         server.say(context, line);
         Systemd.notifyState(context, line);
-    }
-
-    private static Address above(Address address) {
-        return new Address(address.host(), address.port() + BindAddress.LOG_PORT_DISTANCE);
     }
 
     /** Logs each state change until the node stops. */

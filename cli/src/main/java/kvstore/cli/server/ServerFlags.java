@@ -11,6 +11,7 @@ import kvstore.net.link.CertificateSubject;
 import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;
 import kvstore.production.node.SecurityWarnings;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -20,30 +21,37 @@ public final class ServerFlags {
             names = "--plain-too",
             description = "With --certs: also accept plaintext clients, with full access. For the migration to"
                     + " TLS, until all have certificates.")
-    boolean plainToo;
+    public boolean plainToo;
 
     @Option(
             names = "--log",
             paramLabel = "FORM",
             description = "Log format: text, or json for one object per line. Default text.")
-    String log = "text";
+    @Nullable
+    String log;
 
     @Mixin
     public PlaintextGuard plaintext = new PlaintextGuard();
 
     /** Selects the log format. Must be called before anything is logged. */
     public void setUpLog() {
-        if (!List.of("text", "json").contains(log)) {
-            throw new IllegalArgumentException("--log is text or json, not '" + log + "'");
+        if (log != null) {
+            checkLog(log);
         }
-        if (log.equals("json")) {
+        if ("json".equals(log)) {
             System.setProperty(JsonLog.PROPERTY, "true");
+        }
+    }
+
+    public static void checkLog(String format) {
+        if (!List.of("text", "json").contains(format)) {
+            throw new IllegalArgumentException("--log is text or json, not '" + format + "'");
         }
     }
 
     /** Prints a line to standard output in the selected log format. */
     public void say(CommandContext context, String line) throws IOException {
-        context.out().println(log.equals("json") ? JsonLog.line(Level.INFO, line) : line);
+        context.out().println("json".equals(log) ? JsonLog.line(Level.INFO, line) : line);
         context.out().flush();
     }
 
@@ -53,7 +61,7 @@ public final class ServerFlags {
     }
 
     private void note(CommandContext context, Level level, String line) {
-        context.note(log.equals("json") ? JsonLog.line(level, line) : "kv: " + line);
+        context.note("json".equals(log) ? JsonLog.line(level, line) : "kv: " + line);
     }
 
     /** Prints the security warnings for a server that listens on {@code host}. */

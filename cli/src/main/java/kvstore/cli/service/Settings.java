@@ -23,6 +23,7 @@ final class Settings {
     private static final List<String> HEAD = List.of(
             "# Settings of kvstore.service. After a change, run 'kv service restart'.",
             "# KV_OPTIONS are those of 'kv node'. Never add --new: with an empty disk, it would begin a second cluster.",
+            "# The node remembers its options. To remove one, replace it with --reset NAME, such as --reset listen.",
             "#KV_JAVA_OPTS=\"-Xmx2g\"");
 
     private final Path file;

@@ -49,13 +49,4 @@ class ClusterBootstrapTest {
         assertThatThrownBy(() -> ClusterBootstrap.in(directory, Optional.empty(), PLACE))
                 .hasMessageContaining("its NODE file is missing");
     }
-
-    @Test
-    void theRedisPortIsKeptUntilItIsForgotten() throws Exception {
-        new PersistentOption(directory, "REDIS").set("6379");
-
-        assertThat(new PersistentOption(directory, "REDIS").get()).hasValue("6379");
-        new PersistentOption(directory, "REDIS").forget();
-        assertThat(new PersistentOption(directory, "REDIS").get()).isEmpty();
-    }
 }

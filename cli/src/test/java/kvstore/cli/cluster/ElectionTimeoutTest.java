@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import kvstore.cluster.contacts.ClusterTiming;
+import java.util.Map;
 import kvstore.ports.FreePorts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,27 +20,11 @@ class ElectionTimeoutTest {
     private Path directory;
 
     @Test
-    void defaultAppliesUntilAValueIsSaved() throws IOException {
-        assertThat(new ElectionTimeout(directory).timing(null)).isEqualTo(ClusterTiming.DEFAULT);
-    }
-
-    @Test
-    void savedValueAppliesUnlessAnotherIsGiven() throws IOException {
-        new ElectionTimeout(directory).save("2s");
-        new ElectionTimeout(directory).save(null);
-
-        assertThat(new ElectionTimeout(directory).timing(null).electionTimeout())
-                .hasSeconds(2);
-        assertThat(new ElectionTimeout(directory).timing("900ms").electionTimeout())
-                .hasMillis(900);
-    }
-
-    @Test
     void localClusterPassesItsValueToEachNode() throws IOException {
         LocalCluster cluster = new LocalCluster(directory, new NodeProcesses(List.of()));
         cluster.createAtFreePorts(1, FreePorts.firstOf(LocalCluster.LOG_PORT_DISTANCE + 1));
 
-        cluster.electionTimeout().save("2s");
+        cluster.remember(Map.of(PersistentOption.ELECTION_TIMEOUT, "2s"));
 
         assertThat(cluster.argumentsFor(cluster.nodes().get(0))).containsSequence("--election-timeout", "2s");
     }
@@ -58,7 +42,7 @@ class ElectionTimeoutTest {
         Path file = Files.writeString(directory.resolve("ELECTION_TIMEOUT"), "soon");
 
         assertThatIOException()
-                .isThrownBy(() -> new ElectionTimeout(directory).timing(null))
+                .isThrownBy(() -> PersistentOption.ELECTION_TIMEOUT.read(directory))
                 .withMessageContaining(file.toString());
     }
 }

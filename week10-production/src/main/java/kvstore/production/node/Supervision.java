@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeControl;
 import kvstore.cluster.peers.Housekeeping;
@@ -52,6 +53,8 @@ public final class Supervision implements Closeable {
     private @Nullable HttpListener early;
 
     private volatile String httpAddress = "";
+
+    private volatile @Nullable Supplier<List<String>> etcdClientCas;
 
     /** Computed in the background, so that a status request never blocks on the disk. */
     private volatile NodeStatus findings = NodeStatus.getDefaultInstance();
@@ -110,6 +113,15 @@ public final class Supervision implements Closeable {
         housekeeping.repeat("cannot count leader changes", () -> leaders.look(control.groups()));
     }
 
+    /**
+     * Adds the client CAs of the etcd port to the node's status, so that they can be compared between nodes.
+     *
+     * @param fingerprints called periodically, because the CA file is reloaded
+     */
+    public void reportEtcdClientCas(Supplier<List<String>> fingerprints) {
+        etcdClientCas = fingerprints;
+    }
+
     private void look(NodeControl control, DiskWatch disk, String host) throws IOException {
         disk.look(control.settings());
         NodeStatus.Builder found = NodeStatus.newBuilder()
@@ -130,6 +142,10 @@ public final class Supervision implements Closeable {
         if (encryption.certificates().isEmpty() && users.hasUsers()) {
             found.addWarnings(
                     "it has no certificates, so it does not authenticate the cluster's users; start it with --certs");
+        }
+        Supplier<List<String>> clientCas = etcdClientCas;
+        if (clientCas != null) {
+            found.getEtcdClientCasBuilder().addAllFingerprints(clientCas.get());
         }
         findings = found.build();
     }

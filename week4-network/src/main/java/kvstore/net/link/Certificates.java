@@ -3,9 +3,11 @@ package kvstore.net.link;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
+import java.security.MessageDigest;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -62,6 +64,7 @@ public final class Certificates {
      */
     record Loaded(
             List<String> texts,
+            List<String> authorityFingerprints,
             SSLContext context,
             PeerVerifier trust,
             Optional<SingleKeySelector> own,
@@ -114,7 +117,12 @@ public final class Certificates {
             PeerVerifier trust = new PeerVerifier(authorities);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(own.stream().toArray(KeyManager[]::new), new TrustManager[] {trust}, null);
-            return new Loaded(texts, context, trust, own, firstToExpire);
+            MessageDigest sha256 = MessageDigest.getInstance("SHA-256");
+            List<String> fingerprints = authorities.stream()
+                    .map(authority -> sha256.digest(authority.getPublicKey().getEncoded()))
+                    .map(HexFormat.of()::formatHex)
+                    .toList();
+            return new Loaded(texts, fingerprints, context, trust, own, firstToExpire);
         } catch (GeneralSecurityException e) {
             throw new IOException("this Java cannot use the certificates in " + path + ": " + e.getMessage(), e);
         }
@@ -160,6 +168,11 @@ public final class Certificates {
     /** Returns the contents of the CA file. */
     public String authorities() {
         return current().texts.get(0);
+    }
+
+    /** Returns the SHA-256 hash of each trusted CA's public key, in hexadecimal. */
+    public List<String> authorityFingerprints() {
+        return current().authorityFingerprints;
     }
 
     /** Returns the local certificate, if there is one. */

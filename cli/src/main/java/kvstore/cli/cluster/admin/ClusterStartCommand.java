@@ -2,6 +2,7 @@ package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -11,6 +12,7 @@ import kvstore.cli.cluster.ElectionTimeout;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodePorts;
+import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
@@ -23,8 +25,10 @@ import kvstore.production.settings.SettingsClient;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** {@code kv cluster start [N]}. */
 @Command(
@@ -98,6 +102,10 @@ final class ClusterStartCommand extends Subcommand {
     @Nullable
     String electionTimeout;
 
+    @Spec
+    @SuppressWarnings("NullAway.Init")
+    CommandSpec spec;
+
     ClusterStartCommand(CommandContext context) {
         super(context);
     }
@@ -106,7 +114,7 @@ final class ClusterStartCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         LocalCluster cluster = ClusterCommand.of(context);
         List<LocalNode> known = cluster.nodes();
-        checkElectionTimeout(known);
+        Map<PersistentOption, String> shared = sharedOptions(known);
         if (known.isEmpty()) {
             NodePorts.requireDistinct(checkedSize(), checkedPort(), otherFirstPorts());
         }
@@ -127,7 +135,7 @@ final class ClusterStartCommand extends Subcommand {
         if (firstEtcdPort != null) {
             cluster.serveEtcdFrom(firstEtcdPort);
         }
-        cluster.electionTimeout().save(electionTimeout);
+        cluster.remember(shared);
         if (secure && !cluster.certificates().exist()) {
             requireStopped(known);
             cluster.certificates().create();
@@ -236,16 +244,22 @@ final class ClusterStartCommand extends Subcommand {
         }
     }
 
-    private void checkElectionTimeout(List<LocalNode> known) throws IOException {
-        if (electionTimeout == null) {
-            return;
-        }
-        var unused = ElectionTimeout.parse(electionTimeout);
-        for (LocalNode node : known) {
-            if (node.pid().isPresent()) {
-                context.noteDone(node.name() + " is running; a new election timeout takes effect at its next start");
+    /** Validates and returns the options on the command line that all nodes share. */
+    private Map<PersistentOption, String> sharedOptions(List<LocalNode> known) throws IOException {
+        Map<PersistentOption, String> given = new EnumMap<>(PersistentOption.class);
+        for (PersistentOption option : LocalCluster.SHARED_OPTIONS) {
+            String value = spec.findOption(option.flag()).getValue();
+            if (value != null) {
+                option.check(value);
+                given.put(option, value);
             }
         }
+        for (LocalNode node : known) {
+            if (!given.isEmpty() && node.pid().isPresent()) {
+                context.noteDone(node.name() + " is running; a changed option takes effect at its next start");
+            }
+        }
+        return given;
     }
 
     private static int checkedFirst(String option, int port) {

@@ -53,7 +53,7 @@ public final class FirstNode {
     public String nextStep(Path data, boolean hasEtcd) throws IOException {
         boolean isExposed = !Address.parse(member().getAddress()).isOnlyHere();
         if (isExposed) {
-            PersistentOption.certificatesOf(data).set(PersistentOption.UNDECIDED);
+            PersistentOption.CERTS.write(data, PersistentOption.UNDECIDED);
         }
         return "'kv node --data " + data + (hasEtcd ? " --etcd-port 2379" : "") + (isExposed ? " --certs DIR" : "")
                 + "' starts the new cluster, and other nodes can join it";
