@@ -26,7 +26,7 @@ import kvstore.net.KvClient;
  * while writes fill its block cache. A forced full collection then shows the live heap and the worst case.
  */
 public final class PausesMain {
-    private static final List<String> COLLECTORS = List.of("Serial", "Parallel", "G1", "Z");
+    private static final List<String> COLLECTORS = List.of("Serial", "G1", "Z");
     private static final String ADDRESS = "127.0.0.1:22401";
     private static final int VALUE_BYTES = 4_000;
     private static final int KEYS_PER_BATCH = 50;
