@@ -61,6 +61,13 @@ final class MeteredLoad {
         measure("get", time, this::get);
     }
 
+    /** Measures only the rates, with another number of requests in flight. */
+    void measureRates(int requests, Duration time) throws InterruptedException {
+        String depth = String.format(Locale.ROOT, ", %,d in flight", requests);
+        add("**puts/s**" + depth, ClosedLoop.rate(requests, time, this::put));
+        add("**gets/s**" + depth, ClosedLoop.rate(requests, time, this::get));
+    }
+
     /** Returns the number of requests. */
     private long measure(String name, Duration time, Supplier<CompletableFuture<?>> request)
             throws IOException, InterruptedException {

@@ -19,6 +19,10 @@ public final class ScaleOutMain {
     private static final int SHARDED_NODES = 6;
 
     private static final int IN_FLIGHT = 1_024;
+
+    /** The most that a node accepts on one connection. Deeper queues give larger batches, and so higher rates. */
+    private static final int MOST_IN_FLIGHT = 4_096;
+
     private static final Duration MEASUREMENT = Duration.ofSeconds(4);
 
     /** The share of the machine for six nodes. The rest is for the client, the compilers and the kernel. */
@@ -48,6 +52,7 @@ public final class ScaleOutMain {
                     }
                     for (int round = 0; round < rounds; round++) {
                         load.measureRequests(MEASUREMENT);
+                        load.measureRates(MOST_IN_FLIGHT, MEASUREMENT);
                     }
                 }
             }
