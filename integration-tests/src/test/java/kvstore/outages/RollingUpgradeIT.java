@@ -107,13 +107,12 @@ class RollingUpgradeIT {
                 assertRenameWorks(cluster.node(name));
             }
             assertThat(kv("cluster", "set", "disk-warn", "1%")).contains("n3 holds format changes");
-            assertThat(kv("cluster", "status"))
-                    .contains("rollback: to " + ClusterFeature.BASE_RELEASE, "held only by n3");
+            assertThat(status()).contains("rollback: to " + ClusterFeature.BASE_RELEASE, "held only by n3");
 
             assertThat(kv("cluster", "set", "format", finalMode)).startsWith("rollback:");
             Eventually.isTrue(() -> {
                 assertRenameWorks(cluster.node("n1"));
-                return kv("cluster", "status").contains("rollback: to " + oldestRelease);
+                return status().contains("rollback: to " + oldestRelease);
             });
             replaceAll(released, load::awaitMore);
 
@@ -122,6 +121,12 @@ class RollingUpgradeIT {
         } catch (Exception | AssertionError e) {
             throw ExplainedFailure.of(e, cluster.nodes());
         }
+    }
+
+    /** Retries until all nodes respond, because the command's short timeout can expire on a busy machine. */
+    private String status() throws Exception {
+        return Eventually.present(
+                () -> Optional.of(kv("cluster", "status")).filter(output -> output.contains("tolerates: 1 ")));
     }
 
     private static void assertRenameWorks(LocalNode node) throws Exception {
