@@ -47,9 +47,11 @@ public interface StateMachine<E, R> extends Closeable {
 
     /**
      * Fetches a snapshot from another member and returns its position. This may be slow; the current state stays in
-     * use.
+     * use until {@link #adopt} or a restart.
+     *
+     * @throws IOException also if the snapshot ends before {@code minIndex}; not even a restart then installs it
      */
-    LogPosition fetch(Peer from) throws IOException;
+    LogPosition fetch(Peer from, long minIndex) throws IOException;
 
     /** Replaces the current state with the fetched snapshot. */
     LogPosition adopt() throws IOException;

@@ -34,11 +34,25 @@ final class FetchedSnapshot implements Closeable {
         this.source = source;
     }
 
-    GroupStore fetch(Member from) throws IOException {
+    GroupStore fetch(Member from, long minIndex) throws IOException {
         synchronized (fetching) {
             requireOpen();
-            source.fetch(from, createTarget(), closing);
+            Path staged = createTarget();
+            source.fetch(from, staged, closing);
+            if (minIndex > 0) {
+                requireIndex(staged, minIndex);
+            }
             return open();
+        }
+    }
+
+    /** Checks a snapshot while it is staged, because a restart would install it afterwards. */
+    private void requireIndex(Path staged, long minIndex) throws IOException {
+        try (GroupStore snapshot = GroupStore.open(staged, options.withoutCompaction())) {
+            long index = snapshot.progress().getIndex();
+            if (index < minIndex) {
+                throw new IOException("the snapshot ends at entry " + index + ", but must include entry " + minIndex);
+            }
         }
     }
 

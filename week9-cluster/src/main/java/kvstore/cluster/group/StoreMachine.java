@@ -196,9 +196,9 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     }
 
     @Override
-    public LogPosition fetch(Peer from) throws IOException {
+    public LogPosition fetch(Peer from, long minIndex) throws IOException {
         try {
-            return position(copy.fetch(Peers.node(from)).progress());
+            return position(copy.fetch(Peers.node(from), minIndex).progress());
         } catch (SnapshotWriteException e) {
             hasDiskFailed = true;
             throw e;

@@ -266,10 +266,7 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     private void fetch(Peer leader, CompletableFuture<TermIndex> fetched) {
         oneCopy.acquireUninterruptibly();
         try {
-            LogPosition copy = machine.fetch(leader);
-            if (notes.isRecreated()) {
-                requireAfterRemoval(copy);
-            }
+            LogPosition copy = machine.fetch(leader, notes.isRecreated() ? indexAfterRemoval() : 0);
             dropOverruled(copy);
             hasCopy = true;
             fetched.complete(TermIndex.valueOf(copy.term(), copy.index()));
@@ -283,19 +280,17 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     }
 
     /**
-     * Rejects a snapshot that may precede the removal of this node's deleted replica, as from a leader that has just
-     * restarted. This member would replay configurations in which it is a voter, and vote without the entries that the
-     * deleted replica acknowledged. The leader repeats its notification.
+     * Returns an index that does not precede the removal of this node's deleted replica, or 0 if the node is a voter.
+     * From an older snapshot, as of a leader that has just restarted, this member would replay configurations in which
+     * it is a voter, and vote without the entries that the deleted replica acknowledged.
      */
-    private void requireAfterRemoval(LogPosition copy) throws IOException {
+    private long indexAfterRemoval() throws IOException {
         RaftServer server = getServer().join();
         // Ratis starts the fetch before it adopts the configuration in the notification.
         RaftConfiguration offered = ((Transport) server.getServerRpc())
                 .entries()
                 .betweenAppends(server.getDivision(getGroupId())::getRaftConf);
-        if (offered.getPeer(server.getId()) == null && copy.index() < offered.getLogEntryIndex()) {
-            throw new IOException("the snapshot is older than the group's configuration; will retry");
-        }
+        return offered.getPeer(server.getId()) == null ? offered.getLogEntryIndex() : 0;
     }
 
     /**

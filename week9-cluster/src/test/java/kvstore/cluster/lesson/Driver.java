@@ -130,7 +130,7 @@ final class Driver<E, R> implements Closeable {
         if (message instanceof Message.Install install
                 && install.term() >= status().term()
                 && install.snapshot().index() > inMachine) {
-            machine.fetch(from);
+            machine.fetch(from, 0);
             inMachine = machine.adopt().index() + 1;
         }
         step(new Event.Received(message));

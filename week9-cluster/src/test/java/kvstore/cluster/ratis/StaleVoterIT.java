@@ -94,7 +94,9 @@ class StaleVoterIT {
             });
             if (restarts) {
                 group.stop("n3");
-                group.start(all.get(2), List.of());
+                assertThat(group.start(all.get(2), List.of()).applied())
+                        .as("the rejected snapshot is not installed")
+                        .isNegative();
             } else {
                 leader.append(List.of(oldConfiguration));
             }

@@ -147,7 +147,7 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
     private void takeCopy() throws IOException {
         SimulatedMember<?, ?> source = log.member(leader);
         if (source != null) {
-            machine.fetch(source.self);
+            machine.fetch(source.self, 0);
             LogPosition copied = machine.adopt();
             applied = copied.index();
             first = applied + 1;
