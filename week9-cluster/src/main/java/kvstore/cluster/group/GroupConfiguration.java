@@ -37,6 +37,16 @@ public final class GroupConfiguration {
     }
 
     /**
+     * Returns whether a configuration that lists a node has replaced an earlier result of {@link #members}. May be called
+     * after the member is closed.
+     */
+    @SuppressWarnings("ReferenceEquality") // a removal and a return yield equal members
+    public boolean hasListedSince(Members earlier, String id) {
+        Members current = members();
+        return current != earlier && current.has(id);
+    }
+
+    /**
      * Changes the membership, and blocks until the change is committed. New members first receive all data.
      *
      * @throws MemberUnreachableException if a new member is unreachable; the membership is then unchanged

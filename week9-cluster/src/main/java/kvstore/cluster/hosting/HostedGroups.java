@@ -22,6 +22,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
 import kvstore.StoreResources;
+import kvstore.cluster.group.GroupConfiguration;
+import kvstore.cluster.group.Members;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.ratis.RatisMember;
@@ -272,12 +274,17 @@ public final class HostedGroups implements Closeable {
     }
 
     private void endIfLost(HostedGroup group) throws IOException {
+        GroupConfiguration configuration = group.member().configuration();
+        Members before = configuration.members();
         if (!group.place().isLost(first.member().members())) {
             return;
         }
-        LOG.info("this node no longer hosts a replica of group {}", group.id());
         others.remove(group.id());
         group.close();
+        if (configuration.hasListedSince(before, identity.self().getId())) {
+            return; // A leader has added the replica back, and may count on its log. The next look restarts it.
+        }
+        LOG.info("this node no longer hosts a replica of group {}", group.id());
         RatisMember.forget(group.directory(), UUID.fromString(group.id()), options.disk());
         NodeIdentity.remove(group.directory(), options.disk());
         Directories.remove(options.disk(), group.directory());

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import kvstore.cluster.group.GroupConfiguration;
 import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.group.Members;
 import kvstore.cluster.v1.Member;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -63,6 +65,28 @@ class StaleVoterIT {
 
             group.change(voters, List.of(first.get(2)));
             assertThat(stale.getsVote(staleLog)).as("after its snapshot").isFalse();
+        }
+    }
+
+    /** A node relies on this before it deletes a replica. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void closedReplicaKnowsWhetherItWasAddedBack(boolean addedBack) throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            List<Member> all = group.members();
+            group.start("n3");
+            ScriptedPeer leader = new ScriptedPeer(group, "n1", "n3");
+            leader.append(List.of(ScriptedPeer.stable(0, all, List.of())));
+            GroupConfiguration configuration = group.member("n3").configuration();
+            Members before = configuration.members();
+
+            if (addedBack) {
+                leader.append(List.of(
+                        ScriptedPeer.stable(1, all.subList(0, 2), List.of()), ScriptedPeer.stable(2, all, List.of())));
+            }
+            group.stop("n3");
+
+            assertThat(configuration.hasListedSince(before, "n3")).isEqualTo(addedBack);
         }
     }
 
