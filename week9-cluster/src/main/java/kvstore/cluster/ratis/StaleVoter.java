@@ -51,7 +51,7 @@ final class StaleVoter {
     /**
      * Grants a vote that Ratis would wrongly reject, and passes any other request to Ratis.
      *
-     * @throws IOException also if this member is a learner and does not grant the vote
+     * @throws IOException also if this member is still joining, or is a learner and does not grant the vote
      */
     RequestVoteReplyProto vote(RequestVoteRequestProto request) throws IOException {
         RaftRpcRequestProto header = request.getServerRequest();
@@ -80,6 +80,9 @@ final class StaleVoter {
                     if (lead < 0 && isVoter(member.getId(), member)) {
                         completePromotion(member);
                     }
+                } else if (!isVoter(member.getId(), member)) {
+                    // After a restart, Ratis no longer treats a joining member as a learner, and could grant the vote.
+                    throw new IOException("this member has not joined yet");
                 }
             }
             if (member.getInfo().isListener()) {

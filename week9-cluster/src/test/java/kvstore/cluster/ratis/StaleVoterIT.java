@@ -121,9 +121,8 @@ class StaleVoterIT {
                 assertThat(group.start(all.get(2), List.of()).applied())
                         .as("the rejected snapshot is not installed")
                         .isNegative();
-            } else {
-                leader.append(List.of(oldConfiguration));
             }
+            leader.append(List.of(oldConfiguration));
 
             assertThat(new ScriptedPeer(group, "n2", "n3").getsVote(3)).isFalse();
         }
