@@ -9,7 +9,7 @@ import kvstore.cluster.peers.LeaderOnly;
 import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
-import kvstore.directory.DataDirectory;
+import kvstore.io.AppendFile;
 import kvstore.io.Disk;
 import kvstore.net.Login;
 import org.slf4j.Logger;
@@ -90,14 +90,15 @@ final class FormatHold {
 
     /** Durably sets or clears the hold, after any {@link #raise} in progress has ended. */
     synchronized void set(boolean wanted) throws IOException {
-        if (wanted) {
-            DataDirectory.publish(directory, disk, FILE, file -> {});
-        } else {
-            if (disk.exists(directory.resolve(FILE))) {
-                disk.delete(directory.resolve(FILE));
+        Path file = directory.resolve(FILE);
+        if (wanted && !disk.exists(file)) {
+            try (AppendFile empty = disk.create(file)) {
+                empty.force();
             }
-            disk.forceDirectory(directory);
+        } else if (!wanted && disk.exists(file)) {
+            disk.delete(file);
         }
+        disk.forceDirectory(directory);
         held = wanted;
         LOG.info("format changes are {} on this node", wanted ? "held" : "automatic");
     }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
+import kvstore.directory.FileNames;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
@@ -37,6 +38,15 @@ class FormatHoldTest {
                 .disk();
 
         assertThat(new FormatHold(DIRECTORY, restarted).isHeld()).isEqualTo(held);
+    }
+
+    @Test
+    void holdSucceedsAfterACrashDuringAnEarlierAttempt() throws IOException {
+        disk.create(DIRECTORY.resolve(FileNames.temporary("FORMAT_HOLD"))).close();
+
+        hold.set(true);
+
+        assertThat(new FormatHold(DIRECTORY, disk).isHeld()).isTrue();
     }
 
     @Test
