@@ -238,6 +238,30 @@ class NodeOptionsIT {
         assertThat(start()).contains("--zone south").doesNotContain("--redis-port");
     }
 
+    @Test
+    @LongTest
+    void newNameOfAnExistingNodeIsReportedAsIgnored() throws Exception {
+        start("--new", "--address", address(0));
+        Run renamed = new Run(data());
+
+        start(renamed, "--name", "oslo");
+        stop();
+
+        assertThat(renamed.errors()).contains("--name oslo is ignored, because node n1 cannot be renamed");
+    }
+
+    @Test
+    @LongTest
+    void missingClientCaIsReportedWithItsOption() {
+        Run run = new Run(data());
+
+        int status =
+                run.kv("node", "--certs=" + createCertificates(), "--etcd-client-ca=" + directory.resolve("old.crt"));
+
+        assertThat(status).isEqualTo(ExitStatus.IO_ERROR);
+        assertThat(run.errors()).contains("old.crt; --etcd-client-ca needs").doesNotContain("kv certs create");
+    }
+
     private String startWithEveryOption(String... more) throws Exception {
         createCertificates();
         List<String> options = new ArrayList<>(List.of(more));
@@ -248,8 +272,11 @@ class NodeOptionsIT {
 
     /** Stops the node if it is running, starts it, and returns its log. */
     private String start(String... options) throws Exception {
+        return start(new Run(data()), options);
+    }
+
+    private String start(Run run, String... options) throws Exception {
         stop();
-        Run run = new Run(data());
         node = new Thread(() ->
                 run.kv(Stream.concat(Stream.of("node"), Stream.of(options)).toArray(String[]::new)));
         node.start();

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cluster.members.AdvertisedAddress;
 import kvstore.cluster.members.BindAddress;
@@ -40,13 +42,20 @@ final class AddressFlags {
     @Nullable
     String logAddress;
 
-    /** Sets {@code --listen} if a wildcard in {@code --address} implies it, so that it is remembered too. */
-    void expandWildcard() {
+    /**
+     * Sets {@code --listen} if a wildcard in {@code --address} implies it, so that it is remembered too.
+     *
+     * @param reset the options to reset; an implied {@code --listen} is removed, because it is already the default
+     */
+    void expandWildcard(Set<PersistentOption> reset) {
         if (listen == null) {
             listen = given().filter(Address::isWildcard)
                     .map(Address::host)
                     .map(host -> host.contains(":") ? "[" + host + "]" : host)
                     .orElse(null);
+        }
+        if (listen != null) {
+            reset.remove(PersistentOption.LISTEN);
         }
     }
 

@@ -170,7 +170,7 @@ public final class NodeCommand extends Subcommand {
         if (check) {
             return NodeCheck.run(context, directory, options());
         }
-        addresses.expandWildcard();
+        addresses.expandWildcard(reset);
         RememberedOptions remembered = RememberedOptions.applyTo(spec, directory, reset);
         server.setUpLog();
         try (StartAttempt attempt = new StartAttempt(directory, remembered, note -> server.warn(context, note))) {
@@ -202,11 +202,16 @@ public final class NodeCommand extends Subcommand {
             supervision.monitor(node, () -> RealDisk.instance().space(attempt.directory()));
             List<String> endpoints = ports.serve(node, supervision, etcd);
             attempt.commit();
-            server.say(context, "node " + NodeName.of(node.status().getNode()) + " listens on " + node.address());
+            String actualName = NodeName.of(node.status().getNode());
+            server.say(context, "node " + actualName + " listens on " + node.address());
             for (String endpoint : endpoints) {
                 server.say(context, endpoint);
             }
             server.say(context, "options: " + describe(self, attempt.options()));
+            if (name != null && !name.equals(actualName)) {
+                server.warn(
+                        context, "--name " + name + " is ignored, because node " + actualName + " cannot be renamed");
+            }
             server.warnOfDangers(context, node.listeningHost(), encryption);
             overdue.cancel(false);
             Systemd.notifyReady(context);

@@ -1,6 +1,7 @@
 package kvstore.cli.node;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,12 @@ final class NodePortFlags {
         if (node.certificates().isEmpty()) {
             throw new IllegalArgumentException("--etcd-client-ca needs TLS; add --certs DIR");
         }
-        return Optional.of(Certificates.in(Path.of(etcdClientCa)));
+        Path file = Path.of(etcdClientCa);
+        if (Files.notExists(file)) {
+            throw new IOException("there is no " + file
+                    + "; --etcd-client-ca needs the certificate of the CA that signed the etcd clients' certificates");
+        }
+        return Optional.of(Certificates.in(file));
     }
 
     /** Binds the configured ports, and returns a log line for each. */
