@@ -21,7 +21,7 @@ public final class ScaleOutMain {
     private static final int IN_FLIGHT = 1_024;
 
     /** The most that a node accepts on one connection. Deeper queues give larger batches, and so higher rates. */
-    private static final int MOST_IN_FLIGHT = 4_096;
+    private static final int MAX_IN_FLIGHT = 4_096;
 
     private static final Duration MEASUREMENT = Duration.ofSeconds(4);
 
@@ -52,7 +52,7 @@ public final class ScaleOutMain {
                     }
                     for (int round = 0; round < rounds; round++) {
                         load.measureRequests(MEASUREMENT);
-                        load.measureRates(MOST_IN_FLIGHT, MEASUREMENT);
+                        load.measureRates(MAX_IN_FLIGHT, MEASUREMENT);
                     }
                 }
             }
