@@ -106,9 +106,9 @@ public interface Consensus<E, R> extends Closeable {
 
     /**
      * Changes the membership, if this member is the leader. New members catch up first. Returns once a majority has
-     * accepted the change.
+     * accepted the change. A change of several voters may be made in steps, and can fail between two of them.
      *
-     * @throws MemberUnreachableException if a new member is unreachable, in which case the membership is unchanged
+     * @throws MemberUnreachableException if a new member is unreachable, in which case it is not added
      */
     void change(Configuration wanted) throws IOException;
 

@@ -49,7 +49,7 @@ public final class GroupConfiguration {
     /**
      * Changes the membership, and blocks until the change is committed. New members first receive all data.
      *
-     * @throws MemberUnreachableException if a new member is unreachable; the membership is then unchanged
+     * @throws MemberUnreachableException if a new member is unreachable; it is then not added
      */
     public void change(Members wanted) throws IOException {
         log.change(new Configuration(Peers.of(wanted.voters()), Peers.of(wanted.learners())));

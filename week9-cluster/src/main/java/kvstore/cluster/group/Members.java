@@ -93,6 +93,9 @@ public record Members(List<Member> voters, List<Member> learners) {
 
     /** Returns the membership with a learner taking the place of another node. */
     public Members withInPlaceOf(String id, Member learner) {
+        if (isVoter(learner.getId())) { // an interrupted replacement has promoted it already
+            return without(id, List.of());
+        }
         List<Member> others = minus(learners, learner.getId());
         return new Members(replaced(voters, id, learner), replaced(others, id, learner));
     }

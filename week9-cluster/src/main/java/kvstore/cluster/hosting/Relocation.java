@@ -23,8 +23,8 @@ import kvstore.cluster.v1.Placement;
 
 /**
  * Moves a shard's replicas to the nodes that the placement assigns. Runs on the shard's leader. A new node first
- * catches up and then replaces an old one in a single configuration change, so the leader changes only if it is the
- * node being replaced. After an interruption at any point, the shard still works and the next leader continues.
+ * catches up and then replaces an old one, so the leader changes only if it is the node being replaced. After an
+ * interruption at any point, the shard still works and the next leader continues.
  *
  * <p>Not thread-safe.
  */

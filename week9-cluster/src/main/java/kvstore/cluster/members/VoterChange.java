@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import kvstore.cluster.contacts.NodeIds;
 
 /**
- * Plans a group's transition from its current voters to the desired ones, adding one member at a time.
+ * Plans a group's transition from its current voters to the desired ones, replacing one member at a time.
  *
  * <ol>
  *   <li>No member leaves before its replacement has joined, so the number of replicas never drops meanwhile.
@@ -38,10 +38,10 @@ public record VoterChange(List<String> wanted, Set<String> voters, Predicate<Str
      */
     public Set<String> next(Set<String> ready) {
         List<String> missing = missing();
-        if (missing.isEmpty()) {
-            return Set.copyOf(wanted);
-        }
         Set<String> next = new HashSet<>(voters);
+        if (missing.isEmpty()) {
+            firstToLeave().ifPresent(next::remove);
+        }
         missing.stream().filter(ready::contains).findFirst().ifPresent(newcomer -> {
             next.add(newcomer);
             if (voters.size() > 2) {

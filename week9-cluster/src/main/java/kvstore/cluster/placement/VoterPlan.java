@@ -14,7 +14,8 @@ import kvstore.cluster.v1.Member;
  *
  * <ol>
  *   <li>A learner takes the vote of a dead voter, unless that would reduce the zone diversity.
- *   <li>Otherwise, if only three voters are alive, the dead ones are demoted to tolerate a further failure.
+ *   <li>Otherwise, if only three voters are alive, the dead ones are demoted to tolerate a further failure. So is a
+ *       dead sixth voter, which an interrupted swap has left.
  *   <li>While all voters are reachable, a learner takes a vote if that improves the zone diversity.
  *   <li>If five voters cannot survive the loss of a zone, but three can, the group has three.
  * </ol>
@@ -52,7 +53,8 @@ record VoterPlan(Members members, Zones zones, int maxVoters, Set<String> ready,
                 .flatMap(this::swaps)
                 .filter(next -> sharedPairs(next) <= sharedPairs(members) && best.compare(next, members) < 0)
                 .min(best)
-                .or(() -> voters.size() - missing == MIN_VOTERS && count(voters, dead) == missing
+                .or(() -> voters.size() > Members.MAX_VOTERS
+                                || (voters.size() - missing == MIN_VOTERS && count(voters, dead) == missing)
                         ? withoutDeadVoter()
                         : Optional.empty());
     }

@@ -1,6 +1,5 @@
 package kvstore.cluster.ratis;
 
-import java.lang.reflect.Field;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.AwaitToRun;
 
@@ -14,12 +13,6 @@ final class CacheEviction {
 
     /** Returns an idempotent action that stops the thread. Run it before the log closes, without the log's lock. */
     static Runnable stopperOf(RaftLog log) {
-        try {
-            Field field = log.getClass().getDeclaredField("cacheEviction");
-            field.setAccessible(true);
-            return ((AwaitToRun) field.get(log))::close;
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this version of Ratis is not supported", e);
-        }
+        return ((AwaitToRun) PrivateFields.valueOf(log, "cacheEviction"))::close;
     }
 }

@@ -153,7 +153,7 @@ final class EarlyElection {
                             .setRequestorId(server.getId().toByteString())
                             .setReplyId(voter.toByteString())
                             .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
-                                    member.getGroup().getGroupId())))
+                                    member.getMemberId().getGroupId())))
                     .setCandidateTerm(term)
                     .setPreVote(true)
                     .build());

@@ -20,27 +20,17 @@ final class IdlePolling {
     static void end(RaftServer server, RaftServer.Division member) {
         try {
             // The monitor makes a leader step down after a long pause. The first response of a follower does so too.
-            ((JvmPauseMonitor) valueOf(server, "pauseMonitor")).stop();
-            Object updater = ((Supplier<?>) valueOf(valueOf(member, "state"), "stateMachineUpdater")).get();
-            Field signal = field(updater, "awaitForSignal");
+            ((JvmPauseMonitor) PrivateFields.valueOf(server, "pauseMonitor")).stop();
+            Object updater = ((Supplier<?>)
+                            PrivateFields.valueOf(PrivateFields.valueOf(member, "state"), "stateMachineUpdater"))
+                    .get();
+            Field signal = PrivateFields.field(updater, "awaitForSignal");
             AwaitForSignal replaced = (AwaitForSignal) signal.get(updater);
             signal.set(updater, new RetainedSignal());
             replaced.signal();
         } catch (IllegalAccessException e) {
             LOG.debug("this JVM does not allow changes to final fields, so idle replicas keep polling", e);
-        } catch (NoSuchFieldException e) {
-            throw new LinkageError("this version of Ratis is not supported", e);
         }
-    }
-
-    private static Object valueOf(Object owner, String name) throws NoSuchFieldException, IllegalAccessException {
-        return field(owner, name).get(owner);
-    }
-
-    private static Field field(Object owner, String name) throws NoSuchFieldException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field;
     }
 
     /**

@@ -103,6 +103,15 @@ final class LogSender extends LogAppenderBase {
     }
 
     @Override
+    public void start() {
+        if (getFollowerId().equals(getServer().getId())) {
+            DuplicateSenders.removeSelf(getLeaderState(), getFollowerId());
+        } else {
+            super.start();
+        }
+    }
+
+    @Override
     public void run() throws InterruptedException, IOException {
         order.running().add(this);
         try {
@@ -170,15 +179,15 @@ final class LogSender extends LogAppenderBase {
                 ? newAppendEntriesRequest(calls.incrementAndGet(), true)
                 : nextEntries(getFollower().getNextIndex(), MESSAGE_BYTES);
         if (request == null) {
-            TimeUnit.MILLISECONDS.sleep(1); // the log is being purged right now
+            TimeUnit.MILLISECONDS.sleep(1); // the log is being purged, or the SendLimit is about to advance
         } else {
             append(request);
         }
     }
 
     /**
-     * Returns null if no entry fits, or if the entries have just been purged. Ratis' own method would fail after a
-     * purge, and on every later call.
+     * Returns null if no entry fits or may be sent yet, or if the entries have just been purged. Ratis' own method would
+     * fail after a purge, and on every later call.
      */
     private @Nullable AppendEntriesRequestProto nextEntries(long first, long maxBytes) throws IOException {
         TermIndex previous = getPrevious(first);
@@ -189,10 +198,11 @@ final class LogSender extends LogAppenderBase {
         }
         List<LogEntryProto> entries = new ArrayList<>();
         long bytes = 0;
-        for (long index = first, end = getRaftLog().getNextIndex(); index < end; index++) {
+        SendLimit limit = SendLimit.of(this, order.running());
+        for (long index = first; index <= limit.lastIndex(); index++) {
             LogEntryProto entry = getRaftLog().get(index);
             bytes += entry == null ? 0 : entry.getSerializedSize();
-            if (entry == null || bytes > maxBytes) {
+            if (entry == null || bytes > maxBytes || limit.isOutdatedBy(entry)) {
                 break;
             }
             entries.add(entry);

@@ -299,7 +299,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         // The log may end with an uncommitted configuration, so also check the recorded one, which is committed.
         if (!voters.equals(both)
                 || !RecordedMembers.votersOf(
-                                directory, division.getGroup().getGroupId().getUuid())
+                                directory, division.getMemberId().getGroupId().getUuid())
                         .equals(both)) {
             throw new IllegalArgumentException(
                     "a node can continue alone only in a group of two voters; with more, the others may have newer data: "

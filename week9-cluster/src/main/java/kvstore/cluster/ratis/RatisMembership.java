@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.consensus.Configuration;
@@ -18,6 +19,7 @@ import kvstore.consensus.Consensus;
 import kvstore.consensus.MemberUnreachableException;
 import kvstore.consensus.Peer;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
+import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -27,6 +29,7 @@ import org.apache.ratis.protocol.exceptions.ReconfigurationTimeoutException;
 import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.IOUtils;
 import org.apache.ratis.util.JavaUtils;
 import org.jspecify.annotations.Nullable;
@@ -96,9 +99,11 @@ final class RatisMembership {
 
     /** As {@link Consensus#isChanging}. */
     boolean isChanging() {
-        RaftConfiguration latest = division.getRaftConf();
-        return !latest.getPreviousPeers().isEmpty()
-                || latest.getLogEntryIndex() > division.getRaftLog().getLastCommittedIndex();
+        return isChanging(division.getRaftConf(), division.getRaftLog());
+    }
+
+    static boolean isChanging(RaftConfiguration latest, RaftLog log) {
+        return !latest.getPreviousPeers().isEmpty() || latest.getLogEntryIndex() > log.getLastCommittedIndex();
     }
 
     /** As {@link Consensus#isMajority}. */
@@ -117,10 +122,23 @@ final class RatisMembership {
 
     /** As {@link Consensus#change}. */
     void change(Configuration wanted) throws IOException {
+        Configuration current = members();
+        do {
+            Configuration next = SingleVoterSteps.next(current, wanted);
+            compareAndSet(current, next);
+            current = next;
+        } while (!current.equals(wanted));
+    }
+
+    /** Fails if another leader has changed the members in the meantime, because the step might then be too large. */
+    private void compareAndSet(Configuration expected, Configuration wanted) throws IOException {
         // Ratis detects a change by comparing only IDs and priorities, so a new address alone needs a different
         // priority.
         int priority = division.getPeer().getPriority() == 0 ? 1 : 0;
         SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .setServersInCurrentConf(RatisPeers.of(expected.voters(), priority))
+                .setListenersInCurrentConf(RatisPeers.of(expected.learners(), priority))
                 .setServersInNewConf(RatisPeers.of(wanted.voters(), priority))
                 .setListenersInNewConf(RatisPeers.of(wanted.learners(), priority))
                 .build();
@@ -149,7 +167,11 @@ final class RatisMembership {
             try {
                 return change.get(NEXT_ENTRY_MILLIS, TimeUnit.MILLISECONDS);
             } catch (TimeoutException e) {
-                something.run();
+                if (hasLostQuorum()) {
+                    stepDown(); // fails the change
+                } else {
+                    something.run();
+                }
             } catch (ExecutionException e) {
                 throw IOUtils.asIOException(JavaUtils.unwrapCompletionException(e.getCause()));
             } catch (InterruptedException e) {
@@ -157,6 +179,20 @@ final class RatisMembership {
                 throw new InterruptedIOException("interrupted while the members were changed");
             }
         }
+    }
+
+    /**
+     * Ratis checks for a quorum only while it is idle and no new member is catching up. A leader that stayed without one
+     * would keep its remaining followers from voting for a successor.
+     */
+    private boolean hasLostQuorum() {
+        RoleInfoProto role = division.getInfo().getRoleInfoProto();
+        Set<String> responsive = role.getLeaderInfo().getFollowerInfoList().stream()
+                .filter(follower -> follower.getLastRpcElapsedTimeMs()
+                        <= timing.failoverTimeout().toMillis())
+                .map(follower -> follower.getId().getId().toStringUtf8())
+                .collect(Collectors.toSet());
+        return role.hasLeaderInfo() && !isMajority(responsive);
     }
 
     /**

@@ -52,12 +52,13 @@ public final class TransportType implements RpcType {
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             Transport transport = (Transport) server.getRaftServer().getServerRpc();
+            DuplicateSenders.remove(state, follower.getId());
             return new LogSender(
                     server,
                     state,
                     follower,
                     transport,
-                    transport.orderOf(server.getGroup().getGroupId()));
+                    transport.orderOf(server.getMemberId().getGroupId()));
         }
     }
 }

@@ -56,6 +56,12 @@ class MembersTest {
         assertThat(joined.withInPlaceOf("n2", member("new"))).isEqualTo(members("n1 new n3", ""));
     }
 
+    @Test
+    void interruptedReplacementOnlyRemovesTheOldNode() {
+        assertThat(members("n1 n2 n3 new", "n5").withInPlaceOf("n2", member("new")))
+                .isEqualTo(members("n1 n3 new", "n5"));
+    }
+
     /** Otherwise a leader failure midway could leave voters that do not know each other. */
     @Test
     void aMajorityOfTheVotersHasVotedBeforeWhateverComesAndGoes() {

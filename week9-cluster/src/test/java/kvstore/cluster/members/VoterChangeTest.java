@@ -21,6 +21,13 @@ class VoterChangeTest {
                 .containsExactlyInAnyOrder("n1", "n2", "n5");
     }
 
+    /** Without n4 instead, only two of four voters would be reachable. */
+    @Test
+    void unreachableVoterIsTheFirstOfTwoToLeave() {
+        assertThat(change("n1 n2 n3", "n1 n2 n3 n4 n5", "n1", "n2 n4").next(Set.of()))
+                .containsExactlyInAnyOrder("n1", "n2", "n3", "n4");
+    }
+
     @Test
     void noVoterLeavesUntilTheNewMemberIsReady() {
         assertThat(change("n1 n2 n4", "n1 n2 old", "n1", "n2").next(Set.of()))

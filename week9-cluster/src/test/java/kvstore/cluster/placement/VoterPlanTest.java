@@ -28,6 +28,7 @@ class VoterPlanTest {
         "a1 a2 a3 b1 c1, '', abc",
         "a1 a2 a3 a4 a5, b1 c1, abc",
         "a1 a2 b1 c1, '', abc",
+        "a1 a2 a3 b1 b2 c1, '', aabbc",
         "a1 b1 c1, a2 a3 b2, aabbc",
         "a1 a2 a3 b1 b2, a4 b3, aaabb"
     })
@@ -80,6 +81,11 @@ class VoterPlanTest {
     void deadVoterAmongFourIsDemoted() {
         assertThat(next("n1 n2 n3 n4", "", "n2", "")).isEmpty();
         assertThat(next("n1 n2 n3 n4", "", "n2", "n2")).contains(members("n1 n3 n4", "n2"));
+    }
+
+    @Test
+    void interruptedSwapOfADeadVoterIsCompleted() {
+        assertThat(next("n1 n2 n3 n4 n5 n6", "", "n2", "n2")).contains(members("n1 n3 n4 n5 n6", "n2"));
     }
 
     @Test

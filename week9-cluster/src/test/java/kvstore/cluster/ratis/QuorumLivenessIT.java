@@ -1,6 +1,8 @@
 package kvstore.cluster.ratis;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.group.Members;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.v1.Member;
 import kvstore.repeat.LongTest;
@@ -70,7 +73,7 @@ class QuorumLivenessIT {
     }
 
     /**
-     * The leader, n2, fails while it replaces n3 by n4. Entry 1 is the joint configuration, so an election needs all
+     * The leader, n2, fails while it demotes n3 and promotes n4. Entry 1 is the joint configuration, so an election needs all
      * three survivors. The numbers are their last indexes.
      */
     @ParameterizedTest
@@ -80,9 +83,10 @@ class QuorumLivenessIT {
         try (TestGroup group = new TestGroup(directory, 3, TestCluster.FAST)) {
             List<Member> old = group.members();
             Member added = TestGroup.newMember("n4");
+            Members before = new Members(old, List.of(added));
             List<LogEntryProto> log = List.of(
                     ScriptedPeer.stable(0, old, List.of(added)),
-                    ScriptedPeer.joint(1, old, List.of(old.get(0), old.get(1), added)),
+                    ScriptedPeer.joint(1, before, before.withoutVote(old.get(2)).withVote(added)),
                     ScriptedPeer.noOp(2));
             List<Member> survivors = List.of(old.get(0), old.get(2), added);
             List<Integer> lastIndexes = List.of(staying, outgoing, incoming);
@@ -102,14 +106,48 @@ class QuorumLivenessIT {
         }
     }
 
+    /** Ratis cannot elect an outgoing voter, so that voter must never be the only survivor with the newest log. */
+    @Test
+    void survivorsElectALeaderIfOnlyTheOutgoingVoterWasReachable() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 4)) {
+            group.startAll();
+            List<Member> all = group.members();
+            GroupMember leader = group.elect("n1");
+            leader.partitions().set(all.subList(1, 3));
+            assertThatIOException()
+                    .isThrownBy(() -> leader.configuration().change(new Members(all.subList(0, 3), List.of())));
+
+            group.stop("n1");
+
+            assertCommits(group, "n2, n3 and n4 are up");
+        }
+    }
+
+    @Test
+    void leaderWithoutAQuorumStepsDownDuringAChange() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 2)) {
+            group.startAll();
+            GroupMember leader = group.elect("n1");
+            group.stop("n2");
+
+            assertThatIOException()
+                    .isThrownBy(() -> leader.configuration()
+                            .change(new Members(group.members().subList(0, 1), List.of())));
+
+            assertThat(leader.leads()).isFalse();
+        }
+    }
+
     @Test
     void onlyVoterIsElectedWhileAnEmptyLearnerBecomesTheSecond() throws Exception {
         try (TestGroup group = new TestGroup(directory, 2, TestCluster.FAST)) {
             List<Member> both = group.members();
+            Members before = new Members(both.subList(0, 1), both.subList(1, 2));
             group.start(both.get(1), List.of());
             group.start("n1");
 
-            new ScriptedPeer(group, "n2", "n1").append(List.of(ScriptedPeer.joint(0, both.subList(0, 1), both)));
+            new ScriptedPeer(group, "n2", "n1")
+                    .append(List.of(ScriptedPeer.joint(0, before, before.withVote(both.get(1)))));
 
             assertCommits(group, "n2 cannot vote yet");
         }
@@ -156,9 +194,10 @@ class QuorumLivenessIT {
         group.change(voters, List.of(learner));
         started.reach(group.leader().lastIndex()).get();
         group.stop(learner.getId());
-        List<Member> next = voters.stream()
-                .map(voter -> voter.equals(removed) ? learner : voter)
-                .toList();
+        List<Member> next = new ArrayList<>(voters);
+        next.remove(removed);
+        group.change(next, List.of(learner)); // first, because the removed voter may be down too
+        next.add(learner);
         group.change(next, List.of());
         return next;
     }

@@ -1,15 +1,18 @@
 package kvstore.cluster.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.group.Members;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.v1.Member;
 import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -20,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 class RatisMembershipIT {
     private static final String BEFORE_ELECTION = "RaftServerImpl.startLeaderElection";
+    private static final String BEFORE_APPEND = "RaftServerImpl.appendEntries";
 
     @TempDir
     private Path directory;
@@ -36,6 +40,72 @@ class RatisMembershipIT {
                 assertThat(group.leader().members()).containsExactly(moved);
             }
         }
+    }
+
+    @Test
+    void voterIsSwappedWithALearnerWhileItIsDown() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            group.startAll();
+            Member learner = TestGroup.newMember("n4");
+            group.start(learner, List.of());
+            group.change(group.members(), List.of(learner));
+            Members swapped = group.elect("n1")
+                    .configuration()
+                    .members()
+                    .withoutVote(group.members().get(2))
+                    .withVote(learner);
+            group.stop("n3");
+
+            group.change(swapped.voters(), swapped.learners());
+
+            Members members = group.leader().configuration().members();
+            assertThat(members.voters()).containsExactlyInAnyOrderElementsOf(swapped.voters());
+            assertThat(members.learners()).isEqualTo(swapped.learners());
+        }
+    }
+
+    /** n1 and n4 are a majority of the new voters. n2 and n3, which never hear of the move, are one of the old voters. */
+    @Test
+    void leaderElectedDuringAReplicaMoveLosesNoAcknowledgedWrite() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            group.startAll();
+            GroupMember first = group.elect("n1");
+            Member added = TestGroup.newMember("n4");
+            group.start(added, List.of());
+            Members moved =
+                    new Members(List.of(group.members().get(0), group.members().get(1), added), List.of());
+            group.write(TestGroup.put("key", "before"));
+            group.member("n3").reach(first.lastIndex()).get();
+            String acknowledged = "before";
+            long term = first.term();
+            group.stop("n2");
+            dropAppendsTo("n3"); // it still votes
+            assertThatIOException().isThrownBy(() -> first.configuration().change(moved));
+            // The next term either commits its first entry or ends.
+            Eventually.isTrue(() -> (first.term() > term && first.leads()) || first.term() > term + 1);
+            if (first.leads()) {
+                group.write(TestGroup.put("key", "during"));
+                acknowledged = "during";
+            }
+
+            group.stop("n1");
+            group.stop("n4");
+            CodeInjectionForTesting.remove(BEFORE_APPEND);
+            group.start("n2");
+
+            assertThat(TestGroup.get(group.leader(), "key")).isEqualTo(acknowledged);
+        } finally {
+            CodeInjectionForTesting.remove(BEFORE_APPEND);
+        }
+    }
+
+    private static void dropAppendsTo(String member) {
+        CodeInjectionForTesting.put(BEFORE_APPEND, (local, remote, more) -> {
+            if (local.toString().equals(member)) {
+                throw new IllegalStateException("the request is lost");
+            }
+            return false;
+        });
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import kvstore.cluster.contacts.ClusterTiming;
+import kvstore.cluster.group.Members;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.v1.Member;
 import kvstore.net.link.Encryption;
@@ -47,10 +48,16 @@ record ScriptedPeer(TestGroup group, String from, String to) {
     }
 
     static LogEntryProto joint(long index, List<Member> oldVoters, List<Member> newVoters) {
+        return joint(index, new Members(oldVoters, List.of()), new Members(newVoters, List.of()));
+    }
+
+    static LogEntryProto joint(long index, Members before, Members after) {
         return entry(index)
                 .setConfigurationEntry(RaftConfigurationProto.newBuilder()
-                        .addAllOldPeers(peers(oldVoters))
-                        .addAllPeers(peers(newVoters)))
+                        .addAllOldPeers(peers(before.voters()))
+                        .addAllOldListeners(peers(before.learners()))
+                        .addAllPeers(peers(after.voters()))
+                        .addAllListeners(peers(after.learners())))
                 .build();
     }
 

@@ -1,0 +1,35 @@
+package kvstore.cluster.ratis;
+
+import java.lang.reflect.Method;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+
+/**
+ * Lets a leader start during a promotion or demotion. The joint configuration lists that member as both a voter and a
+ * learner. Ratis creates a sender for each role, fails on the duplicate, and remains a leader that replicates nothing. If
+ * the promoted member is itself elected, Ratis creates a sender to the leader.
+ */
+final class DuplicateSenders {
+    private DuplicateSenders() {}
+
+    /** Removes the leader's sender to itself, and its match index, which would count as that of an unreachable voter. */
+    static void removeSelf(LeaderState leader, RaftPeerId self) {
+        remove(leader, self);
+        ((Map<?, ?>) PrivateFields.valueOf(PrivateFields.valueOf(leader, "followerInfoMap"), "map")).remove(self);
+    }
+
+    /** Stops and removes the leader's sender to a member, if there is one. */
+    static void remove(LeaderState leader, RaftPeerId member) {
+        Predicate<LogAppender> matches = sender -> sender.getFollowerId().equals(member);
+        try {
+            Method remove = leader.getClass().getDeclaredMethod("stopAndRemoveSenders", Predicate.class);
+            remove.setAccessible(true);
+            remove.invoke(leader, matches);
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("this version of Ratis is not supported", e);
+        }
+    }
+}
