@@ -53,7 +53,7 @@ record VoterPlan(Members members, Zones zones, int maxVoters, Set<String> ready,
                 .flatMap(this::swaps)
                 .filter(next -> sharedPairs(next) <= sharedPairs(members) && best.compare(next, members) < 0)
                 .min(best)
-                .or(() -> voters.size() > Members.MAX_VOTERS
+                .or(() -> (voters.size() > Members.MAX_VOTERS && !ready.isEmpty())
                                 || (voters.size() - missing == MIN_VOTERS && count(voters, dead) == missing)
                         ? withoutDeadVoter()
                         : Optional.empty());

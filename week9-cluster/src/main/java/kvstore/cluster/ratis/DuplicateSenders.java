@@ -15,10 +15,15 @@ import org.apache.ratis.server.leader.LogAppender;
 final class DuplicateSenders {
     private DuplicateSenders() {}
 
-    /** Removes the leader's sender to itself, and its match index, which would count as that of an unreachable voter. */
-    static void removeSelf(LeaderState leader, RaftPeerId self) {
-        remove(leader, self);
-        ((Map<?, ?>) PrivateFields.valueOf(PrivateFields.valueOf(leader, "followerInfoMap"), "map")).remove(self);
+    /**
+     * Call before a sender is created. Removes an earlier one, or the leader's record as its own follower, which would count
+     * as an unreachable voter. Ratis caches those records as soon as any sender runs.
+     */
+    static void prepare(LeaderState leader, RaftPeerId self, RaftPeerId follower) {
+        remove(leader, follower);
+        if (follower.equals(self)) {
+            ((Map<?, ?>) PrivateFields.valueOf(PrivateFields.valueOf(leader, "followerInfoMap"), "map")).remove(self);
+        }
     }
 
     /** Stops and removes the leader's sender to a member, if there is one. */

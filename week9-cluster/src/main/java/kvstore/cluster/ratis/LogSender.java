@@ -105,7 +105,7 @@ final class LogSender extends LogAppenderBase {
     @Override
     public void start() {
         if (getFollowerId().equals(getServer().getId())) {
-            DuplicateSenders.removeSelf(getLeaderState(), getFollowerId());
+            DuplicateSenders.remove(getLeaderState(), getFollowerId());
         } else {
             super.start();
         }

@@ -52,7 +52,7 @@ public final class TransportType implements RpcType {
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
             Transport transport = (Transport) server.getRaftServer().getServerRpc();
-            DuplicateSenders.remove(state, follower.getId());
+            DuplicateSenders.prepare(state, server.getId(), follower.getId());
             return new LogSender(
                     server,
                     state,

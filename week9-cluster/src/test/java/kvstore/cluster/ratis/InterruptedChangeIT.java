@@ -2,6 +2,7 @@ package kvstore.cluster.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.cluster.group.GroupMember;
@@ -65,16 +65,20 @@ class InterruptedChangeIT {
             Members wanted =
                     new Members(List.of(old.get(0), old.get(1), added), withLearners ? old.subList(2, 3) : List.of());
             GroupMember leader = group.elect("n1");
+            group.write(TestGroup.put("earlier", "kept"));
             CompletableFuture<Void> cutOff = cutOffLeader(leader.lastIndex(), entry, recipients);
-            FutureTask<Boolean> change = new FutureTask<>(() -> {
-                leader.configuration().change(wanted);
-                return true;
+            Thread change = new Thread(() -> {
+                try {
+                    leader.configuration().change(wanted);
+                } catch (IOException e) {
+                    cutOff.completeExceptionally(e); // a failure is expected only after the cutoff
+                }
             });
-            new Thread(change).start();
+            change.start();
             cutOff.get();
 
             group.stop("n1");
-            change.cancel(true);
+            change.join();
             if (restart) {
                 group.stopAll();
                 group.start("n2");
@@ -86,6 +90,7 @@ class InterruptedChangeIT {
             group.change(wanted.voters(), wanted.learners());
             assertThat(group.leader().configuration().members().voters())
                     .containsExactlyInAnyOrderElementsOf(wanted.voters());
+            assertThat(TestGroup.get(group.leader(), "earlier")).isEqualTo("kept");
         } finally {
             CodeInjectionForTesting.remove(BEFORE_APPEND);
         }

@@ -64,7 +64,7 @@ class RatisMembershipIT {
         }
     }
 
-    /** n1 and n4 are a majority of the new voters. n2 and n3, which never hear of the move, are one of the old voters. */
+    /** n1 and n4 are a majority of the new voters. n2 and n3, which never hear of the move, are a majority of the old. */
     @Test
     void leaderElectedDuringAReplicaMoveLosesNoAcknowledgedWrite() throws Exception {
         try (TestGroup group = new TestGroup(directory, 3)) {
