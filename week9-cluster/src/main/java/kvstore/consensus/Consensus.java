@@ -123,4 +123,9 @@ public interface Consensus<E, R> extends Closeable {
 
     /** Returns whether this member is still running. A member stops if its disk fails. */
     boolean isAlive();
+
+    /** Returns whether a leader has recently reported that this member is not in the group. It may be added back. */
+    default boolean mayBeRemoved() {
+        return false;
+    }
 }

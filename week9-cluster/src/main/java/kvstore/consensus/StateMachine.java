@@ -46,12 +46,15 @@ public interface StateMachine<E, R> extends Closeable {
     long snapshotBytes();
 
     /**
-     * Fetches a snapshot from another member and returns its position. This may be slow; the current state stays in
-     * use until {@link #adopt} or a restart.
+     * Fetches a snapshot from another member, stages it, and returns its position. This may be slow; the current state
+     * stays in use.
      *
-     * @throws IOException also if the snapshot ends before {@code minIndex}; not even a restart then installs it
+     * @throws IOException also if the snapshot ends before {@code minIndex}
      */
     LogPosition fetch(Peer from, long minIndex) throws IOException;
+
+    /** Makes the staged snapshot the state after a restart. Call before {@link #adopt}. Only a state on disk needs this. */
+    default void keepFetched() throws IOException {}
 
     /** Replaces the current state with the fetched snapshot. */
     LogPosition adopt() throws IOException;

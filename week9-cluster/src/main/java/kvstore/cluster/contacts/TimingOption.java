@@ -56,8 +56,8 @@ public enum TimingOption {
     /** The interval between searches for the new addresses of unreachable nodes. */
     DISCOVERY_INTERVAL(2),
     /**
-     * How long a stopped replica may remain a member before it counts as failed. A removed replica stops too, but is
-     * deleted sooner.
+     * How long a stopped replica may remain a member before it counts as failed. One that has been removed
+     * is deleted sooner.
      */
     REPLICA_FAILURE_TIMEOUT(20),
     /** How long closing a replica waits for Ratis to stop. */

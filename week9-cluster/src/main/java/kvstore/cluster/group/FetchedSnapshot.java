@@ -8,6 +8,7 @@ import kvstore.StoreOptions;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.Member;
+import kvstore.cluster.v1.Progress;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,24 +35,19 @@ final class FetchedSnapshot implements Closeable {
         this.source = source;
     }
 
-    GroupStore fetch(Member from, long minIndex) throws IOException {
+    /** Stages a snapshot, which a restart discards until {@link #keep} is called. */
+    Progress fetch(Member from, long minIndex) throws IOException {
         synchronized (fetching) {
             requireOpen();
             Path staged = createTarget();
             source.fetch(from, staged, closing);
-            if (minIndex > 0) {
-                requireIndex(staged, minIndex);
-            }
-            return open();
-        }
-    }
-
-    /** Checks a snapshot while it is staged, because a restart would install it afterwards. */
-    private void requireIndex(Path staged, long minIndex) throws IOException {
-        try (GroupStore snapshot = GroupStore.open(staged, options.withoutCompaction())) {
-            long index = snapshot.progress().getIndex();
-            if (index < minIndex) {
-                throw new IOException("the snapshot ends at entry " + index + ", but must include entry " + minIndex);
+            try (GroupStore snapshot = GroupStore.open(staged, options.withoutCompaction())) {
+                long index = snapshot.progress().getIndex();
+                if (index < minIndex) {
+                    throw new IOException(
+                            "the snapshot ends at entry " + index + ", but must include entry " + minIndex);
+                }
+                return snapshot.progress();
             }
         }
     }
@@ -64,12 +60,11 @@ final class FetchedSnapshot implements Closeable {
         }
     }
 
-    private synchronized GroupStore open() throws IOException {
+    /** Durably makes the staged snapshot the newest store. */
+    synchronized void keep() throws IOException {
         requireOpen();
         closeUnused();
-        GroupStore fetched = GroupStore.open(directories.adoptNext(), options);
-        store = fetched;
-        return fetched;
+        store = GroupStore.open(directories.adoptNext(), options);
     }
 
     private void requireOpen() throws IOException {

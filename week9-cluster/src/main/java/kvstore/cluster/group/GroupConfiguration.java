@@ -60,6 +60,11 @@ public final class GroupConfiguration {
         return log.isChanging();
     }
 
+    /** As {@link Consensus#mayBeRemoved}. */
+    public boolean mayBeRemoved() {
+        return log.mayBeRemoved();
+    }
+
     /** Gives up leadership until the next election. */
     public void stepDown() throws IOException {
         log.stepDown();

@@ -198,11 +198,16 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     @Override
     public LogPosition fetch(Peer from, long minIndex) throws IOException {
         try {
-            return position(copy.fetch(Peers.node(from), minIndex).progress());
+            return position(copy.fetch(Peers.node(from), minIndex));
         } catch (SnapshotWriteException e) {
             hasDiskFailed = true;
             throw e;
         }
+    }
+
+    @Override
+    public void keepFetched() throws IOException {
+        copy.keep();
     }
 
     /**

@@ -153,8 +153,7 @@ public final class HostedGroup implements Closeable {
     }
 
     /**
-     * Returns whether the disk has failed. A member also stops when it is removed from the group, but is then deleted
-     * soon afterwards.
+     * Returns whether the disk has failed. A stopped replica that has been removed from the group is deleted instead.
      */
     boolean hasFailed() {
         return !member.isAlive()

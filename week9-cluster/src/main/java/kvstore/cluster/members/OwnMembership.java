@@ -99,6 +99,7 @@ public final class OwnMembership {
         Duration stale = freshness.staleness().orElseGet(() -> Duration.ofNanos(System.nanoTime() - startedNanos));
         boolean doubtful = !member.isAlive()
                 || !members.has(self.getId())
+                || member.configuration().mayBeRemoved()
                 || stale.compareTo(member.timing().get(MEMBERSHIP_CHECK_DELAY)) > 0;
         if (!doubtful || System.nanoTime() - nextCheckNanos < 0) {
             return false;

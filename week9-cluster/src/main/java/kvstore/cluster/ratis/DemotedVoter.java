@@ -3,65 +3,34 @@ package kvstore.cluster.ratis;
 import java.io.IOException;
 import java.util.Collection;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
-import org.apache.ratis.protocol.ClientId;
-import org.apache.ratis.protocol.LeaderElectionManagementRequest;
-import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.util.LifeCycle;
-import org.apache.ratis.util.ProtoUtils;
 
 /**
- * Keeps a voter running after its demotion to a learner. Ratis leaves it in the follower role until it restarts, and
- * shuts it down as a removed member as soon as it starts an election. The same happens to an outgoing voter during
- * joint consensus, when the next leader may still need its vote.
- *
- * <p>Thread-safe.
+ * Keeps a member running after it has lost its vote. Ratis shuts down a candidate that is no voter, in its own
+ * configuration or in the leader's. But that member may be a learner, an outgoing voter whose vote the next leader
+ * needs, or a replica that is being added back. Only the node decides that a replica has been removed.
  */
 final class DemotedVoter {
-    private final RaftServer server;
 
-    // Guarded by this.
-    private boolean paused;
+    private DemotedVoter() {}
 
-    DemotedVoter(RaftServer server) {
-        this.server = server;
+    /** Pauses this member's elections while it is no voter. Ratis' public request works only after the member has joined. */
+    static void update(RaftServer.Division member) throws IOException {
+        boolean isVoter = contains(member.getRaftConf().getCurrentPeers(), member.getId());
+        PrivateAccess.call(PrivateAccess.valueOf(member, "role"), "setLeaderElectionPause", !isVoter);
     }
 
-    /** Pauses this member's elections while it is demoted. Call after each AppendEntries request. */
-    synchronized void update(RaftServer.Division member) throws IOException {
-        RaftPeerId self = server.getId();
-        boolean demoted = !member.getInfo().isListener() && (isLearner(self, member) || isOutgoing(self, member));
-        if (demoted != paused && member.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING) {
-            RaftGroupId group = member.getMemberId().getGroupId();
-            Requests.check(server.leaderElectionManagement(
-                    demoted
-                            ? LeaderElectionManagementRequest.newPause(ClientId.randomId(), self, group, 0)
-                            : LeaderElectionManagementRequest.newResume(ClientId.randomId(), self, group, 0)));
-            paused = demoted;
-        }
+    /** Removes the order to shut down from the response to a learner, because releases before 0.5.0 obey it. */
+    static RequestVoteReplyProto spare(RaftServer.Division member, RaftPeerId candidate, RequestVoteReplyProto reply) {
+        boolean isLearner = contains(member.getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER), candidate);
+        return isLearner ? withoutShutdown(reply) : reply;
     }
 
-    /** Removes the order to shut down from the response to a candidate that has not learned of its demotion yet. */
-    RequestVoteReplyProto spare(RaftRpcRequestProto candidate, RequestVoteReplyProto reply) throws IOException {
-        RaftServer.Division member = server.getDivision(ProtoUtils.toRaftGroupId(candidate.getRaftGroupId()));
-        return reply.getShouldShutdown() && isLearner(RaftPeerId.valueOf(candidate.getRequestorId()), member)
-                ? reply.toBuilder().setShouldShutdown(false).build()
-                : reply;
-    }
-
-    private static boolean isOutgoing(RaftPeerId id, RaftServer.Division member) {
-        RaftConfiguration voters = member.getRaftConf();
-        return contains(voters.getPreviousPeers(), id) && !contains(voters.getCurrentPeers(), id);
-    }
-
-    /** During a membership change, the new configuration decides. */
-    private static boolean isLearner(RaftPeerId id, RaftServer.Division member) {
-        return contains(member.getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER), id);
+    static RequestVoteReplyProto withoutShutdown(RequestVoteReplyProto reply) {
+        return reply.toBuilder().setShouldShutdown(false).build();
     }
 
     private static boolean contains(Collection<RaftPeer> peers, RaftPeerId id) {

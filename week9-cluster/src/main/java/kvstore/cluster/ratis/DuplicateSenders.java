@@ -22,7 +22,7 @@ final class DuplicateSenders {
     static void prepare(LeaderState leader, RaftPeerId self, RaftPeerId follower) {
         remove(leader, follower);
         if (follower.equals(self)) {
-            ((Map<?, ?>) PrivateFields.valueOf(PrivateFields.valueOf(leader, "followerInfoMap"), "map")).remove(self);
+            ((Map<?, ?>) PrivateAccess.valueOf(PrivateAccess.valueOf(leader, "followerInfoMap"), "map")).remove(self);
         }
     }
 

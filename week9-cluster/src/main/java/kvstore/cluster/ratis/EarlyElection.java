@@ -130,7 +130,7 @@ final class EarlyElection {
             if (peer.getId().equals(server.getId()) || peer.getId().equals(leader)) {
                 continue;
             }
-            RequestVoteReplyProto reply = requestPreVote(member, peer.getId(), lastEntry.getTerm());
+            RequestVoteReplyProto reply = requestPreVote(peer.getId(), lastEntry.getTerm());
             if (reply.getTerm() > lastEntry.getTerm()) {
                 return false; // another election has begun
             }
@@ -146,14 +146,10 @@ final class EarlyElection {
     }
 
     /** A voter that is unreachable, or too old to know this message, counts as a rejection. */
-    private RequestVoteReplyProto requestPreVote(RaftServer.Division member, RaftPeerId voter, long term) {
+    private RequestVoteReplyProto requestPreVote(RaftPeerId voter, long term) {
         try {
             return transport.requestEarlyPreVote(RequestVoteRequestProto.newBuilder()
-                    .setServerRequest(RaftRpcRequestProto.newBuilder()
-                            .setRequestorId(server.getId().toByteString())
-                            .setReplyId(voter.toByteString())
-                            .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(
-                                    member.getMemberId().getGroupId())))
+                    .setServerRequest(transport.headerTo(voter))
                     .setCandidateTerm(term)
                     .setPreVote(true)
                     .build());

@@ -20,11 +20,11 @@ final class IdlePolling {
     static void end(RaftServer server, RaftServer.Division member) {
         try {
             // The monitor makes a leader step down after a long pause. The first response of a follower does so too.
-            ((JvmPauseMonitor) PrivateFields.valueOf(server, "pauseMonitor")).stop();
+            ((JvmPauseMonitor) PrivateAccess.valueOf(server, "pauseMonitor")).stop();
             Object updater = ((Supplier<?>)
-                            PrivateFields.valueOf(PrivateFields.valueOf(member, "state"), "stateMachineUpdater"))
+                            PrivateAccess.valueOf(PrivateAccess.valueOf(member, "state"), "stateMachineUpdater"))
                     .get();
-            Field signal = PrivateFields.field(updater, "awaitForSignal");
+            Field signal = PrivateAccess.field(updater, "awaitForSignal");
             AwaitForSignal replaced = (AwaitForSignal) signal.get(updater);
             signal.set(updater, new RetainedSignal());
             replaced.signal();

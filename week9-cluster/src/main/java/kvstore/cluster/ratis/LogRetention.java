@@ -122,7 +122,7 @@ final class LogRetention {
         }
 
         RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(space, entries);
-        for (LogSender sender : ((Transport) member.getRaftServer().getServerRpc()).catchingUp()) {
+        for (LogSender sender : Transport.of(member).catchingUp()) {
             long index = sender.matchIndex();
             if (fits(from(index, segments), durable, receiving)) {
                 first = Math.min(first, index);

@@ -1,5 +1,7 @@
 package kvstore.cluster.ratis;
 
+import java.io.IOException;
+
 /** The type of a message between members. A response has the type of its request, or {@link #REFUSED}. */
 enum MessageKind {
     /** Ratis' {@code RequestVote}. */
@@ -16,7 +18,15 @@ enum MessageKind {
     /** An error message in place of a response. */
     REFUSED(5),
     /** A {@code RequestVote} that asks whether the receiver also finds the leader down; see {@link EarlyElection}. */
-    EARLY_PRE_VOTE(6);
+    EARLY_PRE_VOTE(6),
+    /**
+     * Requests the last committed configuration entry. Encoded as a {@code RequestVote}, whose last entry is the index that
+     * the receiver must have committed; see {@link SnapshotAdmission}.
+     */
+    CONFIGURATION(7);
+
+    /** The start of the error with which every release rejects a newer kind. */
+    static final String UNKNOWN = "this node is older, and does not know messages of kind ";
 
     private final int code;
 
@@ -26,5 +36,9 @@ enum MessageKind {
 
     int code() {
         return code;
+    }
+
+    static boolean isUnknownToPeer(IOException failure) {
+        return String.valueOf(failure.getMessage()).startsWith(UNKNOWN);
     }
 }

@@ -10,6 +10,7 @@ import kvstore.io.RealDisk;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Durable storage of a member's Raft metadata: its term and vote, and the group's configuration. A member that forgot
@@ -32,6 +33,10 @@ public final class RaftMetadata {
 
     // Guarded by this.
     private boolean recreated;
+    private long snapshotIndex = -1;
+
+    /** The recorded configuration, once it has been read. Written under this object's lock. */
+    private volatile @Nullable LogEntryProto members;
 
     /** @param directory the directory of the member's Ratis files, which does not exist before the first start */
     public RaftMetadata(Path directory) {
@@ -56,9 +61,48 @@ public final class RaftMetadata {
         }
     }
 
-    /** Persists a configuration entry. Call before the entry is purged from the log. */
+    /**
+     * Returns whether a configuration comes from a snapshot notification, which names no term. Releases before 0.5.0
+     * recorded those, and their snapshots come with no other. It may be uncommitted, or older than the member's state.
+     */
+    static boolean isUnverified(LogEntryProto entry) {
+        return entry.hasConfigurationEntry() && entry.getTerm() == 0;
+    }
+
+    static LogEntryProto unverified(LogEntryProto entry) {
+        return entry.toBuilder().clearTerm().build();
+    }
+
+    /** Persists an applied configuration entry, unless a later one is known. Call before it is purged from the log. */
+    synchronized void keepAppliedMembers(LogEntryProto entry) throws IOException {
+        if (entry.getIndex() > snapshotIndex && isNotOutdated(entry)) {
+            keepMembers(entry);
+        }
+    }
+
+    /** Persists the configuration of a snapshot that ends at an index. Call before the snapshot becomes durable. */
+    synchronized void keepSnapshotMembers(LogEntryProto entry, long index) throws IOException {
+        if (entry.hasConfigurationEntry() && isNotOutdated(entry)) {
+            keepMembers(entry);
+            snapshotIndex = index;
+        }
+    }
+
+    private boolean isNotOutdated(LogEntryProto entry) throws IOException {
+        return isUnverified(members()) || entry.getIndex() >= members().getIndex();
+    }
+
+    /** Compare-and-set of the recorded configuration. */
+    synchronized void replaceMembers(LogEntryProto expected, LogEntryProto entry) throws IOException {
+        if (members().equals(expected)) {
+            keepMembers(entry);
+        }
+    }
+
+    /** Persists a configuration entry unconditionally. */
     public synchronized void keepMembers(LogEntryProto entry) throws IOException {
         keep(MEMBERS, entry.toByteArray());
+        members = entry;
     }
 
     private void keep(String file, byte[] content) throws IOException {
@@ -113,20 +157,26 @@ public final class RaftMetadata {
         if (ageOfVote(keptVote) > ageOfVote(vote)) {
             file(VOTE).write(keptVote);
         }
-        byte[] keptMembers = file(MEMBERS + COPY).read();
-        if (ageOfMembers(keptMembers) > ageOfMembers(file(MEMBERS).read())) {
-            file(MEMBERS).write(keptMembers);
+        byte[] recorded = members().toByteArray();
+        if (!Arrays.equals(recorded, file(MEMBERS).read())) {
+            file(MEMBERS).write(recorded);
         }
     }
 
-    /**
-     * Returns the configuration entry that {@link #restore()} would leave in place; the default instance if there is
-     * none.
-     */
-    synchronized LogEntryProto members() throws IOException {
-        byte[] kept = file(MEMBERS + COPY).read();
-        byte[] noted = file(MEMBERS).read();
-        return LogEntryProto.parseFrom(ageOfMembers(kept) > ageOfMembers(noted) ? kept : noted);
+    /** Returns the recorded configuration entry; the default instance if there is none. */
+    LogEntryProto members() throws IOException {
+        LogEntryProto known = members;
+        return known == null ? readMembers() : known;
+    }
+
+    private synchronized LogEntryProto readMembers() throws IOException {
+        byte[] copy = file(MEMBERS + COPY).read();
+        LogEntryProto kept = LogEntryProto.parseFrom(copy);
+        LogEntryProto ofRatis = LogEntryProto.parseFrom(file(MEMBERS).read());
+        boolean isNewer = !isUnverified(ofRatis) && ofRatis.getIndex() > kept.getIndex();
+        LogEntryProto recorded = copy.length == 0 || isNewer ? ofRatis : kept;
+        members = recorded;
+        return recorded;
     }
 
     private SmallFile file(String name) {
@@ -142,9 +192,5 @@ public final class RaftMetadata {
         vote.load(new StringReader(new String(content, StandardCharsets.UTF_8)));
         return 2 * Long.parseLong(vote.getProperty("term"))
                 + (vote.getProperty("votedFor").isEmpty() ? 0 : 1);
-    }
-
-    private static long ageOfMembers(byte[] content) throws IOException {
-        return content.length == 0 ? -1 : LogEntryProto.parseFrom(content).getIndex();
     }
 }

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import kvstore.consensus.LogPosition;
-import kvstore.consensus.Peer;
 import kvstore.consensus.StateMachine;
 import kvstore.io.BackgroundThreads;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -19,10 +18,8 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
-import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -49,6 +46,7 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     private final StateMachine<E, R> machine;
     private final RaftMetadata notes;
     private final LogCheck log;
+    private final Fetcher fetcher;
 
     private volatile LogPosition durable = LogPosition.NONE;
 
@@ -61,8 +59,11 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     /** The most recent snapshot notification from a leader. */
     private volatile @Nullable SnapshotReoffer offer;
 
-    /** Whether a snapshot has been fetched but not yet installed. */
-    private volatile boolean hasCopy;
+    /** The snapshot that has been fetched but not yet installed. */
+    private volatile @Nullable TermIndex pending;
+
+    /** The same snapshot, from the moment at which Ratis discards the log until it is installed. */
+    private volatile @Nullable TermIndex installing;
 
     /**
      * Held from the start of a fetch until the snapshot is installed. Ratis may request the next snapshot while another
@@ -83,13 +84,24 @@ final class RatisMachine<E, R> extends BaseStateMachine {
          *
          * @param stored the last entry that the state machine has applied
          */
-        void run(LogPosition stored) throws IOException;
+        void run(RaftServer.Division member, LogPosition stored) throws IOException;
     }
 
-    RatisMachine(StateMachine<E, R> machine, RaftMetadata notes, LogCheck log) {
+    /** Makes the state machine fetch a snapshot and keep it, and returns the snapshot's position. */
+    @FunctionalInterface
+    interface Fetcher {
+        LogPosition fetch(RaftServer.Division member, TermIndex firstInLog) throws IOException;
+    }
+
+    RatisMachine(StateMachine<E, R> machine, RaftMetadata notes, LogCheck log, Fetcher fetcher) {
         this.machine = machine;
         this.notes = notes;
         this.log = log;
+        this.fetcher = fetcher;
+    }
+
+    private RaftServer.Division member() throws IOException {
+        return getServer().join().getDivision(getGroupId());
     }
 
     @Override
@@ -101,7 +113,7 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     private LogPosition openChecked() throws IOException {
         LogPosition stored = machine.open();
         try {
-            log.run(stored);
+            log.run(member(), stored);
             return stored;
         } catch (IOException | RuntimeException | Error e) {
             try (machine) {
@@ -150,7 +162,7 @@ final class RatisMachine<E, R> extends BaseStateMachine {
                 .setConfigurationEntry(members)
                 .build();
         try {
-            notes.keepMembers(entry);
+            notes.keepAppliedMembers(entry);
         } catch (IOException e) {
             notifyLogFailed(e, entry);
         }
@@ -250,26 +262,26 @@ final class RatisMachine<E, R> extends BaseStateMachine {
 
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
-        TermIndex reached = snapshot;
+        TermIndex replacement = installing;
+        TermIndex reached = replacement == null ? snapshot : replacement;
         return reached == null ? null : new FileListSnapshotInfo(List.of(), reached);
     }
 
     @Override
     public CompletableFuture<TermIndex> notifyInstallSnapshotFromLeader(RoleInfoProto role, TermIndex firstInLog) {
         offer = new SnapshotReoffer(getGroupId(), firstInLog);
-        Peer leader = RatisPeers.peer(role.getFollowerInfo().getLeaderInfo().getId());
         CompletableFuture<TermIndex> fetched = new CompletableFuture<>();
-        FETCHES.execute(() -> fetch(leader, fetched));
+        FETCHES.execute(() -> fetch(firstInLog, fetched));
         return fetched;
     }
 
-    private void fetch(Peer leader, CompletableFuture<TermIndex> fetched) {
+    private void fetch(TermIndex firstInLog, CompletableFuture<TermIndex> fetched) {
         oneCopy.acquireUninterruptibly();
         try {
-            LogPosition copy = machine.fetch(leader, notes.isRecreated() ? indexAfterRemoval() : 0);
-            dropOverruled(copy);
-            hasCopy = true;
-            fetched.complete(TermIndex.valueOf(copy.term(), copy.index()));
+            LogPosition copy = fetcher.fetch(member(), firstInLog);
+            TermIndex last = TermIndex.valueOf(copy.term(), copy.index());
+            pending = last;
+            fetched.complete(last);
         } catch (IOException | RuntimeException | Error e) {
             LOG.warn("a snapshot transfer failed: {}", e.getMessage());
             oneCopy.release();
@@ -277,33 +289,6 @@ final class RatisMachine<E, R> extends BaseStateMachine {
             return;
         }
         repeatOffer();
-    }
-
-    /**
-     * Returns an index that does not precede the removal of this node's deleted replica, or 0 if the node is a voter.
-     * From an older snapshot, as of a leader that has just restarted, this member would replay configurations in which
-     * it is a voter, and vote without the entries that the deleted replica acknowledged.
-     */
-    private long indexAfterRemoval() throws IOException {
-        RaftServer server = getServer().join();
-        // Ratis starts the fetch before it adopts the configuration in the notification.
-        RaftConfiguration offered = ((Transport) server.getServerRpc())
-                .entries()
-                .betweenAppends(server.getDivision(getGroupId())::getRaftConf);
-        return offered.getPeer(server.getId()) == null ? offered.getLogEntryIndex() : 0;
-    }
-
-    /**
-     * Truncates a log that conflicts with a snapshot. If the log extends past the snapshot, Ratis keeps the earlier
-     * entries, even conflicting ones, and as leader the member would replicate them as committed. A log that ends
-     * before the snapshot is discarded entirely.
-     */
-    private void dropOverruled(LogPosition copy) throws IOException {
-        RaftLog entries = getServer().join().getDivision(getGroupId()).getRaftLog();
-        TermIndex own = entries.getTermIndex(copy.index());
-        if (own != null && own.getTerm() != copy.term()) {
-            var unused = entries.truncate(copy.index()).join();
-        }
     }
 
     private void repeatOffer() {
@@ -315,14 +300,18 @@ final class RatisMachine<E, R> extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
-        if (hasCopy) {
+        if (pending != null) {
             FETCHES.execute(this::repeatOffer);
         }
     }
 
-    /** Keeps the current state in use until the snapshot replaces it. */
+    /**
+     * Keeps the current state in use until the snapshot replaces it. Ratis discards the log next, and would vote as of the
+     * previous snapshot until then.
+     */
     @Override
     public void pause() {
+        installing = pending;
         getLifeCycle().transition(LifeCycle.State.PAUSING);
         getLifeCycle().transition(LifeCycle.State.PAUSED);
     }
@@ -340,8 +329,9 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     }
 
     private synchronized void useCopy() throws IOException {
-        hasCopy = false;
+        pending = null;
         use(machine.adopt());
+        installing = null;
     }
 
     /** Sets an action for every shutdown, including those that Ratis starts. It closes this object before the log. */

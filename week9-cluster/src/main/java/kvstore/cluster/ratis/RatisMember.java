@@ -22,6 +22,7 @@ import kvstore.consensus.Consensus;
 import kvstore.consensus.Peer;
 import kvstore.consensus.StateMachine;
 import kvstore.io.Disk;
+import kvstore.io.RealDisk;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -96,8 +97,16 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         options.disk().createDirectories(files); // Ratis would not fsync them
         RaftMetadata notes = new RaftMetadata(files);
         notes.restore(RaftMetadata.leftBy(directory));
-        RatisMachine<E, R> machine =
-                new RatisMachine<>(stateMachine, notes, stored -> LogRecovery.run(files, watermark.entry(), stored));
+        RatisMachine<E, R> machine = new RatisMachine<>(
+                stateMachine,
+                notes,
+                (member, stored) -> {
+                    LogRecovery.run(files, watermark.entry(), stored);
+                    Transport.of(member)
+                            .configuration()
+                            .recover(StoppedLog.of(directory, setup.group(), RealDisk.instance()), stored);
+                },
+                (member, firstInLog) -> new SnapshotAdmission(member, notes).fetch(stateMachine, firstInLog));
         RaftGroupId group = RaftGroupId.valueOf(setup.group());
         ClusterTiming timing = receiver.contacts().timing();
         RaftProperties settings = RatisSettings.of(directory, setup.turn(), timing);
@@ -115,6 +124,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
             RaftServer.Division division = server.getDivision(group);
             machine.beforeLogCloses(CacheEviction.stopperOf(division.getRaftLog()));
             IdlePolling.end(server, division);
+            Transport.of(division).configuration().enforce();
             LogRetention retention = new LogRetention(files, division, machine, options, receiver);
             RatisMember<E, R> member =
                     new RatisMember<>(server, division, requests, machine, watermark, retention, timing);
@@ -179,8 +189,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     }
 
     private PreferredFollowers followers() {
-        return ((Transport) server.getServerRpc())
-                .orderOf(division.getMemberId().getGroupId());
+        return Transport.of(division).orderOf(division.getMemberId().getGroupId());
     }
 
     @Override
@@ -283,6 +292,11 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         return division.getInfo().isAlive() && !machine.hasLogFailed();
     }
 
+    @Override
+    public boolean mayBeRemoved() {
+        return Transport.of(division).wasRejectedAsRemoved();
+    }
+
     /**
      * Demotes the only other voter, which is permanently lost, to a learner. Takes effect at this member's next start.
      * No acknowledged write is lost, because everything that two voters commit is on both disks.
@@ -357,7 +371,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     }
 
     /**
-     * Waits for the shutdown, which a removed member performs on another thread. Its files may be deleted only
+     * Waits for the shutdown, which a failed member performs on another thread. Its files may be deleted only
      * afterwards.
      */
     private void awaitClosed() throws IOException {

@@ -287,15 +287,25 @@ public final class Receiver implements Closeable {
                 offerCopy(InstallSnapshotRequestProto.parseFrom(request.input()), connection);
             } else if (request.kind() == MessageKind.ELECTION.code()) {
                 StartLeaderElectionRequestProto start = StartLeaderElectionRequestProto.parseFrom(request.input());
+                RaftServer server = server(start.getServerRequest());
+                // During an append, Ratis' configuration may differ from the log.
                 connection.send(
-                        MessageKind.ELECTION, server(start.getServerRequest()).startLeaderElection(start));
+                        MessageKind.ELECTION,
+                        transport(server).entries().betweenAppends(() -> server.startLeaderElection(start)));
             } else if (request.kind() == MessageKind.EARLY_PRE_VOTE.code()) {
                 RequestVoteRequestProto preVote = RequestVoteRequestProto.parseFrom(request.input());
                 Transport transport = transport(server(preVote.getServerRequest()));
                 connection.send(
                         MessageKind.EARLY_PRE_VOTE, transport.earlyElection().preVote(preVote));
+            } else if (request.kind() == MessageKind.CONFIGURATION.code()) {
+                RequestVoteRequestProto query = RequestVoteRequestProto.parseFrom(request.input());
+                ConfigurationGuard own =
+                        transport(server(query.getServerRequest())).configuration();
+                connection.send(
+                        MessageKind.CONFIGURATION,
+                        own.committedThrough(query.getCandidateLastEntry().getIndex()));
             } else {
-                connection.refuse("this node is older, and does not know messages of kind " + request.kind());
+                connection.refuse(MessageKind.UNKNOWN + request.kind());
             }
         } catch (IOException | RuntimeException e) {
             connection.refuse(String.valueOf(e.getMessage()));

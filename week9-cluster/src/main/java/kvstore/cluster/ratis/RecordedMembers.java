@@ -9,14 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cluster.contacts.VoterSet;
 import kvstore.consensus.Peer;
-import kvstore.io.RealDisk;
-import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
 
 /** Reads a group's last recorded configuration from disk, without starting the member. */
 public final class RecordedMembers {
-    private static final String FILE = "raft-meta.conf";
 
     private RecordedMembers() {}
 
@@ -46,8 +43,6 @@ public final class RecordedMembers {
     }
 
     private static RaftConfigurationProto noted(Path directory, UUID group) throws IOException {
-        SmallFile file = new SmallFile(
-                RatisSettings.logOf(directory, group).resolve(FILE), RealDisk.instance()); // the disk that Ratis uses
-        return LogEntryProto.parseFrom(file.read()).getConfigurationEntry();
+        return new RaftMetadata(RatisSettings.logOf(directory, group)).members().getConfigurationEntry();
     }
 }

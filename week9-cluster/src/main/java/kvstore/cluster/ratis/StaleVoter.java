@@ -1,12 +1,11 @@
 package kvstore.cluster.ratis;
 
+import static kvstore.cluster.ratis.PrivateAccess.call;
+
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
@@ -18,7 +17,6 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.util.LifeCycle;
 import org.apache.ratis.util.ProtoUtils;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Lets a member vote although it has missed a membership change, or the end of one. Ratis grants a vote only if both the
@@ -31,8 +29,9 @@ import org.jspecify.annotations.Nullable;
  * it could count includes a newer log. It cannot disrupt a leader either, because a voter that hears from a leader
  * grants no pre-vote (section 4.2.3).
  *
- * <p>The argument assumes that no voter forgets its log, but a replica that returns to a node has the ID of the deleted
- * one. It keeps that replica's term and vote ({@link RaftMetadata}), and abstains until its log has passed the removal.
+ * <p>The argument assumes that a candidate's configuration matches its log, which {@link ConfigurationGuard} enforces.
+ * It also assumes that no voter forgets its log, but a replica that returns to a node has the ID of the deleted one.
+ * It keeps that replica's term and vote ({@link RaftMetadata}), and abstains until its log has passed the removal.
  *
  * <p>Thread-safe.
  */
@@ -151,21 +150,5 @@ final class StaleVoter {
                 .setTerm(member.getInfo().getCurrentTerm())
                 .setLastEntry(last.toProto())
                 .build();
-    }
-
-    /** Invokes a package-private method of Ratis, which has no public way to record a vote. */
-    private static @Nullable Object call(Object target, String name, Object... arguments) throws IOException {
-        try {
-            Method method = Stream.of(target.getClass().getDeclaredMethods())
-                    .filter(each -> each.getName().equals(name) && each.getParameterCount() == arguments.length)
-                    .findFirst()
-                    .orElseThrow(() -> new NoSuchMethodException(name));
-            method.setAccessible(true);
-            return method.invoke(target, arguments);
-        } catch (InvocationTargetException e) {
-            throw new IOException("cannot record a vote: " + e.getCause(), e);
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError("this version of Ratis is not supported", e);
-        }
     }
 }

@@ -107,16 +107,26 @@ public final class StoppedLog {
      */
     public Optional<VoterSet> voters() throws IOException {
         LogEntryProto latest = notes.members();
-        for (LogSegment segment : segments) {
-            for (LogEntryProto entry : entriesOf(segment)) {
-                if (entry.hasConfigurationEntry() && entry.getIndex() >= latest.getIndex()) {
-                    latest = entry;
-                }
-            }
+        for (LogEntryProto entry : configurations(0, Long.MAX_VALUE)) {
+            latest = ConfigurationGuard.lastOf(entry, latest);
         }
         return latest.hasConfigurationEntry()
                 ? Optional.of(RecordedMembers.votersIn(latest.getConfigurationEntry()))
                 : Optional.empty();
+    }
+
+    /** Returns the configuration entries in a range of indexes, oldest first. */
+    List<LogEntryProto> configurations(long first, long last) throws IOException {
+        List<LogEntryProto> found = new ArrayList<>();
+        for (LogSegment segment : segments) {
+            if (segment.first() <= last && segment.last() >= first) {
+                entriesOf(segment).stream()
+                        .filter(entry ->
+                                entry.hasConfigurationEntry() && entry.getIndex() >= first && entry.getIndex() <= last)
+                        .forEach(found::add);
+            }
+        }
+        return found;
     }
 
     /**

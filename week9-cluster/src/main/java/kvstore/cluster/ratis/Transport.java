@@ -14,18 +14,23 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionReplyProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.proto.RaftProtos.TermIndexProto;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerRpc;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
+import org.apache.ratis.util.MemoizedCheckedSupplier;
 import org.apache.ratis.util.ProtoUtils;
 
 /**
@@ -46,12 +51,37 @@ final class Transport implements RaftServerRpc {
     private final AppendGuard entries;
     private final Set<LogSender> catchingUp = ConcurrentHashMap.newKeySet();
 
+    /** Created on first use, because Ratis creates the transport before the member. */
+    private final MemoizedCheckedSupplier<ConfigurationGuard, IOException> configuration;
+
+    private volatile long rejectedUntilNanos = System.nanoTime();
+
     Transport(RaftServer server, Receiver receiver, RaftMetadata notes) {
         this.server = server;
         this.notes = notes;
         this.receiver = receiver;
         this.timing = receiver.contacts().timing();
-        this.entries = new AppendGuard(server, timing);
+        this.entries = new AppendGuard(server, this);
+        this.configuration =
+                MemoizedCheckedSupplier.valueOf(() -> new ConfigurationGuard(server.getDivision(group()), notes));
+    }
+
+    static Transport of(RaftServer.Division member) {
+        return (Transport) member.getRaftServer().getServerRpc();
+    }
+
+    /** Each server hosts one group. */
+    private RaftGroupId group() {
+        return server.getGroupIds().iterator().next();
+    }
+
+    ConfigurationGuard configuration() throws IOException {
+        return configuration.get();
+    }
+
+    /** Returns whether a leader has recently rejected this member as a candidate that is not in the group. */
+    boolean wasRejectedAsRemoved() {
+        return System.nanoTime() - rejectedUntilNanos < 0;
     }
 
     ClusterTiming timing() {
@@ -140,10 +170,54 @@ final class Transport implements RaftServerRpc {
         receiver.votingRight().check();
         RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
         keepVote(group);
-        Connection.Received vote = VoteRequestGuard.askWhile(
-                server.getDivision(group).getInfo()::isCandidate,
-                () -> ask(MessageKind.VOTE, request, request.getServerRequest()));
-        return RequestVoteReplyProto.parseFrom(vote.input());
+        RaftServer.Division member = server.getDivision(group);
+        DivisionInfo self = member.getInfo();
+        ForcedElection.requirePreVoteNext(member, request);
+        Connection.Received response = VoteRequestGuard.askWhile(self::isCandidate, () -> {
+            if (configuration().isUnverified()) {
+                repairConfigurationFrom(
+                        RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
+            }
+            configuration().beforeVote();
+            if (!self.isCandidate()) {
+                throw new IOException("the election has ended");
+            }
+            return ask(MessageKind.VOTE, request, request.getServerRequest());
+        });
+        RequestVoteReplyProto vote = RequestVoteReplyProto.parseFrom(response.input());
+        if (vote.getShouldShutdown()) {
+            rejectedUntilNanos = System.nanoTime() + timing.failoverTimeout().toNanos();
+        }
+        return DemotedVoter.withoutShutdown(vote);
+    }
+
+    /** Returns a peer's last committed configuration, which covers the log at least up to the index. */
+    LogEntryProto requestConfiguration(RaftPeerId peer, long index) throws IOException {
+        RequestVoteRequestProto request = RequestVoteRequestProto.newBuilder()
+                .setServerRequest(headerTo(peer))
+                .setCandidateLastEntry(TermIndexProto.newBuilder().setIndex(index))
+                .build();
+        return LogEntryProto.parseFrom(ask(MessageKind.CONFIGURATION, request, request.getServerRequest())
+                .input());
+    }
+
+    /** Compares an unverified configuration with a peer's, unless that peer is too old to send it. */
+    void repairConfigurationFrom(RaftPeerId peer) throws IOException {
+        try {
+            configuration().repairWith(requestConfiguration(peer, RaftLog.INVALID_LOG_INDEX));
+        } catch (IOException e) {
+            if (!MessageKind.isUnknownToPeer(e)) {
+                throw e;
+            }
+        }
+    }
+
+    RaftRpcRequestProto headerTo(RaftPeerId peer) {
+        return RaftRpcRequestProto.newBuilder()
+                .setRequestorId(server.getId().toByteString())
+                .setReplyId(peer.toByteString())
+                .setRaftGroupId(ProtoUtils.toRaftGroupIdProtoBuilder(group()))
+                .build();
     }
 
     RequestVoteReplyProto requestEarlyPreVote(RequestVoteRequestProto request) throws IOException {

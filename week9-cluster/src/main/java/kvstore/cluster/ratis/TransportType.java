@@ -51,7 +51,7 @@ public final class TransportType implements RpcType {
 
         @Override
         public LogAppender newLogAppender(RaftServer.Division server, LeaderState state, FollowerInfo follower) {
-            Transport transport = (Transport) server.getRaftServer().getServerRpc();
+            Transport transport = Transport.of(server);
             DuplicateSenders.prepare(state, server.getId(), follower.getId());
             return new LogSender(
                     server,

@@ -131,6 +131,7 @@ final class Driver<E, R> implements Closeable {
                 && install.term() >= status().term()
                 && install.snapshot().index() > inMachine) {
             machine.fetch(from, 0);
+            machine.keepFetched();
             inMachine = machine.adopt().index() + 1;
         }
         step(new Event.Received(message));

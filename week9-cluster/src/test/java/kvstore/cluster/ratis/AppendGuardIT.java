@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.LongStream;
@@ -127,16 +128,25 @@ class AppendGuardIT {
     }
 
     @Test
+    @SuppressWarnings("try") // the scripted source only needs to be open
     void entriesThatACopyHasOverruledDoNotStayInTheLog() throws Exception {
         diskWorks.countDown();
         long next = 3 * FIRST_TERM;
+        Member source = member(LEADER);
+        LogEntryProto members = ScriptedPeer.stable(1, List.of(source, member), List.of());
         try (TestMember follower = start((from, target, cancelled) -> TestGroup.writeStore(target, next, 2));
+                RaftProxy responder =
+                        ScriptedPeer.serveConfiguration(source, follower.receiver(), () -> Optional.of(members));
                 Connection leader = connect()) {
             AppendEntriesRequestProto.Builder neverCommitted = request(2 * FIRST_TERM);
             LongStream.range(0, 5).forEach(index -> neverCommitted.addEntries(entry(2 * FIRST_TERM, index)));
             var unused = ask(leader, neverCommitted);
 
-            leader.send(MessageKind.SNAPSHOT, offer(next, 1));
+            leader.send(
+                    MessageKind.SNAPSHOT,
+                    offer(next, 1).toBuilder()
+                            .setLastRaftConfigurationLogEntryProto(members)
+                            .build());
 
             Eventually.isTrue(() -> follower.member().applied() == 2);
             Path log = RatisSettings.logOf(directory.resolve(SLOW), group);
@@ -166,6 +176,31 @@ class AppendGuardIT {
             assertThat(reply.getResult()).isEqualTo(InstallSnapshotResult.ALREADY_INSTALLED);
             assertThat(reply.getSnapshotIndex()).isEqualTo(2);
             assertThat(follower.member().lastIndex()).isEqualTo(4);
+        }
+    }
+
+    @Test
+    void notificationInANewTermDoesNotReplaceALogThatHasTheLeadersFirstEntry() throws Exception {
+        diskWorks.countDown();
+        long next = 3 * FIRST_TERM;
+        try (TestMember follower = start((from, target, cancelled) -> cancelled.join());
+                Connection leader = connect()) {
+            var unused = ask(leader, twoEntries().toBuilder());
+
+            leader.send(
+                    MessageKind.SNAPSHOT,
+                    offer(2 * FIRST_TERM, 1).toBuilder()
+                            .setLeaderTerm(next)
+                            .setLastRaftConfigurationLogEntryProto(
+                                    ScriptedPeer.stable(0, List.of(member(LEADER), member), List.of()))
+                            .build());
+            assertThat(leader.awaitMessage(SOON_MILLIS)).isTrue();
+            assertThat(leader.receive().kind()).isEqualTo(MessageKind.SNAPSHOT.code());
+
+            assertThat(ask(leader, request(next)).getResult())
+                    .as("a member that fetches a snapshot rejects this")
+                    .isEqualTo(AppendResult.SUCCESS);
+            assertThat(follower.member().lastIndex()).isEqualTo(1);
         }
     }
 

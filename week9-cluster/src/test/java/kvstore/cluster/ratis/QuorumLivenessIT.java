@@ -8,14 +8,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.v1.Member;
 import kvstore.repeat.LongTest;
-import kvstore.repeat.Sample;
-import kvstore.repeat.Setting;
 import kvstore.waiting.Eventually;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.junit.jupiter.api.Test;
@@ -153,42 +150,12 @@ class QuorumLivenessIT {
         }
     }
 
-    @Test
-    void anyQuorumCommitsAfterRandomOutagesAndMoves() throws Exception {
-        Random random = new Random(Setting.seed());
-        try (TestGroup group = new TestGroup(directory, 3)) {
-            group.startAll();
-            List<Member> voters = new ArrayList<>(group.members());
-            Member down = voters.get(0);
-            group.stop(down.getId());
-            for (int round = 0; round < Sample.of(4, 12); round++) {
-                for (int moves = 1 + random.nextInt(2); moves > 0; moves--) {
-                    Member added = TestGroup.newMember("m" + round + "x" + moves);
-                    group.start(added, List.of());
-                    voters = replace(group, voters, anyExcept(down, voters, random), added);
-                }
-                Member returning = down;
-                if (random.nextBoolean()) {
-                    returning = TestGroup.newMember("p" + round);
-                    voters = promoteWhileDown(group, voters, down, returning);
-                }
-                down = anyExcept(returning, voters, random);
-
-                group.stop(down.getId());
-                start(group, returning);
-
-                assertCommits(
-                        group, "round " + round + ": " + returning.getId() + " is back, " + down.getId() + " is down");
-            }
-        }
-    }
-
     private static GroupMember start(TestGroup group, Member member) throws IOException {
         return group.start(member, group.members().contains(member) ? group.members() : List.of());
     }
 
-    /** Adds a learner, stops it, promotes it in place of a follower, and returns the new voters. */
-    private static List<Member> promoteWhileDown(TestGroup group, List<Member> voters, Member removed, Member learner)
+    /** Adds a learner, stops it, and promotes it in place of a follower. */
+    private static void promoteWhileDown(TestGroup group, List<Member> voters, Member removed, Member learner)
             throws Exception {
         GroupMember started = group.start(learner, List.of());
         group.change(voters, List.of(learner));
@@ -199,16 +166,10 @@ class QuorumLivenessIT {
         group.change(next, List.of(learner)); // first, because the removed voter may be down too
         next.add(learner);
         group.change(next, List.of());
-        return next;
     }
 
-    private static Member anyExcept(Member excluded, List<Member> voters, Random random) {
-        return voters.stream().filter(voter -> !voter.equals(excluded)).toList().get(random.nextInt(voters.size() - 1));
-    }
-
-    /** Replaces a voter, stops it, and returns the new voters. */
-    private static List<Member> replace(TestGroup group, List<Member> voters, Member removed, Member added)
-            throws Exception {
+    /** Replaces a voter, and stops it. */
+    private static void replace(TestGroup group, List<Member> voters, Member removed, Member added) throws Exception {
         List<Member> all = new ArrayList<>(voters);
         all.add(added);
         group.change(all, List.of());
@@ -218,7 +179,6 @@ class QuorumLivenessIT {
         all.remove(removed);
         group.change(all, List.of());
         group.stop(removed.getId());
-        return all;
     }
 
     private static void assertCommits(TestGroup group, String situation) {

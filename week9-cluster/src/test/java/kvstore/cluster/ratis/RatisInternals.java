@@ -1,10 +1,14 @@
 package kvstore.cluster.ratis;
 
+import java.io.IOException;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import kvstore.cluster.group.GroupMember;
@@ -12,15 +16,17 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.leader.LogAppenderBase;
 import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.statemachine.StateMachine;
 import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.function.CheckedSupplier;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Reflective access to a running member, for faults that cannot be injected from outside. */
-final class RatisInternals {
+public final class RatisInternals {
     private RatisInternals() {}
 
-    static RaftServer.Division divisionOf(GroupMember member) throws Exception {
+    public static RaftServer.Division divisionOf(GroupMember member) throws Exception {
         return (RaftServer.Division) field(member, "log", "division");
     }
 
@@ -71,6 +77,38 @@ final class RatisInternals {
                 set(LogAppenderBase.class, sender, "server", intercepted);
             }
         }
+    }
+
+    /** Runs an action on the log's thread before each fsync, while the new entries are only in its buffer. */
+    public static void beforeFsync(GroupMember member, Runnable action) throws Exception {
+        RaftServer.Division division = divisionOf(member);
+        Object worker = field(division.getRaftLog(), "fileLogWorker");
+        StateMachine.DataApi data = new StateMachine.DataApi() {
+            @Override
+            public CompletableFuture<Void> flush(long index) {
+                action.run();
+                return CompletableFuture.completedFuture(null);
+            }
+        };
+        set(
+                worker.getClass(),
+                worker,
+                "stateMachine",
+                proxy(
+                        StateMachine.class,
+                        (self, method, arguments) -> method.getName().equals("data")
+                                ? data
+                                : ReflectionSupport.invokeMethod(method, division.getStateMachine(), arguments)));
+    }
+
+    /** Runs an action while the member is processing neither entries nor a snapshot notification. */
+    public static <T> T betweenAppends(RaftServer.Division member, CheckedSupplier<T, IOException> action)
+            throws IOException {
+        return Transport.of(member).entries().betweenAppends(action);
+    }
+
+    public static Path logOf(Path directory, UUID group) {
+        return RatisSettings.logOf(directory, group);
     }
 
     private static <T> T proxy(Class<T> type, InvocationHandler handler) {

@@ -23,6 +23,8 @@ import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
+import kvstore.consensus.LogPosition;
+import kvstore.consensus.Peer;
 import kvstore.io.Disk;
 import kvstore.io.ForwardingDisk;
 import kvstore.io.RealDisk;
@@ -35,6 +37,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
 import org.junit.jupiter.api.AfterEach;
@@ -77,16 +80,20 @@ class RatisMachineTest {
     void start() throws IOException {
         leader = GroupStore.open(directory.resolve("leader"), OPTIONS);
         data = new StoreMachine(new StateDirectories(directory.resolve("follower"), disk), OPTIONS, this::copy);
-        machine = new RatisMachine<>(data, new RaftMetadata(directory), stored -> {});
+        machine =
+                new RatisMachine<>(data, new RaftMetadata(directory), (member, stored) -> {}, (member, firstInLog) -> {
+                    LogPosition snapshot = data.fetch(new Peer("leader", "", ""), 0);
+                    data.keepFetched();
+                    return snapshot;
+                });
         machine.initialize(standIn(RaftServer.class), RaftGroupId.randomId(), null);
     }
 
-    /** Returns a stub. The state machine only needs the server's name and an entry of its log, which is empty. */
+    /** Returns a stub. The state machine only needs the server's name. */
     private static <T> T standIn(Class<T> type) {
         return type.cast(Proxy.newProxyInstance(
                 type.getClassLoader(), new Class<?>[] {type}, (proxy, method, arguments) -> switch (method.getName()) {
-                    case "getDivision", "getRaftLog" -> standIn(method.getReturnType());
-                    case "getTermIndex" -> null;
+                    case "getDivision" -> standIn(method.getReturnType());
                     default -> RaftPeerId.valueOf("n1");
                 }));
     }
@@ -120,6 +127,17 @@ class RatisMachineTest {
                     .isEqualTo("v" + round);
             assertThat(machine.getLastAppliedTermIndex()).isEqualTo(TermIndex.valueOf(round, 10L * round));
         }
+    }
+
+    /** Without a log, Ratis compares a candidate's last entry with this position. */
+    @Test
+    void snapshotCountsForVotesAsSoonAsTheLogIsDiscarded() throws IOException {
+        leader.apply(1, 10, entry(TestGroup.put("k", "v")));
+        offer().join();
+
+        machine.pause();
+
+        assertThat(machine.getLatestSnapshot()).returns(TermIndex.valueOf(1, 10), SnapshotInfo::getTermIndex);
     }
 
     @Test

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.v1.Member;
+import kvstore.io.BackgroundThreads;
+import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -16,6 +19,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.Notificatio
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcReplyProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
@@ -76,11 +80,37 @@ record ScriptedPeer(TestGroup group, String from, String to) {
         return ProtoUtils.toRaftPeerProtos(RatisPeers.of(Peers.of(members), 0));
     }
 
-    /** Sends consecutive entries without committing them. */
+    /** Responds to the requests that a running member sends to another, which must be down. */
+    static RaftProxy serve(Member absent, Receiver running, RaftProxy.Handler handler) throws IOException {
+        return new RaftProxy(
+                Address.parse(absent.getLogAddress()), running, handler, BackgroundThreads.named("scripted-peer"));
+    }
+
+    /** Responds with a committed configuration or, if there is none, as a release before 0.5.0 does. */
+    static RaftProxy serveConfiguration(Member absent, Receiver running, Supplier<Optional<LogEntryProto>> committed)
+            throws IOException {
+        return serve(
+                absent,
+                running,
+                (request, link) -> request.kind() == MessageKind.CONFIGURATION.code()
+                        ? committed
+                                .get()
+                                .orElseThrow(() ->
+                                        new IOException("this node is older, and does not know messages of kind 7"))
+                        : rejection(request).build());
+    }
+
+    static RequestVoteReplyProto.Builder rejection(RaftProxy.Request vote) {
+        return RequestVoteReplyProto.newBuilder()
+                .setServerReply(
+                        RaftRpcReplyProto.newBuilder().setReplyId(vote.header().getReplyId()));
+    }
+
+    /** Sends consecutive entries, in the term of the last one, without committing them. */
     void append(List<LogEntryProto> entries) throws IOException {
         AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header())
-                .setLeaderTerm(TERM)
+                .setLeaderTerm(entries.get(entries.size() - 1).getTerm())
                 .setLeaderCommit(-1)
                 .addAllEntries(entries);
         long first = entries.get(0).getIndex();

@@ -148,6 +148,7 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
         SimulatedMember<?, ?> source = log.member(leader);
         if (source != null) {
             machine.fetch(source.self, 0);
+            machine.keepFetched();
             LogPosition copied = machine.adopt();
             applied = copied.index();
             first = applied + 1;

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @LongTest
 @Timeout(600)
-class OfferedMembersIT {
+class AnnouncementIT {
     private static final int SOON_MILLIS = 60_000;
 
     private final UUID group = UUID.randomUUID();
