@@ -28,6 +28,8 @@ public enum Setting {
     DAMAGE("kvstore.lab.damage"),
     /** How many histories {@code HistoryIT}, {@code SimulatedHistoryTest} or {@code LessonHistoryTest} checks. */
     HISTORIES("kvstore.histories"),
+    /** How many schedules {@code ConsensusSearchIT} runs. */
+    SCHEDULES("kvstore.schedules"),
     /** How many random commands {@code SameAsRedisTest} sends to both servers. */
     COMMANDS("kvstore.commands"),
     /** How often {@code CloseIT} closes a store. */

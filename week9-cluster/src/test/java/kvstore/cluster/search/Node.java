@@ -1,0 +1,111 @@
+package kvstore.cluster.search;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import kvstore.cluster.members.NodeIdentity;
+import kvstore.cluster.v1.Member;
+import org.jspecify.annotations.Nullable;
+
+/** A node that starts, stops and recreates its replica. Thread-safe. */
+final class Node {
+
+    private static final long CLOSE_TIMEOUT_SECONDS = 60;
+
+    final Member self;
+    private final ReplicaDisk files;
+    private final Network network;
+    private final Invariants invariants;
+    private final Trace trace;
+    private NodeIdentity identity;
+    private volatile @Nullable Replica replica;
+
+    Node(NodeIdentity identity, Path directory, Network network, Invariants invariants, Trace trace) {
+        this.identity = identity;
+        this.self = identity.self();
+        this.files = new ReplicaDisk(directory, identity.group());
+        this.network = network;
+        this.invariants = invariants;
+        this.trace = trace;
+    }
+
+    String id() {
+        return self.getId();
+    }
+
+    Optional<Replica> replica() {
+        return Optional.ofNullable(replica).filter(Replica::isUp);
+    }
+
+    synchronized void start() throws Exception {
+        if (replica == null) {
+            Replica started = new Replica(identity, files, network);
+            replica = started;
+            trace.add("start " + started);
+            invariants.started(started);
+            network.attach(started);
+        }
+    }
+
+    synchronized void stop() throws Exception {
+        Replica running = replica;
+        if (running != null) {
+            replica = null;
+            trace.add("stop " + id());
+            running.disconnect();
+            Search.THREADS
+                    .submit(() -> {
+                        running.close();
+                        return running;
+                    })
+                    .get(CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    synchronized void losePower() throws Exception {
+        Replica running = replica;
+        if (running != null) {
+            running.fsync.close();
+            running.disconnect();
+            ReplicaDisk.Image image = files.capture();
+            long synced = running.ratis.getRaftLog().getFlushIndex();
+            trace.add(id() + " loses power with entry " + synced + " synced");
+            if (synced >= 0 && synced < running.member.lastIndex()) {
+                trace.count(Coverage.LOSS_OF_UNSYNCED_ENTRIES);
+            }
+            stop();
+            files.losePowerAt(image);
+        }
+    }
+
+    /** Replaces a running replica with an empty one. */
+    synchronized void recreate() throws Exception {
+        if (replica().isPresent()) {
+            stop();
+            files.delete();
+            trace.add("delete " + id());
+            trace.count(Coverage.RECREATED_REPLICA);
+            identity = new NodeIdentity(identity.cluster(), identity.group(), self, List.of());
+            start();
+        }
+    }
+
+    /** Flushes the store and purges the log, as a node does when it has enough data. */
+    synchronized void compact() throws IOException {
+        Replica running = replica;
+        if (running != null && running.member.isAlive()) {
+            running.member.use(store -> {
+                store.flush();
+                return store;
+            });
+            running.member.shortenLog();
+        }
+    }
+
+    @Override
+    public String toString() {
+        return replica().map(Replica::toString).orElse(id() + " is down");
+    }
+}
