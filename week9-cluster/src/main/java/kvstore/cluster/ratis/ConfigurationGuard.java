@@ -114,13 +114,14 @@ final class ConfigurationGuard {
      * Checks the configuration before this member requests or grants a vote. A candidate whose configuration needs a
      * repair abandons its election.
      *
-     * @throws IOException if the configuration is {@linkplain #isUnknown unknown}
+     * @param candidateLastIndex the end of another candidate's log; negative if this member is the candidate
+     * @throws IOException if this member {@linkplain #abstainsFor abstains}
      */
-    void beforeVote() throws IOException {
+    void beforeVote(long candidateLastIndex) throws IOException {
         synchronized (member) {
             usesAnnouncement = false;
             enforce();
-            if (isUnknown()) {
+            if (abstainsFor(candidateLastIndex)) {
                 throw new IOException("this member does not vote until its log has reached its configuration");
             }
         }
@@ -242,26 +243,40 @@ final class ConfigurationGuard {
         return RaftMetadata.isUnverified(metadata.members()) && RaftMetadata.isUnverified(lastUpTo(Long.MAX_VALUE));
     }
 
-    /** Returns whether that record is beyond the member's state too, so that it may never have been committed. */
-    boolean isUnknown() throws IOException {
-        return isUnverified() && isBeyondState(metadata.members());
+    /**
+     * Returns whether the configuration is unknown: unverified and beyond the member's state, so that it may never have been
+     * committed. The member still votes for a candidate whose log reaches that entry, because a candidate of an older
+     * release cannot repair it, and a vote is safe with any configuration.
+     */
+    boolean abstainsFor(long candidateLastIndex) throws IOException {
+        LogEntryProto recorded = metadata.members();
+        return isUnverified() && isBeyondState(recorded) && candidateLastIndex < recorded.getIndex();
     }
 
     private boolean isBeyondState(LogEntryProto entry) {
         return RaftMetadata.isUnverified(entry) && entry.getIndex() > stateIndex();
     }
 
-    /** Replaces an unknown configuration, or an older unverified one, with one that a peer has committed. */
-    void repairWith(LogEntryProto committed) throws IOException {
-        synchronized (member) {
-            LogEntryProto recorded = metadata.members();
-            if (committed.hasConfigurationEntry()
-                    && isUnverified()
-                    && (isUnknown() || committed.getIndex() > recorded.getIndex())) {
-                // The peer may lag too, so only a configuration beyond this member's state is known to cover it.
-                metadata.replaceMembers(
-                        recorded, committed.getIndex() > stateIndex() ? committed : RaftMetadata.unverified(committed));
-            }
+    /** A peer's {@link #committedThrough}. */
+    @FunctionalInterface
+    interface Source {
+        LogEntryProto committedThrough(long index) throws IOException;
+    }
+
+    /**
+     * Replaces an unverified configuration with a newer one that a peer has committed. An unknown one may also be replaced
+     * by an older one, but only if the peer has committed this member's whole state.
+     */
+    void repairFrom(Source peer) throws IOException {
+        LogEntryProto recorded = metadata.members();
+        long stateIndex = Math.max(stateIndex(), metadata.snapshotIndex());
+        boolean coversState = isBeyondState(recorded);
+        LogEntryProto committed = peer.committedThrough(coversState ? stateIndex : RaftLog.INVALID_LOG_INDEX);
+        if (RaftMetadata.isUnverified(recorded)
+                && committed.hasConfigurationEntry()
+                && (coversState || committed.getIndex() > recorded.getIndex())) {
+            boolean isVerified = coversState || committed.getIndex() > stateIndex;
+            metadata.replaceMembers(recorded, isVerified ? committed : RaftMetadata.unverified(committed));
         }
     }
 }

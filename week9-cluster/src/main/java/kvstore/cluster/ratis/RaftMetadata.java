@@ -88,6 +88,11 @@ public final class RaftMetadata {
         }
     }
 
+    /** Returns the end of the last snapshot fetched since the start, which may not be installed yet; negative if none. */
+    synchronized long snapshotIndex() {
+        return snapshotIndex;
+    }
+
     private boolean isNotOutdated(LogEntryProto entry) throws IOException {
         return isUnverified(members()) || entry.getIndex() >= members().getIndex();
     }

@@ -31,7 +31,8 @@ import org.apache.ratis.util.ProtoUtils;
  *
  * <p>The argument assumes that a candidate's configuration matches its log, which {@link ConfigurationGuard} enforces.
  * It also assumes that no voter forgets its log, but a replica that returns to a node has the ID of the deleted one.
- * It keeps that replica's term and vote ({@link RaftMetadata}), and abstains until its log has passed the removal.
+ * It keeps that replica's term and vote ({@link RaftMetadata}), and abstains until it has a snapshot from after the
+ * removal ({@link SnapshotAdmission}).
  *
  * <p>Thread-safe.
  */
@@ -59,7 +60,7 @@ final class StaleVoter {
         synchronized (member) { // the lock under which Ratis changes the term, the vote and the role
             if (mayVote(member) && !(isActiveVoter(member) && isVoter(candidate, member))) {
                 Object state = Objects.requireNonNull(call(member, "getState"));
-                if (call(state, "getLastEntry") instanceof TermIndex last && !isJoining(member, last)) {
+                if (call(state, "getLastEntry") instanceof TermIndex last) {
                     int lead =
                             TermIndex.valueOf(request.getCandidateLastEntry()).compareTo(last);
                     // Only a newer log can contain a missed change that added the candidate.
@@ -103,12 +104,6 @@ final class StaleVoter {
         return info.getLifeCycleState() == LifeCycle.State.RUNNING
                 && !info.isListener()
                 && isVoter(member.getId(), member);
-    }
-
-    /** A new replica receives the leader's configuration first, and is not added before its log has reached it. */
-    private static boolean isJoining(RaftServer.Division member, TermIndex last) {
-        return !isVoter(member.getId(), member)
-                && last.getIndex() < member.getRaftConf().getLogEntryIndex();
     }
 
     private static boolean isVoter(RaftPeerId id, RaftServer.Division member) {

@@ -178,7 +178,7 @@ final class Transport implements RaftServerRpc {
                 repairConfigurationFrom(
                         RaftPeerId.valueOf(request.getServerRequest().getReplyId()));
             }
-            configuration().beforeVote();
+            configuration().beforeVote(RaftLog.INVALID_LOG_INDEX);
             if (!self.isCandidate()) {
                 throw new IOException("the election has ended");
             }
@@ -204,7 +204,7 @@ final class Transport implements RaftServerRpc {
     /** Compares an unverified configuration with a peer's, unless that peer is too old to send it. */
     void repairConfigurationFrom(RaftPeerId peer) throws IOException {
         try {
-            configuration().repairWith(requestConfiguration(peer, RaftLog.INVALID_LOG_INDEX));
+            configuration().repairFrom(index -> requestConfiguration(peer, index));
         } catch (IOException e) {
             if (!MessageKind.isUnknownToPeer(e)) {
                 throw e;

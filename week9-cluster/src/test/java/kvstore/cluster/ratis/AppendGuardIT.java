@@ -136,7 +136,7 @@ class AppendGuardIT {
         LogEntryProto members = ScriptedPeer.stable(1, List.of(source, member), List.of());
         try (TestMember follower = start((from, target, cancelled) -> TestGroup.writeStore(target, next, 2));
                 RaftProxy responder =
-                        ScriptedPeer.serveConfiguration(source, follower.receiver(), () -> Optional.of(members));
+                        ScriptedPeer.serveConfiguration(source, follower.receiver(), index -> Optional.of(members));
                 Connection leader = connect()) {
             AppendEntriesRequestProto.Builder neverCommitted = request(2 * FIRST_TERM);
             LongStream.range(0, 5).forEach(index -> neverCommitted.addEntries(entry(2 * FIRST_TERM, index)));

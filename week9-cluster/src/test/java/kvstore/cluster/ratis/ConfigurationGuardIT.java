@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import java.util.stream.IntStream;
 import kvstore.cluster.node.TestCluster;
 import kvstore.cluster.v1.Member;
@@ -111,10 +111,18 @@ class ConfigurationGuardIT {
         assertThat(voters()).containsExactly("n2", "n3", "n4");
     }
 
+    /** The member may have been promoted since, and the candidate may need its vote. */
+    @Test
+    void memberVotesAlthoughItsSnapshotCameWithALaterConfiguration() throws Exception {
+        installSnapshot(configuration(SNAPSHOT_INDEX + 1, 2, 3, 4));
+
+        assertThat(leader.getsVote(30)).isTrue();
+    }
+
     @Test
     void snapshotOfAnOlderReleaseIsNotKeptWithoutAnotherNotification() throws Exception {
         CountDownLatch requests = new CountDownLatch(2);
-        try (RaftProxy source = respondAsLeader(() -> {
+        try (RaftProxy source = respondAsLeader(index -> {
             requests.countDown();
             return Optional.empty();
         })) {
@@ -129,7 +137,7 @@ class ConfigurationGuardIT {
 
     @Test
     void snapshotOfAnOlderReleaseTakesTheConfigurationOfTheNextNotification() throws Exception {
-        try (RaftProxy source = respondAsLeader(Optional::empty)) {
+        try (RaftProxy source = respondAsLeader(index -> Optional.empty())) {
             leader.offerSnapshot(10, configuration(0, 1, 2, 3));
             Eventually.isTrue(() -> {
                 leader.offerSnapshot(10, configuration(15, 1, 2, 4));
@@ -156,7 +164,7 @@ class ConfigurationGuardIT {
     @Test
     void memberDoesNotVoteWhileItsConfigurationIsUnknown() throws Exception {
         installSnapshot(configuration(0, 1, 2, 3));
-        upgradeWith(configuration(SNAPSHOT_INDEX + 1, 1, 2, 3, 4));
+        upgradeWith(configuration(40, 1, 2, 3, 4));
         assertThat(leader.getsVote(30)).isFalse();
 
         leader.append(List.of(configuration(SNAPSHOT_INDEX + 1, 1, 2, 3)));
@@ -165,11 +173,31 @@ class ConfigurationGuardIT {
     }
 
     @Test
+    void candidateWhoseLogReachesTheUnknownConfigurationGetsTheVote() throws Exception {
+        installSnapshot(configuration(0, 1, 2, 3));
+        upgradeWith(configuration(40, 1, 2, 3, 4));
+
+        assertThat(leader.getsVote(40)).isTrue();
+    }
+
+    @Test
+    void laggingPeerDoesNotReplaceAnUnknownConfiguration() throws Exception {
+        installSnapshot(configuration(15, 1, 2, 4));
+        upgradeWith(configuration(40, 1, 2, 4));
+
+        try (RaftProxy lagging =
+                respondAsLeader(index -> index <= 1 ? Optional.of(configuration(0, 1, 2, 3)) : Optional.empty())) {
+            assertThat(leader.getsVote(1)).isFalse();
+        }
+        assertThat(voters()).containsExactly("n1", "n2", "n4");
+    }
+
+    @Test
     void unknownConfigurationIsRepairedFromTheCandidate() throws Exception {
         installSnapshot(configuration(0, 1, 2, 3));
-        upgradeWith(configuration(SNAPSHOT_INDEX + 1, 1, 2, 3, 4));
+        upgradeWith(configuration(40, 1, 2, 3, 4));
 
-        try (RaftProxy candidate = respondAsLeader(() -> Optional.of(configuration(0, 1, 2, 3)))) {
+        try (RaftProxy candidate = respondAsLeader(index -> Optional.of(configuration(0, 1, 2, 3)))) {
             assertThat(leader.getsVote(30)).isTrue();
         }
         assertThat(voters()).containsExactly("n1", "n2", "n3");
@@ -180,7 +208,7 @@ class ConfigurationGuardIT {
         installSnapshot(configuration(0, 1, 2, 3));
         upgradeWith(configuration(0, 1, 2, 3));
 
-        try (RaftProxy voter = respondAsLeader(() -> Optional.of(configuration(15, 2, 3, 4)))) {
+        try (RaftProxy voter = respondAsLeader(index -> Optional.of(configuration(15, 2, 3, 4)))) {
             Eventually.isTrue(() -> voters().equals(List.of("n2", "n3", "n4")));
         }
         assertThat(group.member("n1").term()).isEqualTo(TERM);
@@ -211,7 +239,7 @@ class ConfigurationGuardIT {
     }
 
     private void installSnapshot(LogEntryProto committed) throws Exception {
-        try (RaftProxy source = respondAsLeader(() -> Optional.of(committed))) {
+        try (RaftProxy source = respondAsLeader(index -> Optional.of(committed))) {
             Eventually.isTrue(() -> {
                 leader.offerSnapshot(10, configuration(0, 1, 2, 3));
                 return group.member("n1").applied() == SNAPSHOT_INDEX;
@@ -219,7 +247,7 @@ class ConfigurationGuardIT {
         }
     }
 
-    private RaftProxy respondAsLeader(Supplier<Optional<LogEntryProto>> committed) throws IOException {
+    private RaftProxy respondAsLeader(LongFunction<Optional<LogEntryProto>> committed) throws IOException {
         return ScriptedPeer.serveConfiguration(group.members().get(1), group.receiverOf("n1"), committed);
     }
 

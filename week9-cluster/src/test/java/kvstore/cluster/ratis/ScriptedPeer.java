@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.LongFunction;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.group.Peers;
@@ -86,15 +86,17 @@ record ScriptedPeer(TestGroup group, String from, String to) {
                 Address.parse(absent.getLogAddress()), running, handler, BackgroundThreads.named("scripted-peer"));
     }
 
-    /** Responds with a committed configuration or, if there is none, as a release before 0.5.0 does. */
-    static RaftProxy serveConfiguration(Member absent, Receiver running, Supplier<Optional<LogEntryProto>> committed)
-            throws IOException {
+    /** Responds with the committed configuration for an index or, if there is none, as a release before 0.5.0 does. */
+    static RaftProxy serveConfiguration(
+            Member absent, Receiver running, LongFunction<Optional<LogEntryProto>> committed) throws IOException {
         return serve(
                 absent,
                 running,
                 (request, link) -> request.kind() == MessageKind.CONFIGURATION.code()
                         ? committed
-                                .get()
+                                .apply(((RequestVoteRequestProto) request.body())
+                                        .getCandidateLastEntry()
+                                        .getIndex())
                                 .orElseThrow(() ->
                                         new IOException("this node is older, and does not know messages of kind 7"))
                         : rejection(request).build());

@@ -306,7 +306,7 @@ public final class TestGroup implements Closeable {
     }
 
     /** Creates a snapshot that ends at the given entry. */
-    static void writeStore(Path target, long term, long index) throws IOException {
+    public static void writeStore(Path target, long term, long index) throws IOException {
         try (GroupStore store = GroupStore.open(target, StoreOptions.defaults())) {
             store.apply(
                     term, index, LogEntry.newBuilder().addWrites(put("a", "1")).build());
