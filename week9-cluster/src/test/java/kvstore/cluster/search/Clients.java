@@ -2,7 +2,6 @@ package kvstore.cluster.search;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Deque;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedDeque;
@@ -61,11 +60,14 @@ final class Clients {
         return acknowledged.stream().allMatch(key -> has(replica, key));
     }
 
-    private static boolean has(Replica replica, ByteString key) {
+    private boolean has(Replica replica, ByteString key) {
         try {
             return replica.member.get(key).getValue().equals(key);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (IOException | RuntimeException e) {
+            if (replica.isUp()) {
+                trace.violate("a read on " + replica.id + " fails: " + e);
+            }
+            return false;
         }
     }
 }

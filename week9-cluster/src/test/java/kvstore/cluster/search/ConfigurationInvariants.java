@@ -74,10 +74,17 @@ final class ConfigurationInvariants {
         synchronized (replica.ratis) { // a leader appends and adopts a configuration under this lock
             Optional<RaftConfiguration> logged = lastLogged(replica, Long.MAX_VALUE);
             return logged.or(() -> lastInSnapshot(replica))
-                    .filter(due -> replica.ratis.getRaftConf().getLogEntryIndex() < due.getLogEntryIndex())
+                    .filter(due -> isOlder(replica.ratis.getRaftConf(), due))
                     .map(due -> "older than its " + (logged.isPresent() ? "log" : "snapshot") + ", which has "
                             + Replica.describe(due));
         }
+    }
+
+    /** Other members at the same index come from an entry that has been overwritten. */
+    private static boolean isOlder(RaftConfiguration used, RaftConfiguration due) {
+        return used.getLogEntryIndex() == due.getLogEntryIndex()
+                ? !Replica.describe(used).equals(Replica.describe(due))
+                : used.getLogEntryIndex() < due.getLogEntryIndex();
     }
 
     private Optional<RaftConfiguration> lastInSnapshot(Replica replica) {

@@ -25,7 +25,7 @@ final class Group {
     static final int FIRST_VOTERS = 3;
 
     /** Generous, because many schedules share the machine. */
-    private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(45);
+    private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(40);
 
     final List<Node> nodes = new ArrayList<>();
     final Trace trace =

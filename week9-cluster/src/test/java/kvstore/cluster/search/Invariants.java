@@ -91,6 +91,7 @@ final class Invariants {
         if (entry == null) {
             trace.count(Coverage.CATCH_UP_FROM_A_SNAPSHOT);
             trace.add(replica.id + " installs the snapshot at entry " + progress.getIndex());
+            configurations.requireCurrent(replica, "snapshot");
         } else {
             agree("the term of the committed entry " + entry.getIndex(), entry.getTerm());
             commits.merge(

@@ -50,6 +50,7 @@ final class Network {
     private final Map<String, Replica> replicas = new ConcurrentHashMap<>();
     private final List<Request> delayed = new ArrayList<>();
     private volatile Map<Route, Fault> faults = Map.of();
+    private volatile boolean isReliable;
 
     /** @param trigger sees each request before its fate is decided */
     Network(List<Member> members, Invariants invariants, Trace trace, Random random, Consumer<Request> trigger) {
@@ -69,7 +70,7 @@ final class Network {
     synchronized void set(Fault fault, String description, Predicate<Route> affected) {
         faults = members.stream()
                 .flatMap(from -> members.stream().map(to -> new Route(from.getId(), to.getId())))
-                .filter(route -> !route.from().equals(route.to()) && affected.test(route))
+                .filter(route -> !isReliable && !route.from().equals(route.to()) && affected.test(route))
                 .collect(Collectors.toMap(route -> route, route -> fault));
         replicas.values().forEach(this::partition);
         trace.add(faults.isEmpty() ? "all links work" : "links " + description + ": " + fault);
@@ -77,6 +78,12 @@ final class Network {
 
     void heal() {
         set(Fault.PARTITIONED, "", route -> false);
+    }
+
+    /** Heals all links permanently. */
+    void endFaults() {
+        isReliable = true;
+        heal();
     }
 
     boolean works(String from, String to) {
@@ -158,9 +165,14 @@ final class Network {
     void beforeCheckpoint(Replica source) throws InterruptedException {
         Members before = source.member.configuration().members();
         long firstInLog = source.ratis.getRaftLog().getStartIndex();
-        boolean hasLaggingMember = replicas.values().stream()
-                .anyMatch(other -> other.isUp() && before.has(other.id) && other.member.applied() < firstInLog);
-        if (hasLaggingMember && random.nextBoolean()) {
+        Optional<String> lagging = replicas.values().stream()
+                .filter(other -> other.isUp() && before.has(other.id) && other.member.applied() < firstInLog - 1)
+                .map(other -> other.id)
+                .findAny();
+        if (lagging.isPresent() && !isReliable) {
+            if (random.nextBoolean()) {
+                set(Fault.ONLY_VOTES, "to " + lagging.get(), route -> route.to().equals(lagging.get()));
+            }
             trace.runFor(random.nextInt(MAX_TRANSFER_DELAY_MILLIS));
         }
         source.responsive.pass();

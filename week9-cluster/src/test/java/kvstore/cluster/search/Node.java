@@ -5,8 +5,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.members.NodeIdentity;
+import kvstore.cluster.ratis.TestGroup;
+import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.Member;
+import kvstore.io.RealDisk;
 import org.jspecify.annotations.Nullable;
 
 /** A node that starts, stops and recreates its replica. Thread-safe. */
@@ -37,6 +41,16 @@ final class Node {
 
     Optional<Replica> replica() {
         return Optional.ofNullable(replica).filter(Replica::isUp);
+    }
+
+    /** Gives a first voter the state with which a shard begins. A shard's log therefore never starts at entry 0. */
+    synchronized void seed() throws IOException {
+        if (!identity.firstMembers().isEmpty()) {
+            TestGroup.writeStore(
+                    new StateDirectories(files.directory().resolve(HostedGroup.STORE), RealDisk.instance()).current(),
+                    1,
+                    1);
+        }
     }
 
     synchronized void start() throws Exception {

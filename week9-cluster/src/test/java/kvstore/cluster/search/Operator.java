@@ -20,10 +20,10 @@ final class Operator {
     /** Whether a node without a vote stays a learner, as in the metadata group. Otherwise it leaves, as in a shard. */
     private final boolean keepsLearners;
 
-    Operator(Group group, Random random) {
+    Operator(Group group, Random random, boolean keepsLearners) {
         this.group = group;
         this.random = random;
-        this.keepsLearners = random.nextInt(5) < 2;
+        this.keepsLearners = keepsLearners;
     }
 
     /** Attempts one change, and blocks until it has completed or failed. */
@@ -88,7 +88,7 @@ final class Operator {
     /** A node may or may not have deleted its removed replica by the time it is added again. */
     private void prepare(Node node) throws Exception {
         if (node.replica().filter(replica -> replica.member.applied() >= 0).isPresent()) {
-            if (random.nextInt(3) == 0) {
+            if (!keepsLearners && random.nextInt(3) == 0) {
                 node.recreate();
             } else {
                 group.trace.count(Coverage.REPLICA_ADDED_BACK);

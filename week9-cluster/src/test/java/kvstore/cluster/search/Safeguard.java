@@ -32,6 +32,12 @@ enum Safeguard {
             "older than its.*late notification",
             new Edit("ConfigurationGuard", ".clearLastRaftConfigurationLogEntryProto()", ""),
             new Edit("AppendGuard", "configuration.enforce();", "DemotedVoter.update(member);")),
+    UNCOMMITTED_ANNOUNCEMENT(
+            "neither in its log nor committed",
+            new Edit(
+                    "ConfigurationGuard",
+                    "usesAnnouncement = true;",
+                    "try { metadata.keepAppliedMembers(offered.toBuilder().setTerm(term).build()); } catch (IOException e) { throw new AssertionError(e); }")),
     STALE_VOTER("no write is committed", new Edit("AppendGuard", "voter.vote(request)", "server.requestVote(request)")),
     PAUSED_ELECTIONS("has shut itself down", new Edit("DemotedVoter", "!isVoter", "false")),
     IGNORED_SHUTDOWN_ORDER("has shut itself down", new Edit("Transport", "DemotedVoter.withoutShutdown(vote)", "vote")),

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
@@ -27,12 +28,13 @@ import org.apache.ratis.server.protocol.TermIndex;
 final class Schedule {
 
     private static final int TICK_MILLIS = 200;
-    private static final int TICKS = 45;
+    private static final int TICKS = 30;
 
     /** From this tick on, a configuration entry may end the fault phase. */
-    private static final int LATE_TICK = 28;
+    private static final int LATE_TICK = 16;
 
     private static final int MAX_FAULT_MILLIS = 3_000;
+    private static final int MAX_TRANSFER_ATTEMPTS = 3;
 
     private final Random random;
     private final Group group;
@@ -58,11 +60,18 @@ final class Schedule {
     }
 
     private void runPhases() throws Exception {
+        boolean isShard = random.nextInt(5) < 3;
         for (Node node : group.nodes) {
+            if (isShard) {
+                node.seed();
+            }
             node.start();
         }
         group.requireProgress("in a new group");
-        CompletableFuture<?> changes = group.inBackground(this::changeMembers);
+        if (random.nextInt(4) == 0) {
+            leaveFollowerBehind(); // the first changes then overlap with a snapshot transfer
+        }
+        CompletableFuture<?> changes = group.inBackground(() -> changeMembers(new Operator(group, random, !isShard)));
         injectFaults();
 
         Node victim = lastVictim.join();
@@ -80,8 +89,7 @@ final class Schedule {
         group.invariants.finish();
     }
 
-    private void changeMembers() throws Exception {
-        Operator operator = new Operator(group, random);
+    private void changeMembers(Operator operator) throws Exception {
         while (group.trace.runFor(random.nextInt(TICK_MILLIS)) && !lastVictim.isDone()) {
             operator.change();
         }
@@ -173,8 +181,8 @@ final class Schedule {
             case 7, 8 -> inject(() -> restart(node));
             case 9 -> node.replica().ifPresent(replica -> inject(() -> hang(replica)));
             case 10 -> node.replica().ifPresent(replica -> inject(() -> block(replica.fsync, "the fsync of " + id)));
-            case 11, 12 -> inject(() -> leaveBehind(node));
-            case 13 -> group.leader().ifPresent(this::transferLeadership);
+            case 11, 12 -> inject(this::leaveFollowerBehind);
+            case 13 -> inject(this::transferLeadership);
             default -> network.heal();
         }
     }
@@ -200,10 +208,12 @@ final class Schedule {
     }
 
     /** Purges the entries that a stopped node needs. Only closed segments are purged, and a new term closes one. */
-    private void leaveBehind(Node node) throws Exception {
+    private void leaveFollowerBehind() throws Exception {
+        Node node = group.leader().flatMap(this::anyFollower).orElseGet(this::anyNode);
         node.stop();
-        group.leader().ifPresent(this::transferLeadership);
-        group.trace.runFor(3 * TICK_MILLIS);
+        transferLeadership();
+        group.trace.runFor(TICK_MILLIS);
+        group.leader().ifPresent(group.clients::commits);
         for (Node other : group.nodes) {
             other.compact();
         }
@@ -223,16 +233,31 @@ final class Schedule {
         gate.open();
     }
 
-    private void transferLeadership(Replica leader) {
-        String successor = any(leader.member.configuration().members().voters()).getId();
-        group.trace.add(leader.id + " transfers leadership to " + successor);
-        var unused = group.inBackground(() -> {
-            try {
-                leader.member.handOver(successor);
-            } catch (IOException e) {
-                group.trace.add("the transfer fails with " + e.getClass().getSimpleName());
+    /** Retries, because a leader rejects a transfer during a membership change. */
+    private void transferLeadership() throws InterruptedException {
+        for (int attempt = 0; attempt < MAX_TRANSFER_ATTEMPTS && !lastVictim.isDone(); attempt++) {
+            Optional<Replica> leader = group.leader();
+            Optional<Node> successor = leader.flatMap(this::anyFollower);
+            if (successor.isPresent()) {
+                group.trace.add(leader.get().id + " transfers leadership to "
+                        + successor.get().id());
+                try {
+                    leader.get().member.handOver(successor.get().id());
+                    return;
+                } catch (IOException | RuntimeException e) { // Ratis throws the latter while it closes
+                    group.trace.add("the transfer fails with " + e.getClass().getSimpleName());
+                }
             }
-        });
+            group.trace.runFor(TICK_MILLIS);
+        }
+    }
+
+    private Optional<Node> anyFollower(Replica leader) {
+        List<Replica> followers = group.running().stream()
+                .filter(other -> !other.equals(leader)
+                        && leader.member.configuration().members().isVoter(other.id))
+                .toList();
+        return followers.isEmpty() ? Optional.empty() : Optional.of(group.node(any(followers).id));
     }
 
     private void awaitEndOfFault() throws InterruptedException {
@@ -245,7 +270,7 @@ final class Schedule {
 
     private void endFaults() throws Exception {
         synchronized (this) { // waits for a fault that is being injected
-            group.network.heal();
+            group.network.endFaults();
         }
         faultsEnd.countDown();
         CompletableFuture.allOf(faults.toArray(CompletableFuture<?>[]::new)).get(2, TimeUnit.MINUTES);
