@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import kvstore.cluster.members.Quorum;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.GroupStatus;
@@ -207,6 +208,6 @@ final class ClusterProblems {
 
     /** Returns whether the node is still waiting for its replica of the group. Until then it knows no voters. */
     private static boolean isComing(GroupStatus group) {
-        return group.getMembersCount() == group.getSparesCount();
+        return Quorum.of(group).voters().isEmpty();
     }
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import kvstore.cluster.members.Quorum;
+import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
@@ -30,12 +32,15 @@ public final class ClusterState {
 
     /** Returns the newest placement that any node reports; empty if the cluster is not sharded. */
     List<PlacedGroup> placement() {
+        return newestPlacement().getGroupsList();
+    }
+
+    private Placement newestPlacement() {
         return nodes.stream()
                 .flatMap(node -> node.status().stream())
                 .map(NodeStatus::getPlacement)
                 .max(Comparator.comparing(Placement::getVersion))
-                .map(Placement::getGroupsList)
-                .orElse(List.of());
+                .orElse(Placement.getDefaultInstance());
     }
 
     /** The members of the cluster, according to the leader of its first group. Empty if there is no leader. */
@@ -73,23 +78,41 @@ public final class ClusterState {
                 .values());
     }
 
-    static List<String> votersOf(GroupStatus group) {
-        return group.getMembersList().stream()
-                .map(Member::getId)
-                .filter(id -> !group.getSparesList().contains(id))
+    /** Returns the nodes that count toward a group's quorum. */
+    List<NodeState> workingVoters(GroupStatus group) {
+        Quorum quorum = Quorum.of(group);
+        return nodes.stream()
+                .filter(node -> node.status().filter(quorum::counts).isPresent())
                 .toList();
     }
 
-    /** Returns the voters of a group that are reachable and have a running replica with data. */
-    List<NodeState> workingVoters(GroupStatus group) {
-        List<String> voters = votersOf(group);
-        return nodes.stream()
-                .filter(node -> voters.contains(node.self().getId()))
-                .filter(node -> node.groups().stream()
-                        .anyMatch(replica -> replica.getGroup().equals(group.getGroup())
-                                && !replica.getWithoutLog()
-                                && replica.getRole() != GroupStatus.Role.STOPPED))
+    /** Returns whether a group would have no quorum without the node with this ID. */
+    boolean lacksQuorumWithout(String id, GroupStatus group) {
+        return Quorum.of(group)
+                .isMissingAmong(nodes.stream()
+                        .flatMap(node -> node.status().stream())
+                        .filter(status -> !status.getNode().equals(id))
+                        .toList());
+    }
+
+    /** Returns whether each shard that has started has a reachable replica that knows its voters. */
+    boolean knowsVotersOfAllShards() {
+        List<PlacedGroup> waiting = Bootstrap.waiting(newestPlacement());
+        List<String> known = groups().stream()
+                .filter(group -> !Quorum.of(group).voters().isEmpty())
+                .map(GroupStatus::getGroup)
                 .toList();
+        return placement().stream().allMatch(shard -> waiting.contains(shard) || known.contains(shard.getGroup()));
+    }
+
+    /** Returns a group's name for messages. */
+    String nameOf(String group) {
+        return placement().stream()
+                .filter(placed -> placed.getGroup().equals(group))
+                .findFirst()
+                .map(placed ->
+                        "slots " + placed.getFirstSlot() + " to " + (placed.getFirstSlot() + placed.getSlots() - 1))
+                .orElse("the cluster metadata");
     }
 
     /** Returns whether the cluster is sharded. */

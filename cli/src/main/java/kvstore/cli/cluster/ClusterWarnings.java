@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.ByteSize;
+import kvstore.cluster.members.Quorum;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.v1.GroupStatus;
@@ -74,7 +75,7 @@ final class ClusterWarnings {
         long inZone = state.workingVoters(group).stream()
                 .filter(node -> node.zone().equals(zone))
                 .count();
-        return inZone > 0 && 2 * inZone >= ClusterState.votersOf(group).size();
+        return inZone > 0 && 2 * inZone >= Quorum.of(group).voters().size();
     }
 
     private static Optional<String> ofSpaceToShard(ClusterState state) {

@@ -5,9 +5,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.cluster.members.Quorum;
 import kvstore.cluster.v1.GroupStatus;
 
 /**
@@ -24,8 +26,7 @@ public record FaultTolerance(int nodes, OptionalInt zones) {
                 state,
                 allAreKnown
                         ? groups.stream()
-                                .map(group ->
-                                        ofGroup(ClusterState.votersOf(group).size(), state.workingVoters(group)))
+                                .map(group -> ofGroup(Quorum.of(group).voters().size(), state.workingVoters(group)))
                         : Stream.empty());
     }
 
@@ -39,7 +40,7 @@ public record FaultTolerance(int nodes, OptionalInt zones) {
                 .limit(replicas)
                 .toList();
         Stream<FaultTolerance> metadata = state.groups().stream()
-                .map(first -> ClusterState.votersOf(first).size())
+                .map(first -> Quorum.of(first).voters().size())
                 .map(voters -> new FaultTolerance((voters - 1) / 2, OptionalInt.empty()));
         return weakest(state, Stream.concat(Stream.of(ofGroup(spread.size(), spread)), metadata));
     }
@@ -65,6 +66,17 @@ public record FaultTolerance(int nodes, OptionalInt zones) {
         return new FaultTolerance(
                 all.stream().mapToInt(FaultTolerance::nodes).min().orElse(0),
                 state.zones().isEmpty() ? OptionalInt.empty() : OptionalInt.of(zones));
+    }
+
+    /** Returns a warning if the cluster tolerates fewer zone failures than before a removal. */
+    public Optional<String> zoneWarningSince(FaultTolerance before) {
+        int now = zones.orElse(0);
+        int earlier = before.zones.orElse(0);
+        return now >= earlier
+                ? Optional.empty()
+                : Optional.of("the cluster now tolerates " + failures(now, "zone") + " instead of " + earlier
+                        + "; it spreads its replicas again if enough zones have reachable nodes, so check"
+                        + " 'kv cluster status', and start or add nodes if necessary");
     }
 
     /** Returns a phrase such as {@code 2 node failures, 1 zone failure}. */

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.cluster.members.Quorum;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.PlacedGroup;
@@ -61,13 +62,14 @@ final class GroupRisks {
     }
 
     private Optional<String> reasonOf(GroupStatus group) {
-        List<String> voters = ClusterState.votersOf(group);
+        Quorum quorum = Quorum.of(group);
+        List<String> voters = quorum.voters();
         Map<String, String> missing = new TreeMap<>();
         for (String voter : voters) {
-            trouble(voter, group.getGroup()).ifPresent(trouble -> missing.put(NodeName.of(voter), trouble));
+            trouble(voter, quorum).ifPresent(trouble -> missing.put(NodeName.of(voter), trouble));
         }
         int left = voters.size() - missing.size() - 1;
-        if (voters.isEmpty() || left > voters.size() / 2) {
+        if (voters.isEmpty() || left >= quorum.size()) {
             return Optional.empty();
         }
         if (missing.isEmpty()) {
@@ -83,7 +85,7 @@ final class GroupRisks {
     }
 
     /** Returns why a voter cannot contribute to the quorum; empty if it can. */
-    private Optional<String> trouble(String id, String group) {
+    private Optional<String> trouble(String id, Quorum quorum) {
         NodeState node = nodes.get(id);
         if (node == null) {
             return Optional.of(HAS_LEFT);
@@ -91,8 +93,12 @@ final class GroupRisks {
         if (node.status().isEmpty()) {
             return Optional.of(IS_MISSING);
         }
-        boolean empty = node.groups().stream().anyMatch(copy -> copy.getGroup().equals(group) && copy.getWithoutLog());
-        return empty ? Optional.of(" has no data yet") : Optional.empty();
+        return switch (quorum.stateOn(node.status().get())) {
+            case WORKING -> Optional.empty();
+            case EMPTY -> Optional.of(" has no data yet");
+            case JOINING -> Optional.of(" is still joining");
+            case STOPPED -> Optional.of(" has a stopped replica (its log names the cause)");
+        };
     }
 
     /** Returns one message for each distinct reason. */
@@ -109,19 +115,12 @@ final class GroupRisks {
         if (!state.isDivided()) {
             return "the cluster";
         }
-        List<String> names = groups.stream().map(this::name).toList();
+        List<String> names = groups.stream().map(state::nameOf).toList();
         if (groups.size() <= 2) {
             return String.join(" and ", names);
         }
         String some = groups.size() + " of " + state.groupCount() + " Raft groups";
         return groups.size() == state.groupCount() ? some : some + " (" + String.join(", ", names) + ")";
-    }
-
-    private String name(String group) {
-        return placed(group)
-                .map(placed ->
-                        "slots " + placed.getFirstSlot() + " to " + (placed.getFirstSlot() + placed.getSlots() - 1))
-                .orElse("the cluster metadata");
     }
 
     /** The groups at risk that a node leads, by name. */
@@ -130,6 +129,9 @@ final class GroupRisks {
                 .filter(group -> group.getRole() == GroupStatus.Role.LEADER)
                 .map(GroupStatus::getGroup)
                 .collect(Collectors.toSet());
-        return reasons.keySet().stream().filter(led::contains).map(this::name).toList();
+        return reasons.keySet().stream()
+                .filter(led::contains)
+                .map(state::nameOf)
+                .toList();
     }
 }

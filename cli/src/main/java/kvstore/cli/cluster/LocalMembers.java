@@ -6,18 +6,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
+import kvstore.cluster.members.Quorum;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.node.SoleVoterRecovery;
-import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.MoveLeaderReply;
@@ -146,7 +145,10 @@ public final class LocalMembers {
             throw new IllegalArgumentException("there is no node '" + name + "' to replace, only " + names);
         }
         LocalNode leaving = local.get();
-        requireMajorityWithout(leaving, nodes);
+        List<LocalNode> others = nodes.stream()
+                .filter(node -> !node.directory().equals(leaving.directory()))
+                .toList();
+        QuorumCheck.requireForReplacement(leaving.self().getId(), new LocalNodes(others).state());
         cluster.stop(List.of(leaving));
         delete(leaving.directory());
         return join(leaving, leaving.self().getId(), progress);
@@ -175,12 +177,7 @@ public final class LocalMembers {
     }
 
     private static boolean votesOnlyWith(Member other, NodeStatus node) {
-        GroupStatus group = node.getGroups(0);
-        Set<String> voters = group.getMembersList().stream()
-                .map(Member::getId)
-                .filter(id -> !group.getSparesList().contains(id))
-                .collect(Collectors.toSet());
-        return voters.equals(Set.of(node.getNode(), other.getId()));
+        return Set.copyOf(Quorum.of(node.getGroups(0)).voters()).equals(Set.of(node.getNode(), other.getId()));
     }
 
     private static List<Member> named(String name, JoinReply members) {
@@ -202,39 +199,6 @@ public final class LocalMembers {
 
     private static boolean isNode(LocalNode node, Member member) {
         return node.self().getId().equals(member.getId());
-    }
-
-    /** Checks that every group with a replica on the leaving node keeps a quorum without it. */
-    private static void requireMajorityWithout(LocalNode leaving, List<LocalNode> nodes) throws IOException {
-        List<NodeStatus> others = nodes.stream()
-                .filter(node -> !node.directory().equals(leaving.directory()))
-                .flatMap(node -> node.status().stream())
-                .toList();
-        Map<String, List<GroupStatus>> shared = others.stream()
-                .flatMap(status -> status.getGroupsList().stream())
-                .filter(group -> group.getMembersList().stream().anyMatch(member -> isNode(leaving, member)))
-                .collect(Collectors.groupingBy(GroupStatus::getGroup));
-        // A group has three replicas. If the other two are both unreachable, the group is missing from 'shared'.
-        boolean allSeen = shared.size() == 1 || nodes.size() - 1 - others.size() < 2;
-        if (shared.isEmpty() || !allSeen || !shared.values().stream().allMatch(LocalMembers::isMajority)) {
-            throw new IllegalArgumentException(
-                    "replacing " + leaving.name() + " now would leave no quorum; start the other nodes first,"
-                            + " or add one: 'kv cluster status' shows them");
-        }
-    }
-
-    /** @param copies the statuses of one group's reachable replicas */
-    private static boolean isMajority(List<GroupStatus> copies) {
-        long voters = copies.stream()
-                .mapToLong(group -> group.getMembersCount() - group.getSparesCount())
-                .max()
-                .orElse(1);
-        long present = copies.stream()
-                .filter(group -> group.getRole() == GroupStatus.Role.LEADER
-                        || group.getRole() == GroupStatus.Role.FOLLOWER
-                        || group.getRole() == GroupStatus.Role.CANDIDATE)
-                .count();
-        return present > voters / 2;
     }
 
     /** Transfers leadership and returns the new leader's name. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import kvstore.cluster.members.Quorum.ReplicaState;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.GroupStatus;
@@ -55,7 +56,7 @@ public final class RestartChecks {
                 .toList();
         for (NodeState node : state.nodes()) {
             if (node.self().getId().equals(self.getId())
-                    && node.groups().stream().anyMatch(group -> isNeededIn(group, state))) {
+                    && node.groups().stream().anyMatch(group -> state.lacksQuorumWithout(self.getId(), group))) {
                 throw new IOException(
                         "without " + name() + " the other nodes have no quorum, and requests would block; "
                                 + (away.isEmpty()
@@ -64,22 +65,6 @@ public final class RestartChecks {
                                 + ", or restart it anyway with --force");
             }
         }
-    }
-
-    private boolean isNeededIn(GroupStatus group, ClusterState state) {
-        List<String> others = state.nodes().stream()
-                .filter(node -> node.groups().stream()
-                        .anyMatch(copy -> copy.getGroup().equals(group.getGroup()) && takesPart(copy)))
-                .map(node -> node.self().getId())
-                .filter(id -> !id.equals(self.getId()))
-                .toList();
-        return QuorumCheck.isMissing(group, others);
-    }
-
-    private static boolean takesPart(GroupStatus copy) {
-        return !copy.getWithoutLog()
-                && copy.getRole() != GroupStatus.Role.STOPPED
-                && copy.getRole() != GroupStatus.Role.UNKNOWN;
     }
 
     /**
@@ -148,7 +133,7 @@ public final class RestartChecks {
     private static boolean hasReached(NodeStatus status, Map<String, Long> targets) {
         return NodeState.belongs(status)
                 && status.getGroupsList().stream()
-                        .allMatch(group -> takesPart(group)
+                        .allMatch(group -> ReplicaState.of(group) == ReplicaState.WORKING
                                 && group.getApplied() >= targets.getOrDefault(group.getGroup(), Long.MAX_VALUE));
     }
 

@@ -66,7 +66,23 @@ class ClusterReportTest {
                 .mapToObj(ClusterReportTest::answering)
                 .toList()
                 .forEach(all::add);
+        List<GroupStatus> led = new ClusterState(all)
+                .groups().stream()
+                        .filter(group -> group.getRole() == Role.LEADER)
+                        .toList();
+        all.replaceAll(node -> new NodeState(
+                node.self(), node.place(), node.pid(), node.status().map(status -> following(led, status))));
         return ClusterReport.of(new ClusterState(all)).problems();
+    }
+
+    /** Adds a healthy follower for each of the groups that the node lacks. */
+    private static NodeStatus following(List<GroupStatus> groups, NodeStatus node) {
+        NodeStatus.Builder complete = node.toBuilder();
+        groups.stream()
+                .filter(group -> node.getGroupsList().stream()
+                        .noneMatch(own -> own.getGroup().equals(group.getGroup())))
+                .forEach(group -> complete.addGroups(group.toBuilder().setRole(Role.FOLLOWER)));
+        return complete.build();
     }
 
     @Test

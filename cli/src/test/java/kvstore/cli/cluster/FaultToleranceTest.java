@@ -83,6 +83,19 @@ class FaultToleranceTest {
                 .isEmpty();
     }
 
+    @Test
+    void removalWarnsOnlyIfItHasLoweredTheZoneTolerance() {
+        FaultTolerance before = FaultTolerance.of(state("a1 a2 b1 c1", "", "a1 b1 c1"));
+        FaultTolerance withoutA1 = FaultTolerance.of(state("a2 b1 c1", "", "a2 b1 c1"));
+        FaultTolerance withoutC1 = FaultTolerance.of(state("a1 a2 b1", "", "a1 a2 b1"));
+
+        assertThat(withoutA1.zoneWarningSince(before)).isEmpty();
+        assertThat(withoutC1.zoneWarningSince(before))
+                .get()
+                .asString()
+                .startsWith("the cluster now tolerates 0 zone failures instead of 1;");
+    }
+
     private static List<String> warnings(ClusterState state) {
         return ClusterReport.of(state).warnings();
     }
@@ -120,7 +133,10 @@ class FaultToleranceTest {
                     .map(FaultToleranceTest::member)
                     .toList();
             if (voters.contains(member(node))) {
-                status.addGroups(GroupStatus.newBuilder().setGroup("g" + i).addAllMembers(voters));
+                status.addGroups(GroupStatus.newBuilder()
+                        .setGroup("g" + i)
+                        .setRole(GroupStatus.Role.FOLLOWER)
+                        .addAllMembers(voters));
             }
             if (i > 0) {
                 placement.addGroups(PlacedGroup.newBuilder().setGroup("g" + i));

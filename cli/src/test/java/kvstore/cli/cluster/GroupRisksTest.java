@@ -20,6 +20,10 @@ class GroupRisksTest {
 
     /** Uses four shards led by n1, with the given voters. Nodes in upper case are reachable. */
     private static GroupRisks risks(String nodes, String... voters) {
+        return risks(Role.FOLLOWER, nodes, voters);
+    }
+
+    private static GroupRisks risks(Role ofOthers, String nodes, String... voters) {
         List<GroupStatus> groups = new ArrayList<>();
         for (int i = 0; i < voters.length; i++) {
             groups.add(GroupStatus.newBuilder()
@@ -42,6 +46,9 @@ class GroupRisksTest {
                     NodeStatus.Builder status = NodeStatus.newBuilder().setPlacement(placement);
                     if (node.equals("N1")) {
                         status.addAllGroups(groups);
+                    } else {
+                        groups.forEach(
+                                group -> status.addGroups(group.toBuilder().setRole(ofOthers)));
                     }
                     return NodeState.remote(
                             member(node), node.startsWith("N") ? Optional.of(status.build()) : Optional.empty());
@@ -82,6 +89,14 @@ class GroupRisksTest {
         assertThat(risks.problems())
                 .containsExactly("slots 100 to 199 would lose quorum if one more node failed: n4 has left the"
                         + " cluster but still counts as a voter; new replicas are created automatically");
+    }
+
+    @Test
+    void stoppedReplicaDoesNotCountTowardTheQuorum() {
+        assertThat(risks(Role.STOPPED, "N1 N2 N3", "n1 n2 n3").problems())
+                .singleElement()
+                .asString()
+                .contains("n2 has a stopped replica");
     }
 
     @Test
