@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cluster.node.NodeName;
@@ -30,17 +31,25 @@ public final class ClusterReport {
     private static final int LEAST_ADDRESS = 21;
 
     private final ClusterState state;
+    private final List<MembershipConflict> conflicts;
 
-    private ClusterReport(ClusterState state) {
+    ClusterReport(ClusterState state, List<MembershipConflict> conflicts) {
         this.state = state;
+        this.conflicts = conflicts;
     }
 
     public static ClusterReport of(ClusterState state) {
-        return new ClusterReport(state);
+        return new ClusterReport(state, List.of());
     }
 
     public static ClusterReport of(List<LocalNode> nodes) throws IOException {
-        return new ClusterReport(new LocalNodes(nodes).state());
+        return of(new LocalNodes(nodes).state());
+    }
+
+    /** Queries the nodes, and also checks that the replicas of each group agree about its members. */
+    public static ClusterReport withMembershipCheck(ClusterNodes nodes) throws IOException, InterruptedException {
+        ClusterState state = nodes.state();
+        return new ClusterReport(state, MembershipConflict.find(state, nodes));
     }
 
     /** Returns each node's HTTP address by name; an empty string if the node has none or is unreachable. */
@@ -200,7 +209,10 @@ public final class ClusterReport {
 
     /** Returns the problems, each with a suggested action. */
     public List<String> problems() {
-        return ClusterProblems.of(state);
+        return Stream.concat(
+                        conflicts.stream().map(conflict -> conflict.describe(state)),
+                        ClusterProblems.of(state).stream())
+                .toList();
     }
 
     /** Returns the warnings, each with a suggested action. */
@@ -255,6 +267,13 @@ public final class ClusterReport {
             fields.put("up_millis", status.getUpMillis());
             fields.put("cut_off", node.cutOff().stream().map(NodeName::of).toList());
             fields.put("at_risk", new GroupRisks(state).ledBy(node));
+            fields.put(
+                    "membership_conflicts",
+                    conflicts.stream()
+                            .filter(conflict ->
+                                    conflict.node().equals(node.self().getId()))
+                            .map(conflict -> state.nameOf(conflict.replica().getGroup()))
+                            .toList());
             fields.put(
                     "unresolved_transactions",
                     node.groups().stream()

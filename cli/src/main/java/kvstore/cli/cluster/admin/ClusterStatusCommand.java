@@ -31,10 +31,10 @@ final class ClusterStatusCommand extends Subcommand {
     }
 
     @Override
-    public Integer call() throws IOException {
+    public Integer call() throws IOException, InterruptedException {
         ClusterNodes nodes = ClusterCommand.nodes(context);
         context.flags().warnOfExpiry(nodes.login());
-        ClusterReport report = ClusterReport.of(nodes.state());
+        ClusterReport report = ClusterReport.withMembershipCheck(nodes);
         if (json) {
             context.out().println(report.json());
         } else {
