@@ -65,15 +65,16 @@ public final class Membership {
             refuseClone(moved);
             member.addressBook().found(moved); // this node may be the only electable one, and needs the other's vote
         }
-        return join(request, () -> {});
+        return join(request, (now, ready) -> Optional.empty(), () -> {}); // the balancer promotes, by zone
     }
 
     /** Adds a node to the cluster. Blocks until the data is as well replicated as the new membership allows. */
-    public JoinReply join(JoinRequest request, CopyKeeper copies) throws IOException {
-        return join(request, copies::awaitCopies);
+    public JoinReply join(JoinRequest request, CopyKeeper copies, Voters.PromotionPolicy policy) throws IOException {
+        return join(request, policy, copies::awaitCopies);
     }
 
-    private JoinReply join(JoinRequest request, Housekeeping.Work afterwards) throws IOException {
+    private JoinReply join(JoinRequest request, Voters.PromotionPolicy policy, Housekeeping.Work afterwards)
+            throws IOException {
         if (!request.hasMember() && !request.hasNewName()) {
             return reply();
         }
@@ -89,7 +90,7 @@ public final class Membership {
                     }
                     refuseClone(request.getMember());
                     refuseOlder(request);
-                    voters.change(new Entry(request));
+                    voters.change(new Entry(request, policy));
                     afterwards.run();
                     return reply();
                 },
@@ -112,10 +113,12 @@ public final class Membership {
     /** The steps of a join. The node is a learner until it has caught up. */
     private final class Entry implements Voters.Step {
         private final JoinRequest request;
+        private final Voters.PromotionPolicy policy;
         private @Nullable List<String> ready;
 
-        Entry(JoinRequest request) {
+        Entry(JoinRequest request, Voters.PromotionPolicy policy) {
             this.request = request;
+            this.policy = policy;
         }
 
         @Override
@@ -132,7 +135,7 @@ public final class Membership {
                 ready.remove(joining.getId());
                 ready.add(joining.getId()); // listed last: it has only just caught up, so other nodes are preferred
             }
-            return now.withNextVote(ready);
+            return policy.nextPromotion(now, ready);
         }
     }
 

@@ -1,6 +1,7 @@
 package kvstore.cluster.members;
 
 import java.io.IOException;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +84,17 @@ public final class Voters {
         return present;
     }
 
+    /** Chooses the learners that become voters. */
+    @FunctionalInterface
+    public interface PromotionPolicy {
+        /**
+         * Returns the membership with one more voter; empty if no learner should be promoted now.
+         *
+         * @param ready the nodes that could vote immediately, in order of preference
+         */
+        Optional<Members> nextPromotion(Members now, Collection<String> ready);
+    }
+
     /** Computes the next configuration; empty when the change is complete. */
     @FunctionalInterface
     public interface Step {
@@ -133,11 +145,11 @@ public final class Voters {
      * Promotes learners until the number of voters is odd. Call periodically, because a previous leader may not have
      * finished.
      */
-    public void complete(int maxVoters) throws IOException {
+    public void complete(PromotionPolicy policy) throws IOException {
         List<String> learners = members().learners().stream().map(Member::getId).toList();
-        if (member.leads() && members().withNextVote(learners, maxVoters).isPresent() && !changing.isLocked()) {
+        if (member.leads() && policy.nextPromotion(members(), learners).isPresent() && !changing.isLocked()) {
             Set<String> present = present();
-            changeUnlessBusy(now -> now.withNextVote(present, maxVoters));
+            changeUnlessBusy(now -> policy.nextPromotion(now, present));
         }
     }
 

@@ -292,7 +292,8 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
         answer(
                 asker,
                 () -> isNew
-                        ? rights.whileJoining(() -> groups.first().membership().join(request, balancer))
+                        ? rights.whileJoining(
+                                () -> groups.first().membership().join(request, balancer, balancer::nextPromotion))
                         : group(request.getGroup()).membership().join(request));
     }
 

@@ -6,6 +6,7 @@ import static kvstore.cluster.contacts.TimingOption.MAX_SHARD_START_INTERVAL;
 
 import io.grpc.Context;
 import java.io.IOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -227,7 +228,15 @@ public final class Balancer implements Membership.CopyKeeper {
                     leads ? step(now) || now.nodes().size() < reachable : !observer.knowsZones(trigger.unreachable());
             idleWith = busy ? null : trigger;
         }
-        first().voters().complete(observer.maxVoters());
+        first().voters().complete(observer::nextPromotion);
+    }
+
+    /** Returns the next promotion during a join, chosen by zone. */
+    public synchronized Optional<Members> nextPromotion(Members now, Collection<String> ready) {
+        if (now.all().size() > PlacementPlan.COPIES && now.withNextVote(ready).isPresent() && !knowsAllNodes()) {
+            var unused = observer.observe(); // for the zone of the joining node
+        }
+        return observer.nextPromotion(now, ready);
     }
 
     private boolean isDue(Trigger trigger) {

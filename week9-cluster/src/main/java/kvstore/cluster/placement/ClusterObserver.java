@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -117,8 +118,19 @@ final class ClusterObserver {
                 dead(now).stream().filter(known::containsKey).collect(Collectors.toSet()));
     }
 
+    /** Returns the next promotion in the first group. If there is a choice, only learners of a known zone qualify. */
+    Optional<Members> nextPromotion(Members members, Collection<String> ready) {
+        return members.all().size() <= PlacementPlan.COPIES
+                ? members.withNextVote(ready)
+                : VoterPlan.nextPromotion(
+                        members,
+                        new Zones(hosts(members.all())),
+                        maxVoters(),
+                        ready.stream().filter(known::containsKey).toList());
+    }
+
     /** Returns the limit on the voters of the first group, as far as the zones are known. */
-    int maxVoters() {
+    private int maxVoters() {
         return VoterPlan.maxVoters(known.keySet(), new Zones(hosts(first.members())));
     }
 

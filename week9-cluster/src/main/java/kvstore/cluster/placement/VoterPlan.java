@@ -36,6 +36,24 @@ record VoterPlan(Members members, Zones zones, int maxVoters, Set<String> ready,
         return lopsided ? MIN_ZONES : Members.MAX_VOTERS;
     }
 
+    /**
+     * Returns the next promotion towards an odd number of voters, if any. It prefers the zone with the fewest votes, and
+     * does not rely on unreachable learners to balance the zones later.
+     *
+     * @param ready the nodes that could vote immediately, in order of preference
+     */
+    static Optional<Members> nextPromotion(Members members, Zones zones, int maxVoters, Collection<String> ready) {
+        List<String> voters = ids(members.voters());
+        List<String> candidates = ready.stream()
+                .filter(ids(members.learners())::contains)
+                .sorted(Comparator.comparingLong(learner -> zones.sharedPairs(
+                        Stream.concat(voters.stream(), Stream.of(learner)).toList())))
+                .toList();
+        List<String> eligible =
+                Stream.concat(voters.stream(), candidates.stream()).toList();
+        return members.withNextVote(candidates, Math.min(maxVoters, maxVoters(eligible, zones)));
+    }
+
     /** Returns the membership after the next step; empty if the voters cannot be improved now. */
     Optional<Members> next() {
         List<Member> voters = members.voters();

@@ -81,6 +81,20 @@ class VoterZonesIT {
 
     @Test
     @LongTest
+    void joinNeverGivesOneZoneAMajority() throws Exception {
+        try (TestCluster cluster = TestCluster.startedIn(List.of("a", "b", "c"), directory)) {
+            cluster.add("n4", "a");
+            cluster.add("n5", "a");
+            assertThat(cluster.learners("n5")).containsExactlyInAnyOrder("n4", "n5");
+
+            cluster.add("n6", "b");
+            assertThat(cluster.learners("n6")).isSubsetOf("n4", "n5");
+            awaitOneLearnerOf(cluster, "n4", "n5");
+        }
+    }
+
+    @Test
+    @LongTest
     void fourVotersSurviveASecondFailureOnceTheFirstNodeIsDead() throws Exception {
         try (TestCluster cluster = TestCluster.startedIn(List.of("a", "b", "c", "d"), directory)) {
             cluster.set(PlacementSettings.REBUILD_AFTER, "2000");

@@ -37,7 +37,7 @@ class VoterPlanTest {
         for (int step = 0; step < MAX_STEPS; step++) {
             VoterPlan plan = plan(now, "", "");
             Members next = plan.next()
-                    .or(() -> plan.members().withNextVote(plan.ready(), plan.maxVoters()))
+                    .or(() -> VoterPlan.nextPromotion(plan.members(), plan.zones(), plan.maxVoters(), plan.ready()))
                     .orElse(now);
 
             assertThat(next.all()).containsExactlyInAnyOrderElementsOf(now.all());
@@ -52,6 +52,19 @@ class VoterPlanTest {
                         .sorted()
                         .collect(Collectors.joining()))
                 .isEqualTo(zones);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a2 a3, a2 a3, ''", "a2 a3 b2, a2 a3, ''", "a2 a3 b2, a2 a3 b2, a2 b2", "a2 a3 d1, a2 a3 d1, d1 a2"})
+    void promotionsGiveNoZoneAMajority(String learners, String ready, String promoted) {
+        Members now = members("a1 b1 c1", learners);
+        VoterPlan plan = plan(now, "", "");
+        for (int step = 0; step < MAX_STEPS; step++) {
+            now = VoterPlan.nextPromotion(now, plan.zones(), plan.maxVoters(), List.of(ready.split(" ", -1)))
+                    .orElse(now);
+        }
+
+        assertThat(now.voters()).isEqualTo(nodes("a1 b1 c1 " + promoted));
     }
 
     @Test
