@@ -11,6 +11,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.members.NameAssigner;
 import kvstore.cluster.peers.NodeStatuses;
@@ -44,6 +45,13 @@ import kvstore.net.Login;
 
 /** A blocking client for the administrative and internal calls of one cluster node. */
 public final class NodeClient extends PeerClient {
+    /**
+     * Matches the messages of transport failures. The status code does not identify them, and a node that has lost its
+     * connection to the leader relays only the message.
+     */
+    private static final Pattern LOST_CONNECTION =
+            Pattern.compile("Network closed|GOAWAY|Keepalive failed|^the node at \\S+ does not answer$");
+
     /**
      * Creates a client that connects on first use.
      *
@@ -107,7 +115,19 @@ public final class NodeClient extends PeerClient {
      * @throws IllegalArgumentException if the cluster needs the node, or if there is no such node
      */
     public JoinReply remove(String node) throws IOException {
-        return leave(LeaveRequest.newBuilder().setNode(node).build());
+        try {
+            return leave(LeaveRequest.newBuilder().setNode(node).build());
+        } catch (IOException e) {
+            if (!LOST_CONNECTION.matcher(String.valueOf(e.getMessage())).find()) {
+                throw e;
+            }
+            throw new IOException(
+                    "the connection to a node was lost during the removal (" + e.getMessage()
+                            + "); the removal may be incomplete, so if 'kv cluster status' still lists "
+                            + NodeName.of(node)
+                            + ", run the command again, which is safe",
+                    e);
+        }
     }
 
     /**

@@ -2,13 +2,19 @@ package kvstore.cli.cluster.admin;
 
 import java.io.IOException;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import kvstore.cli.cluster.ClusterNodes;
+import kvstore.cli.cluster.ClusterState;
 import kvstore.cli.cluster.ConnectedNodes;
+import kvstore.cli.cluster.FaultTolerance;
+import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalMembers;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.v1.Member;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -40,38 +46,59 @@ final class ClusterRemoveCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Optional<ConnectedNodes> connected = ClusterCommand.connected(context);
-        return connected.isPresent()
-                ? remove(connected.get())
-                : remove(ClusterCommand.of(context).members());
+        return connected.isPresent() ? remove(connected.get()) : remove(ClusterCommand.of(context));
     }
 
     private int remove(ConnectedNodes nodes) throws IOException, InterruptedException {
         String leaving = nodes.idOf(node);
-        if (!isWanted(NodeName.of(leaving) + " will leave the cluster, and can rejoin only as a new node")) {
+        if (!confirmation.isGiven(
+                context, NodeName.of(leaving) + " will leave the cluster, and can rejoin only as a new node")) {
             return ExitStatus.USAGE;
         }
-        var unused = nodes.ask(asked -> asked.remove(leaving));
+        FaultTolerance before = begin(nodes);
+        String remaining = nodes.ask(asked -> asked.remove(leaving)).getMembersList().stream()
+                .map(Member::getAddress)
+                .collect(Collectors.joining(","));
         context.printDone(
                 NodeName.of(leaving)
                         + " does not belong to the cluster any more; stop it (a service: 'systemctl disable --now kvstore'), and delete its directory");
+        warnOfLowerTolerance(before, ConnectedNodes.at(remaining, nodes.login()));
         return ExitStatus.DONE;
     }
 
-    private int remove(LocalMembers members) throws IOException, InterruptedException {
+    private int remove(LocalCluster cluster) throws IOException, InterruptedException {
+        LocalMembers members = cluster.members();
         String leaving = members.nameOf(node);
-        if (!isWanted(leaving + " will leave the cluster, and its directory will be deleted")) {
+        if (!confirmation.isGiven(context, leaving + " will leave the cluster, and its directory will be deleted")) {
             return ExitStatus.USAGE;
         }
+        FaultTolerance before = begin(cluster);
         String removed = members.remove(leaving);
         context.printDone(removed + " does not belong to the cluster any more, and its directory is deleted");
+        warnOfLowerTolerance(before, cluster);
         return ExitStatus.DONE;
     }
 
-    private boolean isWanted(String consequence) throws IOException {
-        boolean wanted = confirmation.isGiven(context, consequence);
-        if (wanted && ClusterCommand.nodes(context).state().isDivided()) {
+    /** Announces the replica moves, if any, and returns the tolerance before the removal. */
+    private FaultTolerance begin(ClusterNodes nodes) throws IOException {
+        ClusterState state = nodes.state();
+        if (state.isDivided()) {
             context.noteDone("Moving its replicas to other nodes …");
         }
-        return wanted;
+        return FaultTolerance.of(state);
+    }
+
+    private void warnOfLowerTolerance(FaultTolerance before, ClusterNodes remaining) throws IOException {
+        if (before.zones().orElse(0) == 0) {
+            return;
+        }
+        context.out().flush(); // so that a terminal shows the result before the warning
+        try {
+            FaultTolerance.of(remaining.state())
+                    .zoneWarningSince(before)
+                    .ifPresent(warning -> context.note("kv: " + warning));
+        } catch (IOException e) { // the removal itself has succeeded
+            context.note("kv: cannot check the remaining zone tolerance: " + e.getMessage());
+        }
     }
 }
