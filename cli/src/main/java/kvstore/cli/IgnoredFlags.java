@@ -1,5 +1,7 @@
 package kvstore.cli;
 
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -7,14 +9,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cli.shell.ShellWords;
+import kvstore.cli.terminal.Environment;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParseResult;
 
 /**
- * Rejects {@link kvstore.cli.command.StoreFlags} that a command would silently ignore, and suggests an alternative. The
- * parser accepts these flags for every command. Environment variables are not rejected, because they may be meant for
- * other commands.
+ * Reports the {@link kvstore.cli.command.StoreFlags} that a command would ignore, because the parser accepts them for
+ * every command. Some are rejected, with an alternative. All others that are not among the {@link HandledFlags} cause a
+ * warning, because released command lines must keep working. Environment variables are not reported, because they may be
+ * meant for other commands.
  */
 final class IgnoredFlags {
     private static final Map<String, Map<String, String>> INSTEAD = Map.of(
@@ -110,7 +114,40 @@ final class IgnoredFlags {
             "raft node",
             "learn run");
 
+    /** The options that apply to any output, and {@code --mine}, which is either used or rejected. */
+    private static final Set<String> WITHOUT_WARNING = Set.of("--plain", "--verbose", "--help", "--version", "--mine");
+
+    /** The commands that ignore KV_CONNECT. */
+    private static final Set<String> CONNECT_ONLY_BY_FLAG = Set.of("compare", "view");
+
     private IgnoredFlags() {}
+
+    /** Returns a warning for each global option that the command accepts, but ignores. */
+    static List<String> warnings(ParseResult parsed, Environment environment) {
+        String command = parsed.hasSubcommand() ? fullName(parsed.subcommand()) : "shell";
+        List<String> given = given(parsed);
+        boolean connected = given.contains("--connect")
+                || (environment.variable("KV_CONNECT") != null
+                        && !given.contains("--data")
+                        && !given.contains("--mine")
+                        && !CONNECT_ONLY_BY_FLAG.contains(command));
+        List<String> warnings = new ArrayList<>();
+        for (String flag : new LinkedHashSet<>(given)) {
+            if (isGlobal(flag, parsed)
+                    && !WITHOUT_WARNING.contains(flag)
+                    && !HandledFlags.of(command, connected).contains(flag)) {
+                String condition = connected ? " when it connects to a server" : " without --connect";
+                warnings.add(flag + " has no effect on 'kv " + command + "'"
+                        + (HandledFlags.of(command, !connected).contains(flag) ? condition : "") + "; leave it out");
+            }
+        }
+        return warnings;
+    }
+
+    private static boolean isGlobal(String flag, ParseResult root) {
+        OptionSpec option = root.commandSpec().findOption(flag);
+        return option != null && (option.scopeType() == CommandLine.ScopeType.INHERIT || root.hasMatchedOption(flag));
+    }
 
     /** Returns the error message for the first flag that the command would ignore, if any. */
     static Optional<String> complaint(ParseResult parsed) {

@@ -71,16 +71,19 @@ public final class Kv {
         root.setColorScheme(Help.defaultColorScheme(environment.showsColours() ? Ansi.ON : Ansi.OFF));
         root.setParameterExceptionHandler(new UsageErrors(context));
         root.setExitCodeExceptionMapper(Failures::status);
-        root.setExecutionStrategy(Kv::run);
+        root.setExecutionStrategy(parsed -> run(parsed, context));
         root.setExecutionExceptionHandler(
                 (failure, command, parsed) -> Failures.report(environment.err(), failure, context.flags().verbose));
         return root;
     }
 
-    private static int run(ParseResult parsed) {
+    private static int run(ParseResult parsed, CommandContext context) {
         IgnoredFlags.complaint(parsed).ifPresent(why -> {
             throw new ParameterException(parsed.subcommand().commandSpec().commandLine(), why);
         });
+        for (String warning : IgnoredFlags.warnings(parsed, context.environment())) {
+            context.note("kv: " + warning);
+        }
         return new CommandLine.RunLast().execute(parsed);
     }
 }
