@@ -20,13 +20,16 @@ import kvstore.io.RealDisk;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens data that commit fde75ba2 (0.3.0) wrote: four nodes with three shards after writes across them, with etcd keys
- * in format 5; their backup; and a store of each simple engine. Never regenerate the archive.
+ * Opens data that 0.3.0 and 0.4.0 each wrote: four nodes with three shards after writes across them, with etcd keys
+ * in format 5; their backup; and a store of each simple engine. Never regenerate the archives.
  */
+@ParameterizedClass
+@ValueSource(strings = {"fde75ba2", "57d7f7fc"})
 class ReleasedShardsTest {
     private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemtableBytes(1 << 20);
 
@@ -37,9 +40,15 @@ class ReleasedShardsTest {
     @TempDir
     private Path directory;
 
+    private final String commit;
+
+    ReleasedShardsTest(String commit) {
+        this.commit = commit;
+    }
+
     @BeforeEach
     void unpack() throws IOException {
-        ReleasedDataTest.unpack("released-fde75ba2.zip", directory);
+        ReleasedDataTest.unpack("released-" + commit + ".zip", directory);
     }
 
     @ParameterizedTest

@@ -69,7 +69,7 @@ class RollingUpgradeIT {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @ParameterizedTest
-    @ValueSource(strings = {"327ff945", "ffe21a13", "fde75ba2"})
+    @ValueSource(strings = {"327ff945", "ffe21a13", "fde75ba2", "57d7f7fc"})
     void noRequestFailsAndNothingIsLostOnTheWayThereAndBack(String commit) throws Exception {
         Path released = jarOf(commit);
         LocalCluster cluster = beginWithTheReleasedProgram(released);
@@ -88,7 +88,7 @@ class RollingUpgradeIT {
         }
     }
 
-    /** Only 0.3.0 supports the format that {@code RENAME} needs, so only its rollback also works after the hold. */
+    /** Of these releases, only 0.3.0 supports the format that {@code RENAME} needs, and so can return after the hold. */
     @ParameterizedTest
     @CsvSource({"ffe21a13, hold, 0.2.0-SNAPSHOT", "fde75ba2, auto, 0.3.0"})
     void clientsCannotEndARollbackWhileTheFormatIsHeld(String commit, String finalMode, String oldestRelease)
@@ -117,6 +117,33 @@ class RollingUpgradeIT {
             replaceAll(released, load::awaitMore);
 
             System.out.println("a rolling upgrade with a hold, and the way back: " + load.stopAndCheck());
+            assertThat(Set.copyOf(cluster.checksums())).hasSize(1);
+        } catch (Exception | AssertionError e) {
+            throw ExplainedFailure.of(e, cluster.nodes());
+        }
+    }
+
+    @Test
+    void releaseWithTheHoldCanReturnAfterTheFormatIsRaised() throws Exception {
+        Path released = jarOf("57d7f7fc");
+        LocalCluster cluster = beginWithTheReleasedProgram(released);
+        String addresses = cluster.nodes().stream().map(LocalNode::address).collect(Collectors.joining(","));
+        try (KvClient client = KvClient.connect(addresses, TIMEOUT);
+                CountingLoad load = new CountingLoad(client)) {
+            assertThat(kv("cluster", "set", "format", "hold")).contains("format changes are held");
+            replaceAll(TODAY, load::awaitMore);
+            assertRenameWorks(cluster.node("n1"));
+            assertThat(status()).contains("rollback: to " + ClusterFeature.BASE_RELEASE, "format changes are held");
+
+            assertThat(kv("cluster", "set", "format", "auto")).startsWith("rollback:");
+            Eventually.isTrue(() -> {
+                assertRenameWorks(cluster.node("n1"));
+                return status().contains("rollback: to 0.3.0");
+            });
+            replaceAll(released, load::awaitMore);
+
+            System.out.println("a rollback with the newest format: " + load.stopAndCheck());
+            assertThat(status()).doesNotContain("disagrees about the members");
             assertThat(Set.copyOf(cluster.checksums())).hasSize(1);
         } catch (Exception | AssertionError e) {
             throw ExplainedFailure.of(e, cluster.nodes());
