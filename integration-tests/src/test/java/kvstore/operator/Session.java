@@ -16,6 +16,7 @@ import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.net.KvClient;
+import kvstore.outages.Preload;
 import kvstore.ports.FreePorts;
 import kvstore.realworld.Totals;
 import kvstore.waiting.Overload;
@@ -295,6 +296,7 @@ final class Session implements AutoCloseable {
             served = afterNextRound();
         }
         if (load == null) {
+            Preload.into(addresses());
             load = new BackgroundLoad(addresses());
             served = load.afterNext();
         } else if (haveAllMoved()) {

@@ -51,6 +51,7 @@ class ClusterRulesIT {
     static void start() throws Exception {
         network = NodeNetwork.ifAllowed(3);
         cluster = new NodesOfTest(directory, network);
+        Preload.into(cluster.addresses());
     }
 
     /** Also runs if the cluster did not start. */

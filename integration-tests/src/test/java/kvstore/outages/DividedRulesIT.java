@@ -27,6 +27,7 @@ class DividedRulesIT {
         int clusters = Sample.of(1, 1, 20);
         for (int i = 1; i <= clusters; i++) {
             try (NodesOfTest cluster = new NodesOfTest(directory.resolve("cluster-" + i))) {
+                Preload.into(cluster.addresses());
                 cluster.add();
                 Outages outages = new Outages(cluster, random);
 

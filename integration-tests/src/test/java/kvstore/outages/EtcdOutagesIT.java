@@ -27,6 +27,7 @@ class EtcdOutagesIT {
     void callsAreLinearizableWatchesAreCompleteAndLeasesNeverExpireEarly(@TempDir Path directory) throws Exception {
         try (NodeNetwork network = NodeNetwork.ifAllowed(3);
                 NodesOfTest cluster = new NodesOfTest(directory, network)) {
+            Preload.into(cluster.addresses());
             List<ManagedChannel> nodes = cluster.enableEtcd().stream()
                     .map(address -> Channels.toOtherProduct(address, InsecureChannelCredentials.create()))
                     .toList();

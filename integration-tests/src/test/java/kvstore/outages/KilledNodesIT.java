@@ -77,6 +77,7 @@ class KilledNodesIT {
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
         try (NodesOfTest cluster = new NodesOfTest(directory);
                 KvClient client = cluster.client()) {
+            acknowledged.putAll(Preload.into(cluster.addresses()));
             List<Future<?>> writers = new ArrayList<>();
             for (int writer = 0; writer < WRITERS; writer++) {
                 String name = "w" + writer;

@@ -53,6 +53,7 @@ class LockRulesIT {
                 NodesOfTest cluster = new NodesOfTest(directory, network);
                 LockReports reports = new LockReports(FILE);
                 LockPrograms programs = new LockPrograms(cluster, network, new Random(random.nextLong()), reports)) {
+            Preload.into(cluster.addresses());
             ShortOutages outages = new ShortOutages(cluster, random, reports);
             int most = Sample.of(1, OUTAGES_IN_A_HISTORY, OUTAGES_OF_A_NIGHT);
             while (outages.count() < most && System.currentTimeMillis() < END) {

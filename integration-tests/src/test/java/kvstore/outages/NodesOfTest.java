@@ -25,6 +25,7 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
+import kvstore.cli.cluster.ClusterReport;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNetwork;
 import kvstore.cli.cluster.LocalNode;
@@ -221,6 +222,11 @@ final class NodesOfTest implements AutoCloseable {
     /** Returns the distinct checksums of the nodes' data. */
     Set<Checksum> checksums() throws IOException, InterruptedException {
         return Set.copyOf(cluster.checksums());
+    }
+
+    /** Returns the problems that {@code kv cluster status} would report. */
+    List<String> problems() throws IOException, InterruptedException {
+        return ClusterReport.withMembershipCheck(cluster).problems();
     }
 
     LocalNode add() throws IOException, InterruptedException {
