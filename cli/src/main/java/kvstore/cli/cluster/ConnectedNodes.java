@@ -84,8 +84,10 @@ public final class ConnectedNodes implements ClusterNodes {
             throw NoResponseDiagnosis.at(given, login);
         }
         requireOneCluster(answers.values());
-        List<Member> members = membersOf(newest(answers.values()));
+        NodeStatus seed = newest(answers.values());
+        List<Member> members = List.of();
         for (Duration timeout : List.of(TIMEOUT, StatusTimeouts.SECOND_QUESTION)) {
+            members = membersOf(leaderOr(seed, answers.values()));
             answers.putAll(answersOf(
                     members.stream()
                             .filter(member -> !answers.containsKey(member.getId()))
@@ -111,7 +113,7 @@ public final class ConnectedNodes implements ClusterNodes {
                 here.nodes().stream().map(node -> node.self().getId()).collect(Collectors.toSet());
         List<Member> others = answers.isEmpty()
                 ? List.of()
-                : membersOf(newest(answers)).stream()
+                : membersOf(leaderOr(newest(answers), answers)).stream()
                         .filter(member -> !known.contains(member.getId()))
                         .toList();
         if (others.isEmpty()) {
@@ -166,6 +168,15 @@ public final class ConnectedNodes implements ClusterNodes {
                         .findFirst()
                         .orElse(0)))
                 .orElseThrow();
+    }
+
+    /** Prefers the status of a node's leader, because a node with a {@link MembershipConflict} may omit members. */
+    private static NodeStatus leaderOr(NodeStatus node, Collection<NodeStatus> answers) {
+        String leader = node.getGroupsCount() == 0 ? "" : node.getGroups(0).getLeader();
+        return answers.stream()
+                .filter(answer -> answer.getNode().equals(leader))
+                .findFirst()
+                .orElse(node);
     }
 
     /** Returns the members, sorted by name. A node that has not joined yet knows only itself. */

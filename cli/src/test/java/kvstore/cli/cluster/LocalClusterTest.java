@@ -75,6 +75,30 @@ class LocalClusterTest {
     }
 
     @Test
+    void nodeThatAFollowerHasForgottenIsStillListed() throws Exception {
+        Member n1 = LocalCluster.member("n1", 1);
+        Member n2 = LocalCluster.member("n2", 2);
+        GroupStatus.Builder group =
+                GroupStatus.newBuilder().setLeader(n2.getId()).addMembers(n1).addMembers(n2);
+        NodeState follower = answering(n1, group.setRole(GroupStatus.Role.FOLLOWER));
+        NodeState leader = answering(
+                n2, group.setRole(GroupStatus.Role.LEADER).addMembers(LocalCluster.member("n3", FreePorts.one())));
+
+        ClusterState state = ConnectedNodes.withOthers(new ClusterState(List.of(follower, leader)), Login.NONE);
+
+        assertThat(state.nodes()).extracting(NodeState::name).containsExactly("n1", "n2", "n3");
+    }
+
+    private static NodeState answering(Member self, GroupStatus.Builder group) {
+        return NodeState.remote(
+                self,
+                Optional.of(NodeStatus.newBuilder()
+                        .setNode(self.getId())
+                        .addGroups(group)
+                        .build()));
+    }
+
+    @Test
     void restoringALeaderIsAdvisedBeforeReplacingANode() {
         ClusterState state = new ClusterState(List.of(
                 silent("n1", NodeState.Place.GONE, OptionalLong.empty()),
