@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Timeout;
 class NodeClientTest {
     @Test
     void removalExplainsALostConnection() throws Exception {
-        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
+        try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
                 NodeClient client = new NodeClient("127.0.0.1:" + server.getLocalPort())) {
             FutureTask<?> removal = new FutureTask<>(() -> client.remove("n4"));
             new Thread(removal).start();
