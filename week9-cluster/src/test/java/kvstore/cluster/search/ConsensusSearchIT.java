@@ -47,7 +47,7 @@ class ConsensusSearchIT {
         }
     }
 
-    /** The rarer faults take minutes each, so only a soak run searches for all. */
+    /** The rarer faults take minutes each, so they need {@code -Dkvstore.soak=true}. */
     static List<Safeguard> safeguards() {
         return Sample.isEverything()
                 ? List.of(Safeguard.values())
