@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.ratis.RaftProxy;
 import kvstore.cluster.v1.Member;
-import kvstore.waiting.Overload;
 
 /** Five nodes, of which three are the first voters, with their network, clients and background tasks. */
 final class Group {
@@ -25,7 +24,7 @@ final class Group {
     static final int FIRST_VOTERS = 3;
 
     /** Generous, because many schedules share the machine. */
-    private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(40);
+    private static final Duration LIVENESS_TIMEOUT = Duration.ofSeconds(30);
 
     final List<Node> nodes = new ArrayList<>();
     final Trace trace =
@@ -107,14 +106,10 @@ final class Group {
     }
 
     void await(String violation, BooleanSupplier condition) throws InterruptedException {
-        Overload overload = new Overload();
-        long started = System.nanoTime();
+        long started = MachineLoad.nanoTime();
         while (!trace.hasViolation() && !condition.getAsBoolean() && runFor(100)) {
-            if (System.nanoTime() - started > LIVENESS_TIMEOUT.toNanos()) {
-                if (!overload.allowsRetry()) {
-                    trace.violate(violation + "; " + overload);
-                }
-                started = System.nanoTime();
+            if (MachineLoad.nanoTime() - started > LIVENESS_TIMEOUT.toNanos()) {
+                trace.violate(violation);
             }
         }
     }

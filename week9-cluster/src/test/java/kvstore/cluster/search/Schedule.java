@@ -17,7 +17,9 @@ import java.util.concurrent.TimeUnit;
 import kvstore.cluster.ratis.RaftProxy;
 import kvstore.cluster.search.Network.Fault;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
 
 /**
  * One random run of a group. During the fault phase, clients write and read while the membership changes. In the liveness
@@ -31,7 +33,7 @@ final class Schedule {
     private static final int TICKS = 30;
 
     /** From this tick on, a configuration entry may end the fault phase. */
-    private static final int LATE_TICK = 16;
+    private static final int LATE_TICK = 12;
 
     private static final int MAX_FAULT_MILLIS = 3_000;
     private static final int MAX_TRANSFER_ATTEMPTS = 3;
@@ -105,9 +107,9 @@ final class Schedule {
                     inject(() -> request(replica));
                 }
             }
-            if (random.nextInt(8) == 0) {
+            if (random.nextInt(10) == 0) {
                 injectFault();
-            } else if (random.nextInt(15) == 0) {
+            } else if (random.nextInt(10) == 0) {
                 group.network.heal();
             }
             if (random.nextBoolean()) {
@@ -138,19 +140,38 @@ final class Schedule {
                     && seenConfigurations.add(TermIndex.valueOf(entry))
                     && tick >= 0
                     && !lastVictim.isDone()) {
+                Node leader = group.node(request.from());
                 if (tick >= LATE_TICK && random.nextInt(3) == 0) {
-                    reachOnlySome(request.from());
-                    lastVictim.complete(group.node(request.from()));
-                } else if (random.nextInt(6) == 0) {
+                    interruptChange(leader.id(), LogProtoUtils.toRaftConfiguration(entry));
+                    lastVictim.complete(leader);
+                } else if (random.nextInt(20) == 0) {
+                    interruptChange(leader.id(), LogProtoUtils.toRaftConfiguration(entry));
+                } else if (random.nextInt(10) == 0) {
                     injectFault();
                 }
             }
         }
     }
 
-    private void reachOnlySome(String sender) {
-        Set<String> reached =
-                new TreeSet<>(List.of(any(group.nodes).id(), any(group.nodes).id()));
+    /** Lets a configuration entry reach only some members, or all without a commit. */
+    private void interruptChange(String leader, RaftConfiguration entry) {
+        Set<String> staying = Replica.ids(entry.getCurrentPeers());
+        staying.retainAll(Replica.ids(entry.getPreviousPeers()));
+        Set<String> changing = Replica.ids(entry.getAllPeers());
+        changing.removeAll(staying);
+        switch (random.nextInt(staying.isEmpty() ? 2 : 5)) {
+            case 0 -> reachOnly(leader, Set.of(any(group.nodes).id()));
+            case 1 ->
+                group.network.set(
+                        Fault.NO_RESPONSES,
+                        "from " + leader,
+                        route -> route.from().equals(leader));
+            case 2 -> reachOnly(leader, staying);
+            default -> reachOnly(leader, changing);
+        }
+    }
+
+    private void reachOnly(String sender, Set<String> reached) {
         group.network.set(
                 Fault.ONLY_VOTES,
                 "from " + sender + " except to " + reached,
@@ -177,7 +198,7 @@ final class Schedule {
             case 5 ->
                 network.set(
                         fault, "between " + side, route -> side.contains(route.from()) && side.contains(route.to()));
-            case 6 -> reachOnlySome(id);
+            case 6 -> reachOnly(id, side);
             case 7, 8 -> inject(() -> restart(node));
             case 9 -> node.replica().ifPresent(replica -> inject(() -> hang(replica)));
             case 10 -> node.replica().ifPresent(replica -> inject(() -> block(replica.fsync, "the fsync of " + id)));

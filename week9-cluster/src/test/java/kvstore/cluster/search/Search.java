@@ -5,7 +5,6 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Queue;
@@ -14,9 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,11 +29,6 @@ final class Search {
     private static final int MIN_PARALLEL = 3;
 
     private static final int MAX_PARALLEL = 32;
-    private static final int START_INTERVAL_MILLIS = 400;
-    private static final int PROBES_PER_INTERVAL = 8;
-
-    /** Elections start many threads, and fail if each start takes much longer than this. */
-    private static final Duration MAX_THREAD_START = Duration.ofMillis(6);
 
     private final Path directory;
     private final Pattern sought;
@@ -65,26 +57,12 @@ final class Search {
     private void runAll(long firstSeed, int schedules) throws InterruptedException {
         int started = 0;
         while (completed.get() < schedules && !failure.isDone()) {
-            int limit = hasSpareCapacity() ? MAX_PARALLEL : MIN_PARALLEL;
+            int limit = MachineLoad.observe() ? MAX_PARALLEL : MIN_PARALLEL;
             if (started < schedules && started - completed.get() < limit) {
                 long seed = firstSeed + started++;
                 THREADS.execute(() -> run(seed));
             }
         }
-    }
-
-    /** Observes the machine for one interval. */
-    private static boolean hasSpareCapacity() throws InterruptedException {
-        long nanos = 0;
-        for (int i = 0; i < PROBES_PER_INTERVAL; i++) {
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(START_INTERVAL_MILLIS / PROBES_PER_INTERVAL));
-            long before = System.nanoTime();
-            Thread probe = new Thread(() -> {});
-            probe.start();
-            probe.join();
-            nanos += System.nanoTime() - before;
-        }
-        return nanos / PROBES_PER_INTERVAL < MAX_THREAD_START.toNanos();
     }
 
     private void run(long seed) {
