@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import kvstore.consensus.LogPosition;
 import kvstore.consensus.StateMachine;
 import kvstore.io.BackgroundThreads;
@@ -42,6 +43,7 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMachine.class);
     private static final Executor FETCHES = BackgroundThreads.named("kvstore-fetch");
     private static final Message EMPTY = Message.EMPTY;
+    private static final long BEFORE_CLOSE_SECONDS = 5;
 
     private final StateMachine<E, R> machine;
     private final RaftMetadata notes;
@@ -150,8 +152,12 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
         if (!logFailed) {
             LOG.warn("the log cannot be written: {}", cause.getMessage());
+            logFailed = true;
+            // A leader closes its log next. The wait is bounded, because the log's lock may depend on this thread.
+            CompletableFuture.runAsync(beforeLogCloses, BackgroundThreads.named("kvstore-log-close"))
+                    .completeOnTimeout(null, BEFORE_CLOSE_SECONDS, TimeUnit.SECONDS)
+                    .join();
         }
-        logFailed = true;
     }
 
     @Override
@@ -334,7 +340,7 @@ final class RatisMachine<E, R> extends BaseStateMachine {
         installing = null;
     }
 
-    /** Sets an action for every shutdown, including those that Ratis starts. It closes this object before the log. */
+    /** Sets an action that runs before Ratis closes the log: in every shutdown, and after a failed log write. */
     void beforeLogCloses(Runnable action) {
         beforeLogCloses = action;
     }

@@ -171,6 +171,17 @@ class RatisMachineTest {
         assertThat(replaced).doesNotExist();
     }
 
+    /** A leader closes its log after a failed write, which deadlocks with a running cache eviction. */
+    @Test
+    void failedLogWritePreparesForTheClosingOfTheLog() {
+        CompletableFuture<Boolean> prepared = new CompletableFuture<>();
+        machine.beforeLogCloses(() -> prepared.complete(true));
+
+        machine.notifyLogFailed(new IOException("No space left on device"), null);
+
+        assertThat(prepared).succeedsWithin(1, TimeUnit.MINUTES);
+    }
+
     private CompletableFuture<TermIndex> offer() {
         return machine.notifyInstallSnapshotFromLeader(RoleInfoProto.getDefaultInstance(), TermIndex.valueOf(1, 1));
     }
