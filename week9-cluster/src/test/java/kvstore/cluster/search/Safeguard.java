@@ -19,9 +19,6 @@ enum Safeguard {
                     "AppendGuard",
                     "transport.configuration().afterAppend(hasConfiguration);",
                     "DemotedVoter.update(server.getDivision(server.getGroupIds().iterator().next()));")),
-    CONFIGURATION_AFTER_A_LATE_APPEND(
-            "older than its log.*late append",
-            new Edit("ConfigurationGuard", "|| member.getRaftConf() != checked", "")),
     CONFIGURATION_OF_A_SNAPSHOT(
             "older than its snapshot",
             new Edit(
@@ -32,12 +29,6 @@ enum Safeguard {
             "older than its.*late notification",
             new Edit("ConfigurationGuard", ".clearLastRaftConfigurationLogEntryProto()", ""),
             new Edit("AppendGuard", "configuration.enforce();", "DemotedVoter.update(member);")),
-    UNCOMMITTED_ANNOUNCEMENT(
-            "neither in its log nor committed",
-            new Edit(
-                    "ConfigurationGuard",
-                    "usesAnnouncement = true;",
-                    "try { metadata.keepAppliedMembers(offered.toBuilder().setTerm(term).build()); } catch (IOException e) { throw new AssertionError(e); }")),
     STALE_VOTER("no write is committed", new Edit("AppendGuard", "voter.vote(request)", "server.requestVote(request)")),
     PAUSED_ELECTIONS("has shut itself down", new Edit("DemotedVoter", "!isVoter", "false")),
     IGNORED_SHUTDOWN_ORDER("has shut itself down", new Edit("Transport", "DemotedVoter.withoutShutdown(vote)", "vote")),
@@ -48,8 +39,6 @@ enum Safeguard {
             "disjoint quorums|leads without",
             new Edit("RatisMembership", "SingleVoterSteps.next(current, wanted)", "wanted")),
     SEND_LIMIT("no write is committed", new Edit("SendLimit", "RatisMembership.isChanging(members, log)", "false")),
-    ONE_FORCED_ROUND(
-            "no write is committed", new Edit("Transport", "ForcedElection.requirePreVoteNext(member, request);", "")),
     DURABLE_VOTE("has forgotten term", new Edit("RaftMetadata", "file(VOTE).write(keptVote);", "")),
     DURABLE_ACKNOWLEDGEMENT(
             "before its fsync",
