@@ -13,14 +13,14 @@ import kvstore.simple.server.Reply;
 import org.jspecify.annotations.Nullable;
 
 /** Iterates over a server's keys in order. It fetches one page at a time with {@code RANGE}. */
-final class RemoteScan implements EntryIterator {
+public final class RemoteScan implements EntryIterator {
     private final Handler server;
     private final Queue<KeyValue> page = new ArrayDeque<>();
 
     /** The first key of the next page, or {@code null} after the last page. */
     private byte @Nullable [] nextKey;
 
-    RemoteScan(Handler server, byte[] from) {
+    public RemoteScan(Handler server, byte[] from) {
         this.server = server;
         this.nextKey = from;
     }

@@ -13,7 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** An immutable consistent-hash ring with virtual nodes. A server is identified by its port. */
-final class Ring {
+public final class Ring {
     static final int VIRTUAL_NODES = 128;
 
     private final List<Integer> servers;
@@ -21,7 +21,7 @@ final class Ring {
     /** The server at each position. */
     private final NavigableMap<Long, Integer> points;
 
-    Ring(List<Integer> servers) {
+    public Ring(List<Integer> servers) {
         if (servers.isEmpty() || Set.copyOf(servers).size() < servers.size()) {
             throw new IllegalArgumentException("a ring needs one or more distinct servers: servers=" + servers);
         }
@@ -43,7 +43,7 @@ final class Ring {
     }
 
     /** Returns the server of the first point at or after the key's hash. The first point follows the last one. */
-    int owner(byte[] key) {
+    public int owner(byte[] key) {
         // exercise week5/simple-ring
         Map.Entry<Long, Integer> point = points.ceilingEntry(hash(key));
         return (point != null ? point : points.firstEntry()).getValue();
@@ -51,7 +51,7 @@ final class Ring {
     }
 
     /** Returns a new ring with one more server. */
-    Ring with(int server) {
+    public Ring with(int server) {
         // exercise week5/simple-ring
         List<Integer> larger = new ArrayList<>(servers);
         larger.add(server);
@@ -59,7 +59,7 @@ final class Ring {
         // exercise ends
     }
 
-    List<Integer> servers() {
+    public List<Integer> servers() {
         return servers;
     }
 

@@ -1,0 +1,108 @@
+package kvstore.simple.cluster;
+
+import static kvstore.simple.cluster.TestCluster.keyOf;
+import static kvstore.simple.cluster.TestCluster.name;
+
+import java.util.Arrays;
+import kvstore.simple.server.Command;
+import kvstore.simple.server.Commands;
+import kvstore.simple.server.Reply;
+import org.junit.jupiter.api.Test;
+
+/** The final project without faults. */
+class ProjectRoutingTest {
+    @Test
+    void commandsHaveTheRepliesOfOneServer() throws Exception {
+        TestCluster cluster = new TestCluster();
+
+        cluster.expect(new Reply.Status("PONG"), "PING");
+        cluster.increment(1);
+        cluster.delete(2);
+        cluster.delete(2);
+
+        cluster.assertContents();
+        cluster.assertPlacement(1);
+    }
+
+    @Test
+    void invalidCommandFailsAndChangesNothing() throws Exception {
+        TestCluster cluster = new TestCluster();
+        cluster.expect(Reply.ok(), "SET", "word", "fig");
+
+        cluster.expectFailure("INCR", "word");
+        cluster.expectFailure("SET", "word");
+        cluster.expectFailure("SET", "\0hidden", 1);
+        cluster.expectFailure("UNKNOWN", "word");
+        cluster.expectFailure("JOIN", 0);
+        cluster.expectFailure("JOIN", Groups.COUNT + 1);
+
+        cluster.expect(new Reply.Int(1), "DEL", "word");
+        cluster.assertContents();
+    }
+
+    @Test
+    void joinMovesEveryKeyToItsOwner() throws Exception {
+        TestCluster cluster = new TestCluster();
+        for (int key = 0; key < 3 * Commands.MAX_RANGE_KEYS; key++) {
+            cluster.set(key, key);
+        }
+
+        cluster.join(2);
+        cluster.join(3);
+
+        cluster.assertContents();
+        cluster.assertRange(name(25), 7);
+        cluster.assertPlacement(1, 2, 3);
+    }
+
+    @Test
+    void binaryValuesSurviveAJoin() throws Exception {
+        TestCluster cluster = new TestCluster();
+        byte[] largest = new byte[Command.MAX_WORD_BYTES];
+        Arrays.fill(largest, (byte) 0xff);
+        cluster.expect(Reply.ok(), "SET", name(keyOf(2)), largest);
+        cluster.expect(Reply.ok(), "SET", name(keyOf(1)), "");
+
+        cluster.join(2);
+
+        cluster.expect(new Reply.Bulk(largest), "GET", name(keyOf(2)));
+        cluster.expect(new Reply.Bulk(new byte[0]), "GET", name(keyOf(1)));
+    }
+
+    @Test
+    void repeatedJoinChangesNothing() throws Exception {
+        TestCluster cluster = new TestCluster(2);
+
+        cluster.join(2);
+        cluster.join(1);
+
+        cluster.assertContents();
+        cluster.assertPlacement(1, 2);
+    }
+
+    @Test
+    void restartedRouterFindsTheRingOfItsOwnCluster() throws Exception {
+        TestCluster cluster = new TestCluster(2);
+        TestCluster other = new TestCluster();
+
+        cluster.restartRouter();
+        other.restartRouter();
+
+        cluster.expect(new Reply.Int(2), "OWNER", name(keyOf(2)));
+        other.expect(new Reply.Int(1), "OWNER", name(keyOf(2)));
+        cluster.assertContents();
+    }
+
+    @Test
+    void writesOfARestartedRouterAreNotMistakenForDuplicates() throws Exception {
+        TestCluster cluster = new TestCluster(2);
+
+        for (int restart = 0; restart < 3; restart++) {
+            cluster.restartRouter();
+            cluster.increment(keyOf(1));
+            cluster.increment(keyOf(2));
+        }
+
+        cluster.assertContents();
+    }
+}
