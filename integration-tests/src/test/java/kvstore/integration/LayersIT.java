@@ -149,8 +149,9 @@ class LayersIT {
             .definedBy("kvstore.codec..")
             // The teaching gRPC service implements the generated protocol, and uses nothing else of "net".
             .ignoreDependency(resideInAPackage("kvstore.simple.server"), resideInAPackage("kvstore.net.v1"))
-            // The handler of week 8 connects the teaching server to the Raft node.
-            .ignoreDependency(resideInAPackage("kvstore.simple.raft"), resideInAPackage("kvstore.raft"))
+            // The Raft server of week 8 connects the teaching server to the Raft node.
+            .ignoreDependency(
+                    resideInAPackage("kvstore.simple.raft"), resideInAnyPackage("kvstore.raft", "kvstore.raft.store"))
             .whereLayer("course")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("cli")
@@ -326,7 +327,8 @@ class LayersIT {
             .that()
             .resideOutsideOfPackages("kvstore.net.link", "kvstore.ports") // kvstore.ports is test support
             .and()
-            .resideOutsideOfPackage("kvstore.simple.server") // the learner's own sockets, on loopback only
+            // The learner's own sockets, on loopback only.
+            .resideOutsideOfPackages("kvstore.simple.server", "kvstore.simple.raft")
             .should()
             .callCodeUnitWhere(describe(
                     "it connects or listens",

@@ -10,31 +10,37 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import kvstore.cli.cluster.NodePorts;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
 import kvstore.course.learn.Week;
-import kvstore.course.raft.node.NodeFiles;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.directory.CheckedText;
 import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
+import kvstore.simple.cluster.Groups;
+import kvstore.simple.cluster.RemoteGroups;
+import kvstore.simple.raft.ClusterFile;
+import kvstore.simple.raft.NodeFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The processes of one of weeks 4 to 8, with their files in one directory. The file {@code RUN} records the week and
- * the first port; weeks 7 and 8 have the files of a {@link RaftCluster} instead.
+ * The processes of one of weeks 4 to 9, with their files in one directory. The file {@code RUN} records the week and
+ * the first port; weeks 7 and 8 have the files of a {@link RaftCluster} instead. Week 9 has a cluster in a
+ * subdirectory for each group.
  */
 public final class Deployment {
     private static final String RUN = "RUN";
     private static final Pattern RUN_LINES =
-            Pattern.compile("processes format 1\n(week[456]) from port ([0-9]{1,5})\n");
+            Pattern.compile("processes format 1\n(week[4569]) from port ([0-9]{1,5})\n");
     private static final int MAX_RUN_BYTES = 128;
-    private static final int RAFT_NODES = 3;
+
     private static final int MIN_PORT = 1024;
     private static final int MAX_PORT = 65_000;
     private static final long START_SECONDS = 60;
@@ -42,25 +48,51 @@ public final class Deployment {
 
     private final Path directory;
     private final List<LocalProcess> processes;
-    private final @Nullable RaftCluster cluster;
 
-    private Deployment(Path directory, List<LocalProcess> processes, @Nullable RaftCluster cluster) {
+    /** The Raft groups, by the prefix of their processes' names. A single cluster has the empty prefix. */
+    private final Map<String, RaftCluster> groups;
+
+    private Deployment(Path directory, List<LocalProcess> processes, Map<String, RaftCluster> groups) {
         this.directory = directory;
         this.processes = processes;
-        this.cluster = cluster;
+        this.groups = groups;
     }
 
-    /** Returns the nodes of a cluster, which must use the simple engine. */
+    /** Returns the nodes of a cluster. */
     public static Deployment of(RaftCluster cluster) throws IOException {
-        cluster.requireSimpleEngine();
-        return new Deployment(cluster.directory(), new Layout(cluster.directory()).of(cluster), cluster);
+        return new Deployment(cluster.directory(), Layout.of(cluster), Map.of("", cluster));
+    }
+
+    private static Deployment of(Week week, Path directory, int port) throws IOException {
+        if (week != Week.WEEK9) {
+            return new Deployment(directory, new Layout(directory).of(week, port), Map.of());
+        }
+        Map<String, RaftCluster> groups = new TreeMap<>();
+        for (int group = 1; group <= Groups.COUNT; group++) {
+            Path files = directory.resolve(Layout.groupName(group));
+            groups.put(Layout.groupName(group), RaftCluster.in(files).orElseThrow(() -> DataDirectory.missing(files)));
+        }
+        return new Deployment(directory, new Layout(directory).of(port, groups), groups);
+    }
+
+    /** Rejects a group of week 9, because a node with another state machine would discard the commands in its log. */
+    public static void requireIndependent(Path cluster) {
+        if (Files.isRegularFile(cluster.resolve("..").resolve(RUN))) {
+            throw new IllegalArgumentException(
+                    cluster + " belongs to the processes of its parent directory; start them with 'kv learn run'");
+        }
     }
 
     /** Returns the week's deployment in a directory, if there is one. */
     public static Optional<Deployment> in(Week week, Path directory) throws IOException {
         if (week.hasNodes()) {
             Optional<RaftCluster> cluster = RaftCluster.in(directory);
-            return cluster.isEmpty() ? Optional.empty() : Optional.of(of(cluster.get()));
+            if (cluster.isEmpty()) {
+                return Optional.empty();
+            }
+            requireIndependent(directory);
+            cluster.get().requireSimpleEngine();
+            return Optional.of(of(cluster.get()));
         }
         Path file = directory.resolve(RUN);
         if (!Files.exists(file)) {
@@ -72,8 +104,7 @@ public final class Deployment {
             throw new IllegalArgumentException(
                     directory + " has the processes of " + lines.group(1) + "; choose another directory with --data");
         }
-        return Optional.of(
-                new Deployment(directory, new Layout(directory).of(week, Integer.parseInt(lines.group(2))), null));
+        return Optional.of(of(week, directory, Integer.parseInt(lines.group(2))));
     }
 
     /**
@@ -99,18 +130,35 @@ public final class Deployment {
                     "--port is a number from " + MIN_PORT + " to " + MAX_PORT + ", not " + port);
         }
         if (week.hasNodes()) {
-            return of(RaftCluster.create(
-                    directory, RAFT_NODES, port - RaftCluster.REDIS_PORT_DISTANCE, NodeFiles.SIMPLE_ENGINE));
+            return of(createCluster(directory, port));
         }
-        List<LocalProcess> processes = new Layout(directory).of(week, port);
-        requireFreePorts(processes, "--port");
-        RaftCluster.requireEmpty(directory);
+        ClusterFile.requireEmpty(directory);
+        if (week == Week.WEEK9) {
+            createGroups(directory, port);
+        } else {
+            requireFreePorts(new Layout(directory).of(week, port), "--port");
+        }
         Files.createDirectories(directory);
         publish(
                 directory,
                 RUN,
                 new String(CheckedText.encode("processes format 1\n" + week + " from port " + port + "\n"), UTF_8));
-        return new Deployment(directory, processes, null);
+        return of(week, directory, port);
+    }
+
+    private static RaftCluster createCluster(Path directory, int redisPort) throws IOException {
+        return RaftCluster.create(
+                directory, Groups.NODES, redisPort - ClusterFile.REDIS_PORT_DISTANCE, NodeFiles.SIMPLE_ENGINE);
+    }
+
+    /** Checks all ports first, so that a port in use leaves no files. */
+    private static void createGroups(Path directory, int routerPort) throws IOException {
+        int nodes = Groups.COUNT * Groups.NODES;
+        NodePorts.require(IntStream.rangeClosed(routerPort, routerPort + nodes), "--port");
+        NodePorts.requireFor(nodes, RemoteGroups.port(routerPort, 1, 1) - ClusterFile.REDIS_PORT_DISTANCE);
+        for (int group = 1; group <= Groups.COUNT; group++) {
+            createCluster(directory.resolve(Layout.groupName(group)), RemoteGroups.port(routerPort, group, 1));
+        }
     }
 
     static void publish(Path directory, String name, String text) throws IOException {
@@ -137,20 +185,28 @@ public final class Deployment {
             throw new IllegalArgumentException(
                     "the processes in " + directory + " are running other code; stop them first");
         }
+        if (groups.size() > 1
+                && program.replacesReferenceIn(directory)
+                && processes.stream().anyMatch(LocalProcess::hasRun)) {
+            throw new IllegalArgumentException(
+                    "the logs in " + directory
+                            + " have the commands of our solution, which yours cannot replay; delete the directory, or choose another with --data");
+        }
         List<LocalProcess> stopped =
                 selected.stream().filter(process -> !running.contains(process)).toList();
         requireFreePorts(stopped, "--port and a new --data");
         reportCrashes(stopped, environment);
         program.recordIn(directory);
         launch(stopped, program.launcher(environment), environment);
-        String leader = cluster == null
-                ? ""
-                : cluster.leader().map(RaftCluster.Node::name).orElse("");
+        List<String> leaders = new ArrayList<>();
+        for (Map.Entry<String, RaftCluster> group : groups.entrySet()) {
+            group.getValue().leader().ifPresent(leader -> leaders.add(group.getKey() + leader.name()));
+        }
         return selected.stream()
                 .map(process ->
                         process.name() + "  127.0.0.1:" + process.ports().get(0) + "  "
                                 + (running.contains(process) ? "already running" : "started, log in " + process.log())
-                                + (process.name().equals(leader) ? "  (leader)" : ""))
+                                + (leaders.contains(process.name()) ? "  (leader)" : ""))
                 .toList();
     }
 
@@ -159,7 +215,7 @@ public final class Deployment {
         Map<LocalProcess, Process> started = new LinkedHashMap<>();
         try {
             for (LocalProcess process : stopped) {
-                Files.createDirectories(directory.resolve(process.name()));
+                Files.createDirectories(process.log().getParent());
                 started.put(process, launcher.start(process.arguments(), process.log()));
             }
             awaitReady(started);
@@ -191,16 +247,23 @@ public final class Deployment {
             if (System.nanoTime() - deadline > 0) {
                 throw new IOException(starting.map(process -> process.name() + " did not open its port")
                                 .orElse("no leader committed an entry")
-                        + " within " + START_SECONDS + " seconds; test your code with 'kv learn check'");
+                        + " within " + START_SECONDS + " seconds; see the logs in " + directory
+                        + ", and test your own code with 'kv learn check'");
             }
             TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         }
     }
 
     private boolean awaitsLeader() throws IOException, InterruptedException {
-        return cluster != null
-                && 2 * running().size() > processes.size()
-                && cluster.leader().filter(leader -> leader.committed() > 0).isEmpty();
+        for (RaftCluster group : groups.values()) {
+            List<RaftCluster.Node> nodes = group.nodes();
+            boolean hasQuorum =
+                    2 * nodes.stream().filter(node -> node.pid().isPresent()).count() > nodes.size();
+            if (hasQuorum && nodes.stream().noneMatch(node -> node.leads() && node.committed() > 0)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Kills the named processes, or all. Returns the names of those that were running. */
@@ -220,7 +283,7 @@ public final class Deployment {
 
     /** Prints the stack traces of the nodes of a cluster that crashed in their last run. */
     public static void reportCrashes(RaftCluster cluster, Environment environment) throws IOException {
-        reportCrashes(new Layout(cluster.directory()).of(cluster), environment);
+        reportCrashes(Layout.of(cluster), environment);
     }
 
     private static void reportCrashes(List<LocalProcess> processes, Environment environment) throws IOException {
@@ -241,10 +304,15 @@ public final class Deployment {
         List<String> known = processes.stream().map(LocalProcess::name).toList();
         List<String> wanted = new ArrayList<>();
         for (String name : names) {
-            if (cluster != null && name.equals("leader")) {
-                wanted.add(cluster.leader()
-                        .orElseThrow(() -> new IOException("there is no leader now; try again, or name a node"))
-                        .name());
+            String prefix = name.replaceFirst("leader$", "");
+            RaftCluster group = name.isEmpty() ? null : groups.get(prefix);
+            if (group != null && name.equals(prefix)) {
+                group.names().forEach(node -> wanted.add(prefix + node));
+            } else if (group != null) {
+                wanted.add(prefix
+                        + group.leader()
+                                .orElseThrow(() -> new IOException("there is no leader now; try again, or name a node"))
+                                .name());
             } else if (known.contains(name)) {
                 wanted.add(name);
             } else {
@@ -252,9 +320,10 @@ public final class Deployment {
                         "there is no process '" + name + "', only " + String.join(", ", known));
             }
         }
+        List<LocalProcess> running = running();
         return processes.stream()
                 .filter(process -> names.isEmpty()
-                        ? !process.isOptional() || Files.exists(process.store())
+                        ? !process.isOptional() || process.hasRun() || running.contains(process)
                         : wanted.contains(process.name()))
                 .toList();
     }

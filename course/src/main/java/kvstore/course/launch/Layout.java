@@ -1,14 +1,17 @@
 package kvstore.course.launch;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import kvstore.course.learn.Week;
-import kvstore.course.raft.node.NodeFiles;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.course.raft.node.RaftNodeMain;
+import kvstore.simple.cluster.Groups;
 import kvstore.simple.leveled.SimpleLeveledEngine;
+import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.replication.ReplicaMain;
 import kvstore.simple.server.ServerMain;
 import kvstore.simple.sharding.RouterMain;
@@ -32,6 +35,7 @@ final class Layout {
             case WEEK6 -> 7640;
             case WEEK7 -> 7771;
             case WEEK8 -> 7881;
+            case WEEK9 -> 7940;
             default -> throw new IllegalArgumentException("no processes: week=" + week);
         };
     }
@@ -56,18 +60,40 @@ final class Layout {
         };
     }
 
-    List<LocalProcess> of(RaftCluster cluster) {
-        return cluster.names().stream()
-                .map(name -> new LocalProcess(
-                        name,
-                        directory.resolve(name).resolve(NodeFiles.LOG),
-                        cluster.ports(name),
-                        List.of(
-                                RaftNodeMain.class.getName(),
-                                directory.toAbsolutePath().toString(),
-                                name),
-                        false))
-                .toList();
+    static List<LocalProcess> of(RaftCluster cluster) throws IOException {
+        return nodes(cluster, "", RaftNodeMain.class, false);
+    }
+
+    /** Returns the router of week 9 and the nodes of its groups. The last group is optional. */
+    List<LocalProcess> of(int routerPort, Map<String, RaftCluster> groups) throws IOException {
+        Path lock = directory.resolve("router").resolve("lock");
+        List<String> arguments = List.of(
+                ProjectMain.Router.class.getName(), lock.toAbsolutePath().toString(), Integer.toString(routerPort));
+        List<LocalProcess> processes =
+                new ArrayList<>(List.of(new LocalProcess("router", lock, List.of(routerPort), arguments, false)));
+        for (Map.Entry<String, RaftCluster> group : groups.entrySet()) {
+            boolean isOptional = group.getKey().equals(groupName(Groups.COUNT));
+            processes.addAll(nodes(group.getValue(), group.getKey(), ProjectMain.Node.class, isOptional));
+        }
+        return processes;
+    }
+
+    static String groupName(int group) {
+        return "g" + group;
+    }
+
+    private static List<LocalProcess> nodes(RaftCluster cluster, String prefix, Class<?> main, boolean isOptional)
+            throws IOException {
+        List<LocalProcess> nodes = new ArrayList<>();
+        for (String name : cluster.names()) {
+            nodes.add(new LocalProcess(
+                    prefix + name,
+                    cluster.directory().resolve(name).resolve(NodeFiles.LOG),
+                    cluster.ports(name),
+                    List.of(main.getName(), cluster.directory().toAbsolutePath().toString(), name),
+                    isOptional));
+        }
+        return nodes;
     }
 
     private LocalProcess process(String name, String main, boolean isOptional, List<Integer> ports, int... peers) {

@@ -18,7 +18,7 @@ import kvstore.net.link.Timeouts;
 /**
  * One process of a {@link Deployment}. It is identified by the lock on its store, so no process ID can become stale.
  *
- * @param ports the ports that it listens on; the first is for Redis clients
+ * @param ports the ports that it listens on; the first is for clients
  * @param arguments the main class and its arguments
  * @param isOptional whether it starts only if it is named, or has run before
  */
@@ -28,6 +28,10 @@ record LocalProcess(String name, Path store, List<Integer> ports, List<String> a
 
     Path log() {
         return store.resolveSibling("log.txt");
+    }
+
+    boolean hasRun() {
+        return Files.exists(log());
     }
 
     Optional<ProcessHandle> handle() throws IOException {

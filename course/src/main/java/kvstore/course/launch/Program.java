@@ -62,6 +62,10 @@ public record Program(@Nullable Path copy, String classPath) {
         return Objects.equals(copy, recordedIn(directory));
     }
 
+    boolean replacesReferenceIn(Path directory) throws IOException {
+        return copy != null && recordedIn(directory) == null;
+    }
+
     void recordIn(Path directory) throws IOException {
         if (copy != null) {
             Deployment.publish(directory, MINE, copy + "\n");

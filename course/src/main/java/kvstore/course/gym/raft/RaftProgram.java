@@ -3,6 +3,7 @@ package kvstore.course.gym.raft;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.io.BufferedReader;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
@@ -16,16 +17,18 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import kvstore.cli.command.Engines;
 import kvstore.course.gym.Message;
 import kvstore.course.gym.Workload;
-import kvstore.course.raft.node.MessageCodec;
-import kvstore.course.raft.node.NodeFiles;
-import kvstore.course.raft.node.NodeThread;
+import kvstore.course.raft.node.RaftCluster;
 import kvstore.raft.Effect.Answer;
 import kvstore.raft.Event;
 import kvstore.raft.Role;
 import kvstore.raft.Status;
 import kvstore.raft.store.Replica;
+import kvstore.simple.raft.MessageCodec;
+import kvstore.simple.raft.NodeFiles;
+import kvstore.simple.raft.NodeThread;
 
 /** A Raft node that exchanges messages as lines of text. Its log is kept in a directory and recovered on restart. */
 public final class RaftProgram implements Replica.Outside {
@@ -52,7 +55,7 @@ public final class RaftProgram implements Replica.Outside {
 
     /** Runs a node until its input ends. */
     public static void run(InputStream in, PrintStream out, Path directory) throws IOException, InterruptedException {
-        run(in, out, directory, NodeFiles.DEFAULT_ENGINE);
+        run(in, out, directory, RaftCluster.DEFAULT_ENGINE);
     }
 
     private static void run(InputStream in, PrintStream out, Path directory, String engine)
@@ -73,7 +76,7 @@ public final class RaftProgram implements Replica.Outside {
         String self = init.body().get("node_id").getAsString();
         List<String> members = new ArrayList<>();
         init.body().getAsJsonArray("node_ids").forEach(node -> members.add(node.getAsString()));
-        try (NodeFiles files = NodeFiles.open(directory, members, engine)) {
+        try (NodeFiles files = NodeFiles.open(directory, members, Engines.named(engine))) {
             NodeThread thread = new NodeThread();
             RaftProgram program = new RaftProgram(self, out, files, thread);
             Replica replica = files.replica(self, command -> false, program);
@@ -81,7 +84,7 @@ public final class RaftProgram implements Replica.Outside {
             Thread reader = new Thread(() -> program.read(lines, thread), "raft-lines");
             reader.setDaemon(true);
             reader.start();
-            thread.run(replica);
+            thread.run(replica, System.err::println);
         }
     }
 
@@ -95,8 +98,8 @@ public final class RaftProgram implements Replica.Outside {
 
     private void receive(Message message, Replica replica) throws IOException {
         JsonObject body = message.body();
-        if (MessageCodec.has(body)) {
-            replica.step(new Event.Received(MessageCodec.message(body)));
+        if (body.has("content")) { // only Raft messages have this field
+            replica.step(new Event.Received(MessageCodec.decode(body.toString())));
         } else if (message.type().equals(FORWARD)) {
             Message request = Message.parse(body.get("message").getAsString());
             if (forwarded.add(request.src() + " " + request.number())) {
@@ -127,7 +130,8 @@ public final class RaftProgram implements Replica.Outside {
 
     @Override
     public void send(String to, kvstore.raft.Message message) {
-        send(new Message(self, to, MessageCodec.body(message)));
+        send(new Message(
+                self, to, JsonParser.parseString(MessageCodec.encode(message)).getAsJsonObject()));
     }
 
     @Override

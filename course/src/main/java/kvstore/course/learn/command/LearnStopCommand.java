@@ -14,7 +14,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "stop",
         description = "Kills the processes of 'kv learn run' like 'kill -9', and keeps their data.",
-        footer = {"", "In weeks 7 and 8, NAME can be leader."})
+        footer = {"", "In weeks 7 and 8, NAME can be leader; in week 9, g1leader, g2leader or g3leader."})
 final class LearnStopCommand extends Subcommand {
     @Mixin
     ProcessArguments target = new ProcessArguments();

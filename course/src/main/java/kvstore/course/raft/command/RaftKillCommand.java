@@ -1,9 +1,11 @@
 package kvstore.course.raft.command;
 
 import java.io.IOException;
+import java.util.List;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.course.launch.Deployment;
 import kvstore.course.raft.node.RaftCluster;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -30,7 +32,9 @@ final class RaftKillCommand extends Subcommand {
                         .orElseThrow(() -> new IOException("no node leads now; 'kv raft status' says why"))
                         .name()
                 : node;
-        if (!cluster.kill(name)) {
+        if (Deployment.of(cluster)
+                .stop(List.of(cluster.known(name)), context.environment())
+                .isEmpty()) {
             throw new IOException(name + " does not run; 'kv raft start' starts it");
         }
         context.printDone(name + " killed; 'kv raft start' brings it back");

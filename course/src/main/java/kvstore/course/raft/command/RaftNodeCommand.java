@@ -11,6 +11,7 @@ import kvstore.course.gym.raft.RaftProgram;
 import kvstore.course.launch.Program;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.course.raft.node.RaftNodeMain;
+import kvstore.simple.server.Commands;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -53,7 +54,7 @@ final class RaftNodeCommand extends Subcommand {
                 RaftStartCommand.program(context)
                         .runHere(RaftNodeMain.class, cluster.directory().toString(), cluster.known(name));
             } else {
-                cluster.run(name);
+                cluster.run(name, Commands::new);
             }
             return ExitStatus.DONE;
         }

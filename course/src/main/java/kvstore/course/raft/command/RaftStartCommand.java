@@ -5,15 +5,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Deployment;
 import kvstore.course.launch.Program;
 import kvstore.course.learn.Week;
-import kvstore.course.raft.node.NodeFiles;
 import kvstore.course.raft.node.RaftCluster;
+import kvstore.simple.raft.NodeFiles;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -61,6 +60,7 @@ final class RaftStartCommand extends Subcommand {
 
     /** Returns the code that {@code --mine} selects, or else the code that the cluster last ran. */
     static Program program(CommandContext context) throws IOException {
+        Deployment.requireIndependent(directory(context));
         return context.flags().mine
                 ? Program.ofOwnRaft(context.environment())
                 : Program.of(Week.WEEK7, directory(context), null, context.environment());
@@ -88,13 +88,11 @@ final class RaftStartCommand extends Subcommand {
                         directory(context),
                         checkedSize(),
                         checkedPort(),
-                        isSimple ? NodeFiles.SIMPLE_ENGINE : NodeFiles.DEFAULT_ENGINE);
+                        isSimple ? NodeFiles.SIMPLE_ENGINE : RaftCluster.DEFAULT_ENGINE);
         if (isSimple) {
-            Deployment.of(cluster).start(List.of(), program, context.environment());
-        } else {
-            String javaOptions = context.environment().variable("KV_JAVA_OPTS");
-            cluster.start(NodeProcesses.ofThisProgram(javaOptions == null ? "" : javaOptions));
+            cluster.requireSimpleEngine();
         }
+        Deployment.of(cluster).start(List.of(), program, context.environment());
         List<RaftCluster.Node> nodes = cluster.nodes();
         String addresses = nodes.stream().map(RaftCluster.Node::address).collect(Collectors.joining(", "));
         context.out().println(context.flags().style().clusterReady(nodes.size(), addresses));

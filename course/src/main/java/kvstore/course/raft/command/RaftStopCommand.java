@@ -1,9 +1,11 @@
 package kvstore.course.raft.command;
 
 import java.io.IOException;
+import java.util.List;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.course.launch.Deployment;
 import picocli.CommandLine.Command;
 
 /** {@code kv raft stop}. */
@@ -15,7 +17,7 @@ final class RaftStopCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        RaftStartCommand.existing(context).stop();
+        Deployment.of(RaftStartCommand.existing(context)).stop(List.of(), context.environment());
         context.printDone("Raft cluster stopped");
         return ExitStatus.DONE;
     }

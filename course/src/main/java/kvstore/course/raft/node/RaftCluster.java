@@ -4,39 +4,45 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import kvstore.KeyValueStore;
 import kvstore.cli.cluster.NodePorts;
-import kvstore.cli.cluster.NodeProcesses;
+import kvstore.cli.command.Engines;
+import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
+import kvstore.net.KvServer;
 import kvstore.net.StoreConnection;
 import kvstore.net.v1.Figure;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Stats;
+import kvstore.simple.raft.ClusterFile;
+import kvstore.simple.raft.NodeFiles;
+import kvstore.simple.raft.RaftServer;
+import kvstore.simple.server.Handler;
+import kvstore.simple.server.Server;
 
 /** A local cluster of the course's Raft nodes. Each node is a separate process with its own subdirectory. */
 public final class RaftCluster {
-    /** The offset from a node's client port to its Redis port. Only nodes on the simple engine have one. */
-    public static final int REDIS_PORT_DISTANCE = 100;
+    public static final String DEFAULT_ENGINE = "map";
+
+    static final String HOST = "127.0.0.1";
 
     static final String LEADS = "leads";
     static final String TERM = "term";
     static final String COMMITTED = "committed";
 
     private static final Disk DISK = RealDisk.instance();
-    private static final long START_SECONDS = 60;
-    private static final long STOP_SECONDS = 60;
+
     private static final long ANSWER_SECONDS = 2;
-    private static final long LOOK_MILLIS = 50;
 
     /**
      * The current status of a node.
@@ -88,37 +94,19 @@ public final class RaftCluster {
     }
 
     /**
-     * Creates the files of a new cluster. The {@link ClusterFile} is written last, so if it exists, a missing node log
-     * means data loss.
+     * Creates the files of a new cluster. Only nodes on the simple engine have a Redis port.
      *
      * @param firstPort the first of the consecutive client ports
      */
-    public static RaftCluster create(Path directory, int nodes, int firstPort) throws IOException {
-        return create(directory, nodes, firstPort, NodeFiles.DEFAULT_ENGINE);
-    }
-
-    /** Like {@link #create(Path, int, int)}, with the engine of the nodes' stores. */
     public static RaftCluster create(Path directory, int nodes, int firstPort, String engine) throws IOException {
-        requireEmpty(directory);
+        ClusterFile.requireEmpty(directory);
         NodePorts.requireFor(nodes, firstPort);
         if (engine.equals(NodeFiles.SIMPLE_ENGINE)) {
             NodePorts.require(
-                    IntStream.range(firstPort, firstPort + nodes).map(port -> port + REDIS_PORT_DISTANCE), "--port");
+                    IntStream.range(firstPort, firstPort + nodes).map(port -> port + ClusterFile.REDIS_PORT_DISTANCE),
+                    "--port");
         }
-        ClusterFile file = ClusterFile.of(nodes, firstPort);
-        for (String name : file.names()) {
-            NodeFiles.open(directory.resolve(name), file.names(), engine).close();
-        }
-        file.writeTo(directory);
-        return new RaftCluster(directory, file);
-    }
-
-    /** Rejects a directory with files as the location of new processes. */
-    public static void requireEmpty(Path directory) throws IOException {
-        if (DISK.isDirectory(directory) && !DISK.list(directory).isEmpty()) {
-            throw new IllegalArgumentException("there are other files in " + directory
-                    + "; delete them, or begin the cluster elsewhere with --data NEW");
-        }
+        return new RaftCluster(directory, ClusterFile.create(directory, nodes, firstPort, Engines.named(engine)));
     }
 
     public Path directory() {
@@ -129,15 +117,22 @@ public final class RaftCluster {
         return file.names();
     }
 
-    /** Returns a node's ports for Redis clients, for {@code kv --connect}, and for its peers. */
-    public List<Integer> ports(String name) {
-        return List.of(file.redisPort(name), file.address(name).port(), file.peerPort(name));
+    /** Returns a node's ports: for Redis clients if it has one, for {@code kv --connect}, and for its peers. */
+    public List<Integer> ports(String name) throws IOException {
+        return usesSimpleEngine()
+                ? List.of(file.redisPort(name), file.clientPort(name), file.peerPort(name))
+                : List.of(file.clientPort(name), file.peerPort(name));
+    }
+
+    private String engineOf(String name) throws IOException {
+        return DataDirectory.engineOf(directory.resolve(name).resolve(NodeFiles.LOG), DISK)
+                .orElse(DEFAULT_ENGINE);
     }
 
     /** Returns whether the nodes use the engine that the student writes. */
     public boolean usesSimpleEngine() throws IOException {
         for (String name : file.names()) { // any one of them may have lost its files
-            if (NodeFiles.engineOf(directory.resolve(name)).equals(NodeFiles.SIMPLE_ENGINE)) {
+            if (engineOf(name).equals(NodeFiles.SIMPLE_ENGINE)) {
                 return true;
             }
         }
@@ -160,7 +155,7 @@ public final class RaftCluster {
     public List<Node> nodes() throws IOException, InterruptedException {
         List<Node> nodes = new ArrayList<>();
         for (String name : file.names()) {
-            String address = file.address(name).toString();
+            String address = HOST + ":" + file.clientPort(name);
             OptionalLong pid = pid(name);
             nodes.add(new Node(name, address, pid, pid.isEmpty() ? List.of() : stats(address)));
         }
@@ -184,52 +179,17 @@ public final class RaftCluster {
         }
     }
 
-    /**
-     * Starts the nodes that are not running, and waits until all respond and one is the leader.
-     *
-     * @throws IOException if a node fails to start, with the reason; the other nodes keep running
-     */
-    public void start(NodeProcesses program) throws IOException, InterruptedException {
-        Map<String, Process> started = new LinkedHashMap<>();
-        for (String name : file.names()) {
-            if (pid(name).isEmpty()) {
-                List<String> arguments = List.of(
-                        "raft",
-                        "node",
-                        "--name",
-                        name,
-                        "--data",
-                        directory.toAbsolutePath().toString());
-                started.put(name, program.start(arguments, log(name)));
+    /** Runs a node with the given state machine in this process, until it is killed. */
+    @SuppressWarnings("try") // the servers are never referenced in the try body
+    public void run(String name, Function<KeyValueStore, Handler> commands) throws IOException, InterruptedException {
+        String engine = engineOf(known(name));
+        try (RaftServer node = new RaftServer(directory, name, Engines.named(engine), commands)) {
+            RaftService service = new RaftService(file, node.state(), node.thread());
+            try (KvServer grpc = KvServer.start(service, HOST, file.clientPort(name));
+                    Server redis = engine.equals(NodeFiles.SIMPLE_ENGINE) ? node.listen() : null) {
+                node.run(System.err::println, service::answer);
             }
         }
-        long begun = System.nanoTime();
-        List<Node> nodes = nodes();
-        while (nodes.stream().noneMatch(Node::leads)
-                || nodes.stream().anyMatch(node -> node.stats().isEmpty())) {
-            for (Map.Entry<String, Process> node : started.entrySet()) {
-                if (!node.getValue().isAlive()) {
-                    throw new IOException(node.getKey() + " did not start: "
-                            + NodeProcesses.lastWords(
-                                    log(node.getKey()), node.getValue().exitValue()));
-                }
-            }
-            if (System.nanoTime() - begun > TimeUnit.SECONDS.toNanos(START_SECONDS)) {
-                throw new IOException("the nodes found no leader within " + START_SECONDS
-                        + " seconds; they keep trying, and 'kv raft status' shows their state");
-            }
-            TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-            nodes = nodes();
-        }
-    }
-
-    private Path log(String name) {
-        return directory.resolve(name).resolve("log.txt");
-    }
-
-    /** Runs a node in this process, until it is killed. */
-    public void run(String name) throws IOException, InterruptedException {
-        RaftServer.run(directory, file, known(name));
     }
 
     /** Returns the name, or throws if there is no such node. */
@@ -239,23 +199,5 @@ public final class RaftCluster {
                     "there is no node '" + name + "', only " + String.join(", ", file.names()));
         }
         return name;
-    }
-
-    /** Kills a node like {@code kill -9}. Returns whether it was running. */
-    public boolean kill(String name) throws IOException, InterruptedException {
-        OptionalLong pid = pid(known(name));
-        Optional<ProcessHandle> process = pid.isEmpty() ? Optional.empty() : ProcessHandle.of(pid.getAsLong());
-        if (process.isPresent()) {
-            process.get().destroyForcibly();
-            NodeProcesses.awaitEnd(process.get(), STOP_SECONDS);
-        }
-        return process.isPresent();
-    }
-
-    /** Kills all nodes. No graceful shutdown is needed, because every acknowledged write is on disk. */
-    public void stop() throws IOException, InterruptedException {
-        for (String name : file.names()) {
-            kill(name);
-        }
     }
 }

@@ -35,6 +35,9 @@ import kvstore.raft.Role;
 import kvstore.raft.Status;
 import kvstore.raft.store.Replica;
 import kvstore.raft.store.StateMachine;
+import kvstore.simple.raft.Capacity;
+import kvstore.simple.raft.ClusterFile;
+import kvstore.simple.raft.NodeThread;
 import org.jspecify.annotations.Nullable;
 
 /** The client API of a Raft node. Each read or write becomes one event and is answered when the node completes it. */
@@ -71,8 +74,7 @@ final class RaftService implements StoreService {
     @Override
     public CompletableFuture<HelloReply> hello(HelloRequest request) {
         List<String> addresses = cluster.names().stream()
-                .map(cluster::address)
-                .map(Object::toString)
+                .map(name -> RaftCluster.HOST + ":" + cluster.clientPort(name))
                 .toList();
         return CompletableFuture.completedFuture(HelloReply.newBuilder()
                 .setEngine("raft")
@@ -134,16 +136,11 @@ final class RaftService implements StoreService {
         return request;
     }
 
-    /** Returns whether this service submitted a request. */
-    boolean isOrigin(kvstore.raft.Request request) {
-        return request.client().equals(self);
-    }
-
     /** Handles the Raft node's result for a request. The store must be in the state that the request observed. */
     void answer(Answer answer) {
         Waiting end = waiting.remove(answer.request());
         try {
-            if (end != null) { // null if the request was already reported as in doubt
+            if (end != null) { // null if the request came from a Redis client, or was already reported as in doubt
                 end.end(answer.result());
             }
         } catch (IOException e) {

@@ -1,9 +1,6 @@
 /**
- * The Raft node of weeks 7 and 8 as a process. {@code RaftServer} wires the parts together: {@code NodeThread} for the
- * clock, {@code NodeFiles} for storage, {@code PeerTransport} for the network and {@code RaftService} for client
- * requests. {@link kvstore.course.raft.node.RaftCluster} starts and stops these processes.
- *
- * <p>This package is for teaching only. The production cluster is {@code kvstore.cluster}.
+ * Connects the Raft server of weeks 7 and 8 to the command line. {@code RaftService} serves {@code kv --connect}, and
+ * {@link kvstore.course.raft.node.RaftCluster} reports the status of the nodes.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */

@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,13 +12,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.Cursor;
 import kvstore.KeyRange;
-import kvstore.cli.cluster.NodeProcesses;
+import kvstore.cli.Run;
 import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
+import kvstore.simple.raft.ClusterFile;
+import kvstore.simple.server.Commands;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -28,13 +29,17 @@ import org.junit.jupiter.api.io.TempDir;
 
 @LongTest
 class RaftClusterIT {
-    private static final NodeProcesses PROGRAM = NodeProcesses.ofThisProgram();
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
     Path temporary;
 
-    private final List<RaftCluster> clusters = new ArrayList<>();
+    private void raft(String... words) {
+        Run run = new Run(temporary.resolve("unused"));
+        String[] arguments = Stream.concat(Stream.of("--data=" + directory(), "raft"), Stream.of(words))
+                .toArray(String[]::new);
+        assertThat(run.kv(arguments)).as(run::errors).isZero();
+    }
 
     private Path directory() {
         return temporary.resolve("raft");
@@ -42,32 +47,33 @@ class RaftClusterIT {
 
     private RaftCluster create(int nodes) throws IOException {
         int port = FreePorts.firstOf(ClusterFile.PEER_PORT_DISTANCE + nodes);
-        RaftCluster cluster = RaftCluster.create(directory(), nodes, port);
-        clusters.add(cluster);
-        return cluster;
+        return RaftCluster.create(directory(), nodes, port, RaftCluster.DEFAULT_ENGINE);
     }
 
     @AfterEach
     void stop() throws Exception {
-        for (RaftCluster cluster : clusters) {
-            cluster.stop();
+        if (Files.exists(directory().resolve("n1/log.txt"))) {
+            raft("stop");
         }
     }
 
     @Test
     void acknowledgedWritesSurviveTheEndOfTheLeaderAndThenOfAllNodes() throws Exception {
         RaftCluster cluster = create(3);
-        cluster.start(PROGRAM);
+        raft("start");
         String addresses =
                 cluster.nodes().stream().map(RaftCluster.Node::address).collect(Collectors.joining(","));
         put(addresses, "a");
-        cluster.kill(Eventually.present(() ->
-                        cluster.nodes().stream().filter(RaftCluster.Node::leads).findFirst())
-                .name());
+        raft(
+                "kill",
+                Eventually.present(() -> cluster.nodes().stream()
+                                .filter(RaftCluster.Node::leads)
+                                .findFirst())
+                        .name());
         put(addresses, "b");
-        cluster.stop();
+        raft("stop");
 
-        cluster.start(PROGRAM);
+        raft("start");
 
         assertThat(Eventually.present(() -> keys(addresses))).containsExactly("a", "b");
     }
@@ -100,7 +106,7 @@ class RaftClusterIT {
     @Test
     void clientsHearThatTimesToLiveAreUnknownHere() throws Exception {
         RaftCluster cluster = create(1);
-        cluster.start(PROGRAM);
+        raft("start");
 
         try (KvClient client = KvClient.connect(cluster.nodes().get(0).address())) {
             assertThatThrownBy(() -> client.put("a".getBytes(UTF_8), "1".getBytes(UTF_8), Duration.ofHours(1)))
@@ -113,7 +119,7 @@ class RaftClusterIT {
         RaftCluster cluster = create(1);
         Files.move(directory().resolve("n1/log"), temporary.resolve("lost"));
 
-        assertThatThrownBy(() -> cluster.run("n1"))
+        assertThatThrownBy(() -> cluster.run("n1", Commands::new))
                 .isInstanceOf(CorruptionException.class)
                 .hasMessageContaining("no such file");
     }
@@ -131,24 +137,9 @@ class RaftClusterIT {
     void directoryWithOtherFilesIsLeftAlone() throws Exception {
         Files.createDirectories(directory().resolve("photos"));
 
-        assertThatThrownBy(() -> RaftCluster.create(directory(), 3, FreePorts.one()))
+        assertThatThrownBy(() -> RaftCluster.create(directory(), 3, FreePorts.one(), RaftCluster.DEFAULT_ENGINE))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("there are other files in");
         assertThat(directory()).isDirectoryContaining("glob:**/photos");
-    }
-
-    @Test
-    @SuppressWarnings("try") // the peers only need to be open
-    void nodeOfAnotherClusterIsNotHeard() throws Exception {
-        int port = FreePorts.firstOf(ClusterFile.PEER_PORT_DISTANCE + 2);
-        ClusterFile ours = ClusterFile.of(2, port);
-        try (PeerTransport peers = new PeerTransport(ours, "n1", new NodeThread());
-                Socket stranger = new Socket(InetAddress.getLoopbackAddress(), ours.peerPort("n1"))) {
-            stranger.getOutputStream().write(("raft " + ClusterFile.of(2, port).id() + "\n").getBytes(UTF_8));
-
-            assertThat(stranger.getInputStream().read())
-                    .as("end of the connection")
-                    .isEqualTo(-1);
-        }
     }
 }

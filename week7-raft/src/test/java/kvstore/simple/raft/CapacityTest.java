@@ -1,4 +1,4 @@
-package kvstore.course.raft.node;
+package kvstore.simple.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

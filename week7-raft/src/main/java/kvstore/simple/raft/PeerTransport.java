@@ -1,15 +1,16 @@
-package kvstore.course.raft.node;
+package kvstore.simple.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStreamWriter;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.Map;
@@ -20,8 +21,6 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import kvstore.io.BackgroundThreads;
-import kvstore.net.link.Sockets;
-import kvstore.net.link.Timeouts;
 import kvstore.raft.Event;
 import kvstore.raft.Message;
 
@@ -31,6 +30,7 @@ import kvstore.raft.Message;
  */
 final class PeerTransport implements Closeable {
     private static final int MAX_WAITING = 1000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 1000;
 
     private final String greeting;
     private final NodeThread node;
@@ -46,7 +46,7 @@ final class PeerTransport implements Closeable {
                 .filter(name -> !name.equals(self))
                 .collect(Collectors.toMap(Function.identity(), name -> new LinkedBlockingQueue<>(MAX_WAITING)));
         try {
-            this.server = Sockets.listen(Sockets.loopback(cluster.peerPort(self)));
+            this.server = new ServerSocket(cluster.peerPort(self), 0, InetAddress.getLoopbackAddress());
         } catch (IOException e) {
             throw new IOException(
                     "port " + cluster.peerPort(self) + " is in use, and the other nodes expect " + self
@@ -76,11 +76,13 @@ final class PeerTransport implements Closeable {
 
     private void sendUntilLost(int port, BlockingQueue<Message> messages, Message first)
             throws IOException, InterruptedException {
-        try (Socket socket = Sockets.connect(Sockets.loopback(port), Timeouts.CONNECT_AT_ONCE);
-                BufferedWriter out = new BufferedWriter(new OutputStreamWriter(socket.getOutputStream(), UTF_8))) {
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), CONNECT_TIMEOUT_MILLIS);
+            socket.setTcpNoDelay(true);
+            BufferedWriter out = new BufferedWriter(new OutputStreamWriter(socket.getOutputStream(), UTF_8));
             out.write(greeting + "\n");
             for (Message next = first; !server.isClosed(); next = messages.take()) {
-                out.write(MessageCodec.body(next) + "\n");
+                out.write(MessageCodec.encode(next) + "\n");
                 if (messages.isEmpty()) {
                     out.flush();
                 }
@@ -107,8 +109,7 @@ final class PeerTransport implements Closeable {
                 BufferedReader in = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))) {
             if (greeting.equals(in.readLine())) {
                 for (String line = in.readLine(); line != null; line = in.readLine()) {
-                    node.submit(new Event.Received(
-                            MessageCodec.message(JsonParser.parseString(line).getAsJsonObject())));
+                    node.submit(new Event.Received(MessageCodec.decode(line)));
                 }
             }
         } catch (IOException | JsonParseException ended) {

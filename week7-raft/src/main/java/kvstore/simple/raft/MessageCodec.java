@@ -1,4 +1,4 @@
-package kvstore.course.raft.node;
+package kvstore.simple.raft;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
@@ -44,24 +44,21 @@ public final class MessageCodec {
         return type.getSimpleName().toLowerCase(Locale.ROOT);
     }
 
-    /** Whether the body is a Raft message rather than a client message. */
-    public static boolean has(JsonObject body) {
-        return body.has("content");
-    }
-
-    public static JsonObject body(Message message) {
+    /** Returns one line of JSON. */
+    public static String encode(Message message) {
         JsonObject body = new JsonObject();
         body.add("type", new JsonPrimitive(type(message.getClass())));
         body.add("content", GSON.toJsonTree(message));
-        return body;
+        return body.toString();
     }
 
     /**
-     * Decodes a message encoded by {@link #body}.
+     * Decodes a message encoded by {@link #encode}.
      *
-     * @throws JsonParseException if the body is not a Raft message
+     * @throws JsonParseException if the text is not a Raft message
      */
-    public static Message message(JsonObject body) {
+    public static Message decode(String json) {
+        JsonObject body = GSON.fromJson(json, JsonObject.class);
         Class<?> type = TYPES.get(body.get("type").getAsString());
         if (type == null) {
             throw new JsonParseException("Raft nodes send no such message: type=" + body.get("type"));

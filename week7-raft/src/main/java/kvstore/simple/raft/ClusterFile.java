@@ -1,4 +1,4 @@
-package kvstore.course.raft.node;
+package kvstore.simple.raft;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -7,10 +7,11 @@ import java.util.UUID;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import kvstore.StorageEngine;
 import kvstore.directory.CheckedText;
 import kvstore.directory.DataDirectory;
+import kvstore.io.Disk;
 import kvstore.io.RealDisk;
-import kvstore.net.Address;
 
 /**
  * The file {@code RAFT} in a cluster's directory:
@@ -22,9 +23,12 @@ import kvstore.net.Address;
  * crc32c 0x1A2B3C4D            checksum of the preceding lines
  * </pre>
  */
-record ClusterFile(String id, int nodes, int firstPort) {
+public record ClusterFile(String id, int nodes, int firstPort) {
     /** The offset from a node's client port to its peer port. */
-    static final int PEER_PORT_DISTANCE = 200;
+    public static final int PEER_PORT_DISTANCE = 200;
+
+    /** The offset from a node's client port to its Redis port. */
+    public static final int REDIS_PORT_DISTANCE = 100;
 
     private static final String NAME = "RAFT";
     private static final int MAX_BYTES = 256;
@@ -35,38 +39,61 @@ record ClusterFile(String id, int nodes, int firstPort) {
         return new ClusterFile(UUID.randomUUID().toString(), nodes, firstPort);
     }
 
-    void writeTo(Path directory) throws IOException {
+    /**
+     * Creates the files of a new cluster. This file is written last, so if it exists, a missing node log means data loss.
+     */
+    public static ClusterFile create(Path directory, int nodes, int firstPort, StorageEngine engine)
+            throws IOException {
+        requireEmpty(directory);
+        ClusterFile file = of(nodes, firstPort);
+        for (String name : file.names()) {
+            NodeFiles.open(directory.resolve(name), file.names(), engine).close();
+        }
+        file.writeTo(directory);
+        return file;
+    }
+
+    /** Rejects a directory with files as the location of new processes. */
+    public static void requireEmpty(Path directory) throws IOException {
+        Disk disk = RealDisk.instance();
+        if (disk.isDirectory(directory) && !disk.list(directory).isEmpty()) {
+            throw new IllegalArgumentException(
+                    "there are other files in " + directory + "; delete them, or choose another data directory");
+        }
+    }
+
+    private void writeTo(Path directory) throws IOException {
         byte[] text = CheckedText.encode(
                 "raft cluster format 1\nid " + id + "\nnodes " + nodes + " from port " + firstPort + "\n");
         DataDirectory.publish(directory, RealDisk.instance(), NAME, file -> file.append(text, 0, text.length));
     }
 
-    static boolean isIn(Path directory) throws IOException {
+    public static boolean isIn(Path directory) throws IOException {
         return RealDisk.instance().exists(directory.resolve(NAME));
     }
 
-    static ClusterFile read(Path directory) throws IOException {
+    public static ClusterFile read(Path directory) throws IOException {
         Path file = directory.resolve(NAME);
         String text = CheckedText.read(RealDisk.instance(), file, MAX_BYTES);
         Matcher lines = CheckedText.parts(file, text, LINES, "a Raft cluster of format 1");
         return new ClusterFile(lines.group(1), Integer.parseInt(lines.group(2)), Integer.parseInt(lines.group(3)));
     }
 
-    List<String> names() {
+    public List<String> names() {
         return IntStream.rangeClosed(1, nodes).mapToObj(number -> "n" + number).toList();
     }
 
-    /** The node's client address. */
-    Address address(String name) {
-        return new Address("127.0.0.1", firstPort + names().indexOf(name));
+    /** The port for {@code kv --connect}. */
+    public int clientPort(String name) {
+        return firstPort + names().indexOf(name);
     }
 
-    int redisPort(String name) {
-        return address(name).port() + RaftCluster.REDIS_PORT_DISTANCE;
+    public int redisPort(String name) {
+        return clientPort(name) + REDIS_PORT_DISTANCE;
     }
 
     /** The port on which the node accepts its peers. */
-    int peerPort(String name) {
-        return address(name).port() + PEER_PORT_DISTANCE;
+    public int peerPort(String name) {
+        return clientPort(name) + PEER_PORT_DISTANCE;
     }
 }

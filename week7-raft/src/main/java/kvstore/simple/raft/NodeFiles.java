@@ -1,4 +1,4 @@
-package kvstore.course.raft.node;
+package kvstore.simple.raft;
 
 import java.io.Closeable;
 import java.io.IOException;
@@ -9,9 +9,6 @@ import kvstore.Durability;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.cli.command.Engines;
-import kvstore.directory.DataDirectory;
-import kvstore.io.RealDisk;
 import kvstore.raft.Settings;
 import kvstore.raft.store.LogStore;
 import kvstore.raft.store.Replica;
@@ -22,7 +19,6 @@ import kvstore.raft.store.StateMachine;
  * message that depends on them. The state is rebuilt from the log on each start, so it needs no write-ahead log.
  */
 public final class NodeFiles implements Closeable {
-    public static final String DEFAULT_ENGINE = "map";
 
     /** The engine that the student has written by the end of week 3. */
     public static final String SIMPLE_ENGINE = "simple-leveled";
@@ -52,9 +48,8 @@ public final class NodeFiles implements Closeable {
      *
      * @param members the initial membership, used only for a new node
      */
-    public static NodeFiles open(Path directory, Collection<String> members, String engineName) throws IOException {
-        StorageEngine engine = Engines.named(engineName);
-        StoreOptions options = engineName.equals(SIMPLE_ENGINE)
+    public static NodeFiles open(Path directory, Collection<String> members, StorageEngine engine) throws IOException {
+        StoreOptions options = engine.name().equals(SIMPLE_ENGINE)
                 ? StoreOptions.defaults().withMemtableBytes(SIMPLE_MEMTABLE_BYTES)
                 : StoreOptions.defaults();
         KeyValueStore log = engine.open(directory.resolve(LOG), options.withDurability(Durability.SYNC));
@@ -66,12 +61,6 @@ public final class NodeFiles implements Closeable {
             log.close();
             throw e;
         }
-    }
-
-    /** Returns the engine of a node's stores, or the default if it has none. */
-    static String engineOf(Path directory) throws IOException {
-        return DataDirectory.engineOf(directory.resolve(LOG), RealDisk.instance())
-                .orElse(DEFAULT_ENGINE);
     }
 
     /** The state machine's store, which reflects the committed entries. */

@@ -1,4 +1,4 @@
-package kvstore.course.raft.node;
+package kvstore.simple.raft;
 
 import java.io.IOException;
 import kvstore.Cursor;
@@ -9,9 +9,9 @@ import kvstore.Reader;
  * Limits the size of a node's state, because a snapshot is one message held in memory. An LSM tree does not know the
  * size of its live data, so the state is measured by a scan, once per MiB written. Thread-safe.
  */
-final class Capacity {
+public final class Capacity {
     static final long MAX_BYTES = 16L << 20;
-    static final String FULL = "it is full, with " + (MAX_BYTES >> 20) + " MiB; delete something";
+    public static final String FULL = "it is full, with " + (MAX_BYTES >> 20) + " MiB; delete something";
 
     private static final long BYTES_BETWEEN_SCANS = 1L << 20;
 
@@ -23,12 +23,12 @@ final class Capacity {
     /** The bytes that may be written before the next scan. Guarded by this object's lock. */
     private long allowance;
 
-    Capacity(Reader state) {
+    public Capacity(Reader state) {
         this.state = state;
     }
 
     /** Accounts for a write, and returns whether the state is still within its limit. */
-    synchronized boolean admits(long bytes) throws IOException {
+    public synchronized boolean admits(long bytes) throws IOException {
         allowance -= bytes + PAIR_BYTES;
         if (allowance < 0) {
             allowance = Math.min(MAX_BYTES - measure(), BYTES_BETWEEN_SCANS);

@@ -1,4 +1,4 @@
-package kvstore.course.raft.node;
+package kvstore.simple.raft;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -7,10 +7,8 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import kvstore.KeyValueStore;
 import kvstore.raft.Effect.Answer;
-import kvstore.simple.raft.RaftHandler;
 import kvstore.simple.server.Client;
 import kvstore.simple.server.Command;
-import kvstore.simple.server.Commands;
 import kvstore.simple.server.Handler;
 import kvstore.simple.server.Reply;
 
@@ -22,30 +20,28 @@ final class RedisService implements Handler {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final Duration RETRY_DELAY = Duration.ofMillis(50);
 
-    /** No valid command has more. Rejecting the others early limits the size of a log entry. */
-    private static final int MAX_ARGUMENTS = 2;
+    /** Limits the size of a log entry. It allows a key and a value of the largest size, and some short words. */
+    private static final int MAX_COMMAND_BYTES = 2 * Command.MAX_WORD_BYTES + 1024;
 
     private final ClusterFile cluster;
     private final NodeThread node;
     private final RaftHandler raft;
     private final Capacity capacity;
 
-    RedisService(ClusterFile cluster, KeyValueStore state, NodeThread node) {
+    RedisService(ClusterFile cluster, KeyValueStore state, Handler commands, NodeThread node) {
         this.cluster = cluster;
         this.node = node;
-        this.raft = new RaftHandler(new Commands(state), node::submit, TIMEOUT);
+        this.raft = new RaftHandler(commands, node::submit, TIMEOUT);
         this.capacity = new Capacity(state);
     }
 
     @Override
     public Reply handle(Command command) throws IOException {
-        if (command.arguments() > MAX_ARGUMENTS) {
-            throw new IllegalArgumentException("too many arguments; no command has more than " + MAX_ARGUMENTS);
+        long bytes = command.words().stream().mapToLong(word -> word.length).sum();
+        if (bytes > MAX_COMMAND_BYTES) {
+            throw new IllegalArgumentException("a command has at most " + MAX_COMMAND_BYTES + " bytes");
         }
-        boolean grows = !command.isRead() && !command.name().equals("DEL");
-        if (grows
-                && !capacity.admits(
-                        command.words().stream().mapToLong(word -> word.length).sum())) {
+        if (!command.isRead() && !isDelete(command) && !capacity.admits(bytes)) {
             throw new IOException("the store rejects the write: " + Capacity.FULL);
         }
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
@@ -59,6 +55,11 @@ final class RedisService implements Handler {
             }
             LockSupport.parkNanos(RETRY_DELAY.toNanos());
         }
+    }
+
+    /** Returns whether a command ends with {@code DEL key}. A router may have put its own words first. */
+    private static boolean isDelete(Command command) {
+        return command.arguments() > 0 && command.text(command.arguments() - 1).equalsIgnoreCase("DEL");
     }
 
     private Reply forward(Command command) throws IOException {
@@ -76,7 +77,7 @@ final class RedisService implements Handler {
         }
     }
 
-    /** Executes a committed command, unless it is a batch from {@link RaftService}. */
+    /** Executes a committed command, unless it is a batch from {@code kv --connect}. */
     boolean tryApply(kvstore.raft.Command command) throws IOException {
         boolean isOurs = RaftHandler.isCommand(command.change());
         if (isOurs) {

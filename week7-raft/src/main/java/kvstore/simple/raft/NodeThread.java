@@ -1,9 +1,11 @@
-package kvstore.course.raft.node;
+package kvstore.simple.raft;
 
 import java.io.IOException;
+import java.util.Locale;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import kvstore.raft.Event;
 import kvstore.raft.Role;
 import kvstore.raft.Status;
@@ -58,10 +60,12 @@ public final class NodeThread {
     /**
      * Runs the event loop until {@link #end} is called.
      *
+     * @param log receives a line for each change of role, term or leader
      * @throws IOException if the disk fails. The process must then exit; on restart, the node recovers its persistent
      *     state
      */
-    public void run(Replica replica) throws IOException, InterruptedException {
+    public void run(Replica replica, Consumer<String> log) throws IOException, InterruptedException {
+        String logged = "";
         long compacted = replica.status().commit();
         while (!ends) {
             Work work = waiting.poll(Math.max(0, nextTick - System.nanoTime()), TimeUnit.NANOSECONDS);
@@ -75,12 +79,23 @@ public final class NodeThread {
             }
             Status status = replica.status();
             followedLeader = status.role() == Role.FOLLOWER ? status.leader() : null;
+            String current = describe(status);
+            if (!current.equals(logged)) {
+                log.accept(current);
+                logged = current;
+            }
             long committed = status.commit();
             if (committed - compacted >= ENTRIES_BETWEEN_SNAPSHOTS) {
                 replica.compact();
                 compacted = committed;
             }
         }
+    }
+
+    private static String describe(Status status) {
+        boolean follows = status.role() == Role.FOLLOWER && status.leader() != null;
+        return status.role().name().toLowerCase(Locale.ROOT).replace('_', '-')
+                + (follows ? " of " + status.leader() : "") + " in term " + status.term();
     }
 
     private void tick(Replica replica) throws IOException {
