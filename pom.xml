@@ -81,6 +81,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jazzer.version>0.24.0</jazzer.version>
     <jedis.version>7.0.0</jedis.version>
+    <jgit.version>7.8.0.202609011348-r</jgit.version>
     <jline.version>4.6.0</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>5.14.4</junit.version>
@@ -369,6 +370,18 @@
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
+      </dependency>
+      <!-- Only the merge algorithm is used, which needs none of JGit's dependencies. -->
+      <dependency>
+        <groupId>org.eclipse.jgit</groupId>
+        <artifactId>org.eclipse.jgit</artifactId>
+        <version>${jgit.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>org.commonmark</groupId>
@@ -662,6 +675,10 @@
                   <relocation>
                     <pattern>org.commonmark</pattern>
                     <shadedPattern>kvjar.org.commonmark</shadedPattern>
+                  </relocation>
+                  <relocation>
+                    <pattern>org.eclipse.jgit</pattern>
+                    <shadedPattern>kvjar.org.eclipse.jgit</shadedPattern>
                   </relocation>
                   <relocation>
                     <pattern>org.jline.nativ</pattern>

@@ -83,6 +83,10 @@
       <artifactId>jline-terminal</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.eclipse.jgit</groupId>
+      <artifactId>org.eclipse.jgit</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.code.gson</groupId>
       <artifactId>gson</artifactId>
     </dependency>
@@ -115,6 +119,7 @@
                   <include>kvstore:week11-transactions</include>
                   <include>org.apache.commons:*</include>
                   <include>org.commonmark:*</include>
+                  <include>org.eclipse.jgit:*</include>
                 </includes>
               </artifactSet>
               <!-- These packages are in kv.jar. -->
@@ -130,6 +135,21 @@
                   <excludes>
                     <exclude>kvstore/view/**</exclude>
                   </excludes>
+                </filter>
+                <!-- Of JGit, only the merge algorithm and the licence (about.html) are included. -->
+                <filter>
+                  <artifact>org.eclipse.jgit:*</artifact>
+                  <includes>
+                    <include>about.html</include>
+                    <include>org/eclipse/jgit/diff/*</include>
+                    <include>org/eclipse/jgit/errors/DiffInterruptedException*</include>
+                    <include>org/eclipse/jgit/merge/ContentMergeStrategy*</include>
+                    <include>org/eclipse/jgit/merge/MergeAlgorithm*</include>
+                    <include>org/eclipse/jgit/merge/MergeChunk*</include>
+                    <include>org/eclipse/jgit/merge/MergeResult*</include>
+                    <include>org/eclipse/jgit/util/IntList*</include>
+                    <include>org/eclipse/jgit/util/LongList*</include>
+                  </includes>
                 </filter>
               </filters>
               <transformers>
