@@ -1,35 +1,32 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 
 /**
- * The checksums of the reference files that a working copy is based on. They distinguish changes of the repository from
- * changes by the student.
+ * The checksums of a working copy's {@link Baseline}. Versions 0.3 and 0.4 stored only these, and still need them.
  *
- * @param byFile keyed by the path relative to the module
+ * @param byFile keyed by the name in the copy
  */
 record Checksums(Map<String, String> byFile) {
     static final String FILE = ".checksums";
     static final String POM = "pom.xml";
 
-    static Checksums ofReference(Exercises exercises) throws IOException {
-        Path module = exercises.root().resolve(exercises.week().module());
+    static Checksums of(Baseline baseline) {
         Map<String, String> sums = new TreeMap<>();
-        for (String file : exercises.copiedFiles()) {
-            sums.put(file, of(Files.readAllBytes(module.resolve(file))));
-        }
-        sums.put(
-                POM,
-                of(MavenFiles.withoutVersion(Files.readString(module.resolve(POM)))
-                        .getBytes(UTF_8)));
+        baseline.files().forEach((name, text) -> sums.put(name, sum(name, text)));
+        sums.remove(Baseline.README);
         return new Checksums(sums);
     }
 
@@ -44,26 +41,63 @@ record Checksums(Map<String, String> byFile) {
             if (words.length != 2) {
                 throw new IOException(file + " is corrupt; delete it, and the next check restores it");
             }
-            sums.put(words[1], words[0]);
+            sums.put(week.module() + "/" + words[1], words[0]);
         }
         return new Checksums(sums);
     }
 
-    static String of(byte[] contents) {
+    static long crc(byte[] contents) {
         CRC32 checksum = new CRC32();
         checksum.update(contents);
-        return HexFormat.of().toHexDigits((int) checksum.getValue());
+        return checksum.getValue();
     }
 
-    boolean matches(String file, String checksum) {
-        return checksum.equals(byFile.get(file));
+    private static String sum(String name, String text) {
+        String relevant = name.endsWith("/" + POM) ? MavenFiles.withoutVersion(text) : text;
+        return HexFormat.of().toHexDigits((int) crc(relevant.getBytes(ISO_8859_1)));
     }
 
-    void writeTo(Path directory) throws IOException {
-        Files.write(
-                directory.resolve(FILE),
-                byFile.entrySet().stream()
-                        .map(file -> file.getValue() + " " + file.getKey())
-                        .toList());
+    boolean matches(String name, String text) {
+        return sum(name, text).equals(byFile.get(name));
+    }
+
+    /** Recovers as much of a copy's baseline as possible, from texts that have the recorded checksums. */
+    Baseline recover(WorkingCopy copy, Week week, Baseline current) throws IOException {
+        Map<String, String> released = Baseline.ofRelease(week).files();
+        Map<String, String> found = new TreeMap<>();
+        boolean isOfRelease = released.entrySet().stream()
+                .filter(file -> file.getKey().contains("/src/test/"))
+                .allMatch(file -> matches(file.getKey(), file.getValue()));
+        if (isOfRelease) {
+            // The README has no checksum. For a file from a week 7 that has since changed, ours is a common ancestor.
+            found.putAll(released);
+            found.keySet().removeIf(name -> week != Week.WEEK8 && !name.equals(Baseline.README));
+        }
+        List<Path> directories = new ArrayList<>(List.of(copy.file("")));
+        if (week == Week.WEEK8) {
+            directories.addAll(CopyUpdate.backupsOf(copy.sibling(Week.WEEK7)));
+        }
+        for (String name : byFile.keySet()) {
+            List<String> candidates =
+                    new ArrayList<>(List.of(current.files().getOrDefault(name, ""), released.getOrDefault(name, "")));
+            for (Path directory : directories) {
+                if (Files.isRegularFile(directory.resolve(name))) {
+                    candidates.add(Baseline.read(directory.resolve(name)));
+                }
+            }
+            candidates.stream()
+                    .filter(text -> matches(name, text))
+                    .findFirst()
+                    .ifPresent(text -> found.put(name, text));
+        }
+        return new Baseline(found);
+    }
+
+    /** Returns the contents of {@link #FILE}, whose paths are relative to the module. */
+    byte[] toBytes() {
+        return byFile.entrySet().stream()
+                .map(file -> file.getValue() + " " + file.getKey().split("/", 2)[1] + "\n")
+                .collect(Collectors.joining())
+                .getBytes(UTF_8);
     }
 }

@@ -1,230 +1,336 @@
 package kvstore.course.learn;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Brings a working copy up to date with the repository. Only files that have changed in the repository are touched.
- * The student's solutions are carried over, and each file is backed up before it is replaced or removed.
+ * Brings a working copy up to date with the repository, by a three-way merge of each file that has changed there. For
+ * week 8, the sources of the student's finished week 7 take the place of the repository's.
  *
- * <p>For week 8, the sources of the student's finished week 7 take the place of the repository's.
+ * <p>An edited file is backed up and then replaced atomically. The {@link Baseline} is written after the files, so an
+ * interrupted update is repeated.
  */
 final class CopyUpdate {
     private static final int MAX_ADDED = 3;
 
+    /** The files that week 8 may inherit, which excludes the temporary files of editors. */
+    private static final Pattern INHERITED =
+            Pattern.compile("src/.*/[^./][^/]*\\.java|src/\\w+/resources/(.*/)?[^./][^/]*(?<!~)");
+
     private final Exercises exercises;
     private final Week week;
     private final WorkingCopy copy;
+    private final SourceMerge merge;
+    private final Consumer<String> notes;
+    private final Runnable beforeWrite;
     private final String backup;
-    private final List<String> notes = new ArrayList<>();
 
-    /** The sources of the student's week 7 that differ from ours, by their name in the copy. */
-    private final Map<String, String> inherited = new TreeMap<>();
+    /** The names of the files that differ from ours in the student's week 7. */
+    private final Set<String> inherited = new TreeSet<>();
 
-    /** The tasks that have gained code which the copy already has. */
-    private final Set<String> extended = new LinkedHashSet<>();
-
-    private CopyUpdate(Exercises exercises, WorkingCopy copy) {
+    /** @param beforeWrite called before each change of a file, so that tests can interrupt the update */
+    CopyUpdate(Exercises exercises, WorkingCopy copy, Consumer<String> notes, Runnable beforeWrite) {
         this.exercises = exercises;
         this.week = exercises.week();
         this.copy = copy;
-        int number = 1;
-        while (Files.exists(copy.file("backup/" + number))) {
-            number++;
-        }
-        this.backup = "backup/" + number;
+        this.merge = new SourceMerge(exercises);
+        this.notes = notes;
+        this.beforeWrite = beforeWrite;
+        this.backup = "backup/" + (backupsOf(copy.file("")).size() + 1);
     }
 
-    /** Opens and updates the copy in a directory. Passes a description of the changes to {@code notes}. */
+    /** Returns the backup directories of a copy's earlier updates. */
+    static List<Path> backupsOf(Path copy) {
+        return Stream.iterate(1, number -> number + 1)
+                .map(number -> copy.resolve("backup/" + number))
+                .takeWhile(Files::exists)
+                .toList();
+    }
+
+    /**
+     * Opens and updates the copy in a directory. Passes a description of the changes to {@code notes}.
+     *
+     * @throws IOException if the copy has unresolved conflicts; the message names each
+     */
     static WorkingCopy open(Exercises exercises, Path directory, Consumer<String> notes) throws IOException {
         WorkingCopy copy = WorkingCopy.in(directory, exercises.week(), exercises.root());
-        new CopyUpdate(exercises, copy).run().forEach(notes);
+        new CopyUpdate(exercises, copy, notes, () -> {}).run();
         return copy;
     }
 
-    private List<String> run() throws IOException {
-        Path directory = copy.file("");
-        Checksums old = Checksums.ofCopy(copy, week);
-        Checksums current = inherit(Checksums.ofReference(exercises));
-        MavenFiles.writeProject(week, directory, exercises.root());
-        if (!Files.exists(copy.file(Checksums.FILE))) {
-            applyRenames();
+    void run() throws IOException {
+        Baseline current = inherit(Baseline.ofReference(exercises, copy.file(""), copy.isSignaturesOnly()));
+        MavenFiles.writeProject(week, copy.file(""), exercises.root());
+        Starter.writeIgnoreFile(copy.file(""));
+        if (Files.exists(copy.file(Baseline.FILE))) {
+            update(Baseline.ofCopy(copy), Set.of(), current);
+        } else {
+            updateWithoutBaseline(current);
         }
-        List<String> added = new ArrayList<>();
-        for (Map.Entry<String, String> file : current.byFile().entrySet()) {
-            String name = inModule(file.getKey());
-            if (!Files.exists(copy.file(name))) {
-                write(name, initial(name));
-                added.add(name);
-            } else if (!old.matches(file.getKey(), file.getValue())) {
-                update(name);
-            }
-        }
-        if (!old.equals(current)) {
-            for (String file : Exercises.sources(copy.module(), "src")) {
-                if (old.byFile().containsKey(file) && !current.byFile().containsKey(file)) {
-                    backUp(inModule(file));
-                    Files.delete(copy.module().resolve(file));
-                }
-            }
-            write(
-                    "README.md",
-                    Readme.of(exercises, directory, copy.isSignaturesOnly()).getBytes(UTF_8));
-            current.writeTo(directory); // last, so that an interrupted update is repeated
-        }
-        describe(added);
-        return notes;
+        write(Baseline.FILE, current.toBytes());
+        write(Checksums.FILE, Checksums.of(current).toBytes());
+        requireNoConflicts(current.files().keySet());
     }
 
-    /** Finds the {@link #inherited} sources. Returns the reference checksums, with theirs substituted. */
-    private Checksums inherit(Checksums reference) throws IOException {
+    private void updateWithoutBaseline(Baseline current) throws IOException {
+        Checksums checksums = Checksums.ofCopy(copy, week);
+        Set<String> unknown = new TreeSet<>(checksums.byFile().keySet());
+        unknown.add(Baseline.README);
+        if (!Files.exists(copy.file(Checksums.FILE))) {
+            applyRenames();
+            unknown.addAll(current.files().keySet());
+        } else {
+            // The student's own classes of week 7 have no version of ours to fall back on.
+            unknown.removeIf(name ->
+                    inherited.contains(name) && !Files.exists(exercises.root().resolve(name)));
+        }
+        Baseline old = checksums.recover(copy, week, current);
+        unknown.removeAll(old.files().keySet());
+        update(old, unknown, current);
+    }
+
+    /** @param unknown the given files that are missing from {@code old}, because their base cannot be recovered */
+    private void update(Baseline old, Set<String> unknown, Baseline current) throws IOException {
+        List<String> added = new ArrayList<>();
+        for (Map.Entry<String, String> file : current.files().entrySet()) {
+            String name = file.getKey();
+            String base = old.files().getOrDefault(name, "");
+            if (!Files.exists(copy.file(name))) {
+                write(name, initial(name, file.getValue()).getBytes(ISO_8859_1));
+                added.add(name);
+            } else if (unknown.contains(name)) {
+                carryOver(name, initial(name, file.getValue()));
+            } else if (!base.equals(file.getValue())) {
+                merge(name, base, file.getValue());
+            }
+        }
+        for (String name : Exercises.sources(copy.file(""), inModule("src"))) {
+            String base = old.files().get(name);
+            if (!current.files().containsKey(name) && (base != null || unknown.contains(name))) {
+                remove(name, base);
+            }
+        }
+        describe(added);
+    }
+
+    /** Returns the reference files, with the sources and the own tests of the student's week 7 substituted. */
+    private Baseline inherit(Baseline reference) throws IOException {
         Optional<WorkingCopy> week7 = week == Week.WEEK8
-                ? EarlierWeek.beforeWeek8(exercises, copy, notes::add).own()
+                ? EarlierWeek.beforeWeek8(exercises, copy, notes).own()
                 : Optional.empty();
         if (week7.isEmpty()) {
             return reference;
         }
-        Map<String, String> sums = new TreeMap<>(reference.byFile());
-        for (String file : Exercises.sources(week7.get().module(), "src/main/java")) {
-            byte[] source = Files.readAllBytes(week7.get().module().resolve(file));
-            if (file.endsWith(".java") && !reference.matches(file, Checksums.of(source))) {
-                sums.put(file, Checksums.of(source));
-                inherited.put(inModule(file), new String(source, UTF_8));
+        Map<String, String> files = new TreeMap<>(reference.files());
+        for (String file : Exercises.sources(week7.get().module(), "src")) {
+            String name = inModule(file);
+            boolean isGivenTest =
+                    file.startsWith("src/test/") && (files.containsKey(name) || file.endsWith("/FirstTest.java"));
+            if (!isGivenTest && INHERITED.matcher(file).matches()) {
+                String text = Baseline.read(week7.get().file(name));
+                if (!text.equals(files.put(name, text))) {
+                    inherited.add(name);
+                }
             }
         }
-        return new Checksums(sums);
+        return new Baseline(files);
     }
 
     /** Gives a copy of version 0.2 the current names, so that its solutions reach their files and still compile. */
     private void applyRenames() throws IOException {
-        for (String file : Exercises.sources(copy.module(), "src")) {
-            if (file.endsWith(".java")) {
-                String name = inModule(file);
+        for (String name : Exercises.sources(copy.file(""), inModule("src"))) {
+            if (name.endsWith(".java")) {
                 String renamed = Renames.apply(week, name);
-                String text = Files.readString(copy.file(name), ISO_8859_1); // preserves any encoding
-                write(renamed, Renames.apply(week, text).getBytes(ISO_8859_1));
+                replace(renamed, Renames.apply(week, read(name)));
                 if (!renamed.equals(name)) {
-                    backUp(name);
-                    Files.delete(copy.file(name));
+                    delete(name);
                 }
             }
+        }
+    }
+
+    private void merge(String name, String base, String newer) throws IOException {
+        String own = read(name);
+        if (own.contains(LineMerge.CONFLICT)) {
+            if (isMergedAlready(name, base, newer)) {
+                return;
+            }
+            requireNoConflicts(Set.of(name)); // conflicts must not be nested
+        }
+        if (own.equals(base) && !hasExercises(name)) {
+            write(name, adapt(name, newer).getBytes(ISO_8859_1));
+        } else if (own.indexOf('\0') >= 0) {
+            if (!own.equals(newer)) {
+                notUpdated(name, "it is binary, and you have changed it");
+            }
+        } else {
+            String merged = merge.of(name, adapt(name, base), own, adapt(name, newer));
+            if (hasExercises(name) && own.equals(withStubs(name))) {
+                write(name, merged.getBytes(ISO_8859_1));
+            } else {
+                replace(name, merged);
+            }
+        }
+    }
+
+    /** Returns whether an interrupted update has produced a file from one of its backups. */
+    private boolean isMergedAlready(String name, String base, String newer) throws IOException {
+        for (Path directory : backupsOf(copy.file(""))) {
+            Path saved = directory.resolve(name);
+            if (Files.exists(saved)
+                    && read(name).equals(merge.of(name, adapt(name, base), Baseline.read(saved), adapt(name, newer)))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Updates a file whose base is unknown, so that edits outside the markers cannot be distinguished from old code. */
+    private void carryOver(String name, String initial) throws IOException {
+        Optional<String> updated = Optional.of(initial);
+        if (hasOnlySignatures(name)) {
+            updated = Optional.empty();
+        } else if (hasExercises(name)) {
+            updated = merge.withoutBase(name, Baseline.decode(read(name)), Baseline.decode(initial))
+                    .map(Baseline::encode);
+        }
+        if (updated.isEmpty()) {
+            notUpdated(name, "its exercise markers differ from ours");
+        } else if (!updated.get().equals(read(name))) {
+            replace(name, updated.get());
+            note(
+                    name,
+                    "has no base to merge from. Copy any edits outside the markers from " + copy.shown(backup) + ".");
+        }
+    }
+
+    private void remove(String name, @Nullable String base) throws IOException {
+        if (base == null) {
+            delete(name);
+            note(name, "is no longer given, and was moved to " + copy.shown(backup) + ".");
+        } else if (Layout.normalize(base).equals(Layout.normalize(read(name)))) {
+            delete(name);
+        } else {
+            note(name, "is no longer given, but has your edits. Delete it unless you need it.");
+        }
+    }
+
+    private void requireNoConflicts(Set<String> names) throws IOException {
+        List<String> places = new ArrayList<>();
+        for (String name : names) {
+            List<String> lines = Files.exists(copy.file(name)) ? Exercises.lines(read(name)) : List.of();
+            for (int i = 0; i < lines.size(); i++) {
+                if (lines.get(i).strip().equals(LineMerge.CONFLICT)) {
+                    places.add(copy.shown(name) + ":" + (i + 1));
+                }
+            }
+        }
+        if (!places.isEmpty()) {
+            throw new IOException("your edits conflict with an update at " + String.join(", ", places)
+                    + "; combine the two versions there, delete the lines <<<<<<<, ======= and >>>>>>>, and try again");
         }
     }
 
     private void describe(List<String> added) {
         if (Files.exists(copy.file(backup))) {
-            notes.add(
-                    0,
-                    "Note: " + copy.named()
-                            + " was updated from " + (inherited.isEmpty() ? "the repository" : "your week7")
-                            + ", with your solutions. The previous files are in "
-                            + copy.shown(backup) + ".");
+            notes.accept("Note: " + copy.named() + " was updated from "
+                    + (inherited.isEmpty() ? "the repository" : "your week7") + ". The previous files are in "
+                    + copy.shown(backup) + ".");
         }
-        if (!extended.isEmpty()) {
-            notes.add("Note: these exercises are new or have new parts, for which your copy keeps our code: "
-                    + String.join(", ", extended) + ". To write one from the start: kv learn start " + week + " TASK");
+        if (!merge.extended().isEmpty()) {
+            notes.accept("Note: these exercises are new or have new parts, for which your copy keeps our code: "
+                    + String.join(", ", merge.extended()) + ". To write one from the start: kv learn start " + week
+                    + " TASK");
         }
         if (added.size() > MAX_ADDED) {
-            notes.add("Note: " + added.size() + " files were added to " + copy.named() + ".");
+            notes.accept("Note: " + added.size() + " files were added to " + copy.named() + ".");
         } else {
-            added.forEach(name -> notes.add("Note: " + copy.shown(name) + " was missing, and was added."));
+            added.forEach(name -> note(name, "was missing, and was added."));
         }
     }
 
-    private void update(String name) throws IOException {
-        if (!hasExercises(name)) {
-            write(name, initial(name));
-            return;
-        }
-        Optional<String> merged =
-                copy.isSignaturesOnly() && exercises.coreFiles().contains(name)
-                        ? Optional.empty()
-                        : SolutionMerge.of(week, withNewMarkers(name), new String(initial(name), UTF_8));
-        if (merged.isPresent()) {
-            write(name, merged.get().getBytes(UTF_8));
-        } else {
-            notes.add("Note: " + copy.shown(name) + " was not updated, because its exercise markers differ from ours."
-                    + " To get our version, move the file away and check again.");
-        }
+    private void notUpdated(String name, String reason) {
+        note(name, "was not updated, because " + reason + ". To get our version, move the file away and check again.");
     }
 
-    /** Returns a file of the copy, with markers around given code that has since become part of an exercise. */
-    private String withNewMarkers(String name) throws IOException {
-        List<String> lines = new ArrayList<>(Exercises.lines(Files.readString(copy.file(name))));
-        for (Task task : exercises.tasks()) {
-            List<List<String>> parts = exercises.solution(task).stream()
-                    .filter(part -> part.file().equals(name))
-                    .map(Solution::lines)
-                    .toList();
-            if (Markers.addMissing(week, task.name(), parts, lines)) {
-                extended.add(task.name());
-            }
-        }
-        return String.join("\n", lines);
+    private void note(String name, String text) {
+        notes.accept("Note: " + copy.shown(name) + " " + text);
     }
 
-    /** Returns the contents of a file in a new copy. */
-    private byte[] initial(String name) throws IOException {
-        String source = inherited.get(name);
-        if (source == null) {
-            return fromRepository(name);
+    /** Returns the text that a given file has in a new copy. */
+    private String initial(String name, String given) throws IOException {
+        return hasExercises(name) && !hasOnlySignatures(name)
+                ? merge.of(name, Baseline.read(exercises.root().resolve(name)), withStubs(name), given)
+                : adapt(name, given);
+    }
+
+    /** Applies the changes that {@link Starter} makes to a given file, except for the stubs of the exercises. */
+    private String adapt(String name, String given) throws IOException {
+        if (name.equals(inModule(Checksums.POM))) {
+            return Baseline.encode(
+                    MavenFiles.module(week.module(), Baseline.decode(given), copy.file(""), exercises.root()));
         }
-        String stubs = hasExercises(name) ? new String(fromRepository(name), UTF_8) : "";
-        return SolutionMerge.of(week, stubs, source).orElse(source).getBytes(UTF_8);
+        return hasOnlySignatures(name)
+                ? Baseline.encode(Signatures.of(Compilation.systemCompiler(), week, Baseline.decode(given)))
+                : given;
+    }
+
+    private String withStubs(String name) throws IOException {
+        return new String(exercises.text(name, exercises.openAtFirst()), ISO_8859_1);
+    }
+
+    private boolean hasOnlySignatures(String name) {
+        return copy.isSignaturesOnly() && exercises.coreFiles().contains(name);
     }
 
     private boolean hasExercises(String name) {
         return exercises.tasks().stream().anyMatch(task -> exercises.files(task).contains(name));
     }
 
-    private byte[] fromRepository(String name) throws IOException {
-        return name.equals(inModule(Checksums.POM))
-                ? MavenFiles.module(week.module(), copy.file(""), exercises.root())
-                        .getBytes(UTF_8)
-                : new Starter(exercises, exercises.root(), copy.isSignaturesOnly())
-                        .source(name, exercises.openAtFirst());
+    private String read(String name) throws IOException {
+        return Baseline.read(copy.file(name));
+    }
+
+    private void replace(String name, String text) throws IOException {
+        if (Files.exists(copy.file(name)) && !read(name).equals(text)) {
+            backUp(name);
+        }
+        write(name, text.getBytes(ISO_8859_1));
+    }
+
+    private void delete(String name) throws IOException {
+        backUp(name);
+        beforeWrite.run();
+        Files.delete(copy.file(name));
+    }
+
+    private void backUp(String name) throws IOException {
+        String saved = backup + "/" + name;
+        if (!Files.exists(copy.file(saved))) { // keeps the original of a file that changes twice
+            write(saved, Files.readAllBytes(copy.file(name)));
+        }
     }
 
     private void write(String name, byte[] contents) throws IOException {
         Path file = copy.file(name);
-        if (Files.exists(file)) {
-            if (Arrays.equals(Files.readAllBytes(file), contents)) {
-                return;
-            }
-            if (!isUnedited(name)) {
-                backUp(name);
-            }
-        }
-        Files.createDirectories(file.getParent());
-        Files.move(Files.write(copy.file(".update"), contents), file, StandardCopyOption.ATOMIC_MOVE);
-    }
-
-    /** Returns whether an inherited source replaces a file that the student has not changed. */
-    private boolean isUnedited(String name) throws IOException {
-        return inherited.containsKey(name)
-                && Files.exists(exercises.root().resolve(name))
-                && Arrays.equals(Files.readAllBytes(copy.file(name)), fromRepository(name));
-    }
-
-    private void backUp(String name) throws IOException {
-        Path saved = copy.file(backup).resolve(name);
-        Files.createDirectories(saved.getParent());
-        if (!Files.exists(saved)) { // keeps the original of a file that changes twice
-            Files.copy(copy.file(name), saved);
+        if (!Files.exists(file) || !Arrays.equals(Files.readAllBytes(file), contents)) {
+            beforeWrite.run();
+            AtomicFile.write(file, contents);
         }
     }
 

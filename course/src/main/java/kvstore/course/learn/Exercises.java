@@ -84,7 +84,7 @@ final class Exercises {
     }
 
     static List<String> lines(String text) {
-        return List.of(text.split("\n", -1));
+        return List.of(text.replace("\r\n", "\n").split("\n", -1));
     }
 
     /** The repository root. */

@@ -55,12 +55,13 @@ public final class Learning {
         List<String> lines = new ArrayList<>(List.of(
                 exercises.required(Track.MAIN).size() + " exercises of " + week + " are in " + directory
                         + ", where README.md lists them.",
+                keepWithGit(directory),
                 ""));
         if (week == Week.WEEK8) {
             CopyUpdate.open(exercises, directory, lines::add);
             lines.add(1, EarlierWeek.beforeWeek8(exercises, copy, lines::add).note());
         }
-        lines.addAll(next(exercises.named(first()), copy));
+        lines.addAll(next(exercises, exercises.named(first()), copy));
         return lines;
     }
 
@@ -72,8 +73,13 @@ public final class Learning {
         lines.add(copy.unwrittenMethods(exercises.coreFiles()).size() + " methods of " + week
                 + " are left to write, in these files:");
         exercises.coreFiles().forEach(file -> lines.add("  " + copy.shown(file)));
+        lines.add(keepWithGit(directory));
         lines.add("");
         return lines;
+    }
+
+    private static String keepWithGit(Path directory) {
+        return "To keep your work, add " + directory + " to Git and commit it.";
     }
 
     /** Replaces a task's code in an existing working copy with a stub. Returns the lines to print. */
@@ -83,11 +89,11 @@ public final class Learning {
         WorkingCopy copy = CopyUpdate.open(exercises, directory, lines::add);
         lines.addAll(new SolutionInserter(exercises, copy).taken(task));
         lines.add("");
-        lines.addAll(next(task, copy));
+        lines.addAll(next(exercises, task, copy));
         return lines;
     }
 
-    private List<String> next(Task task, WorkingCopy copy) throws IOException {
+    static List<String> next(Exercises exercises, Task task, WorkingCopy copy) throws IOException {
         List<String> lines =
                 new ArrayList<>(List.of("Next: " + task.name() + ", " + task.title(), "  read   " + task.place()));
         copy.placesOf(task.name(), exercises.solution(task)).forEach(place -> lines.add("  write  " + place));
@@ -106,7 +112,7 @@ public final class Learning {
         Optional<Task> next = later.stream().filter(each -> !each.deeper()).findFirst();
         if (next.isPresent()) {
             lines.add("");
-            lines.addAll(next(next.get(), copy));
+            lines.addAll(next(exercises, next.get(), copy));
         }
         return lines;
     }
@@ -155,21 +161,40 @@ public final class Learning {
         List<String> lines = new ArrayList<>();
         WorkingCopy copy = CopyUpdate.open(exercises, directory, lines::add);
         lines.addAll(notes(copy));
-        Report first = checkTrack(copy, asked == null ? Track.MAIN : asked.track(), asked, doing);
-        lines.addAll(first.lines());
-        if (asked != null || !first.compiled() || !copy.hasStarted(exercises, Track.TUNED)) {
-            return new Report(lines, first.compiled(), first.done());
+        String fingerprint = copy.fingerprint();
+        Report first = checkTrack(copy, asked == null ? Track.MAIN : asked.track(), asked, lines, doing);
+        if (asked == null) {
+            copy.recordCheck(fingerprint, first.done());
         }
-        Report tuned = checkTrack(copy, Track.TUNED, null, doing);
+        if (asked != null || !first.compiled() || !copy.hasStarted(exercises, Track.TUNED)) {
+            return first;
+        }
         lines.addAll(List.of("", "Deeper track, " + week.tunedCode() + ":"));
-        lines.addAll(tuned.lines());
+        Report tuned = checkTrack(copy, Track.TUNED, null, lines, doing);
         return new Report(lines, tuned.compiled(), first.done() && tuned.done());
     }
 
-    private Report checkTrack(WorkingCopy copy, Track track, @Nullable Task asked, ProgressListener doing)
+    /** Starts to watch the sources that {@link #check} uses. Fails if the copy or the task does not exist. */
+    public SourceWatcher watch(Path directory, @Nullable String name) throws IOException {
+        if (name != null) {
+            exercises.named(name);
+        }
+        WorkingCopy copy = WorkingCopy.in(directory, week, root);
+        List<Path> sources = new ArrayList<>(List.of(copy.module().resolve("src")));
+        for (Week other : Week.values()) {
+            if (other.compareTo(week) < 0) {
+                sources.add(copy.sibling(other).resolve(other.module()).resolve("src/main"));
+            }
+        }
+        return new SourceWatcher(sources);
+    }
+
+    /** @param lines the lines that are not printed yet; the track's report is appended */
+    private Report checkTrack(
+            WorkingCopy copy, Track track, @Nullable Task asked, List<String> lines, ProgressListener doing)
             throws IOException, InterruptedException {
         EngineBuild earlier = new EngineBuild(exercises, copy, track);
-        List<String> lines = new ArrayList<>(earlier.notes());
+        lines.addAll(earlier.notes());
         Check check = new Check(exercises, copy, track, earlier, doing);
         Check.Result result = asked == null ? check.all() : check.one(asked);
         if (!result.errors().isEmpty()) {
@@ -178,6 +203,9 @@ public final class Learning {
         }
         lines.addAll(new ProgressText(exercises, copy, result).lines());
         if (week.hasNodes()) {
+            doing.report(List.copyOf(lines)); // the verdict must not wait for the simulator
+            lines.clear();
+            doing.now("simulating a cluster…");
             lines.addAll(new ClusterText(exercises, copy).lines(result));
         }
         boolean passed = result.progress().isComplete(exercises)

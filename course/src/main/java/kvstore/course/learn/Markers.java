@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  * </pre>
  */
 final class Markers {
-    private static final Pattern BEGIN = Pattern.compile("( *)// exercise (week[0-9]+)/([a-z0-9-]+)");
-    private static final Pattern END = Pattern.compile(" *// exercise ends");
+    private static final Pattern BEGIN = Pattern.compile("(\\s*)// exercise (week[0-9]+)/([a-z0-9-]+)\\s*");
+    private static final Pattern END = Pattern.compile("\\s*// exercise ends\\s*");
 
     private Markers() {}
 
@@ -61,6 +61,17 @@ final class Markers {
             throw wrong(file, begin - 1, "this marker has no matching '// exercise ends'");
         }
         return regions;
+    }
+
+    /** Returns a task's regions; empty if the markers are unbalanced. */
+    static List<Region> ofTask(Week week, String task, List<String> lines) {
+        try {
+            return of(week, "", lines).stream()
+                    .filter(region -> region.task().equals(task))
+                    .toList();
+        } catch (IllegalArgumentException unbalanced) {
+            return List.of();
+        }
     }
 
     /**

@@ -1,12 +1,12 @@
 package kvstore.course.learn;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,6 +24,7 @@ final class MavenFiles {
     private static final Pattern MODULES = Pattern.compile("(?s)<modules>.*?</modules>");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
     private static final Pattern PARENT_VERSION = Pattern.compile("(?s)<parent>.*?<version>([^<]+)</version>");
+    private static final Pattern PARENT_PATH = Pattern.compile("<relativePath>([^<]+)pom.xml<");
     private static final String PARENT_ENDS = "</version>\n  </parent>\n";
     private static final String PLUGINS_BEGIN = "  <build>\n    <plugins>\n";
 
@@ -34,8 +35,12 @@ final class MavenFiles {
 
     /** Returns the module's POM, adjusted to locate its parent, run tests in the repository and tolerate warnings. */
     static String module(String module, Path directory, Path root) throws IOException {
+        return module(module, Files.readString(root.resolve(module).resolve("pom.xml")), directory, root);
+    }
+
+    /** Adjusts a given version of the module's POM. */
+    static String module(String module, String pom, Path directory, Path root) {
         Path copy = directory.resolve(module);
-        String pom = Files.readString(root.resolve(module).resolve("pom.xml"));
         String plugins = String.format(Locale.ROOT, """
                       <plugin>
                         <artifactId>maven-compiler-plugin</artifactId>
@@ -58,8 +63,8 @@ final class MavenFiles {
                 .replace(PLUGINS_BEGIN, PLUGINS_BEGIN + plugins);
     }
 
-    /** Gives a copy from an older release the repository's version, without which Maven cannot find its parent. */
-    static void updateVersion(String module, Path directory, Path root) throws IOException {
+    /** Updates the repository's version and location in a copy's POM, without which Maven cannot find the parent. */
+    static void updateParent(String module, Path directory, Path root) throws IOException {
         Path copy = directory.resolve(module).resolve("pom.xml");
         if (!Files.exists(copy)) {
             return;
@@ -68,14 +73,22 @@ final class MavenFiles {
         Matcher old = PARENT_VERSION.matcher(pom);
         Matcher current =
                 PARENT_VERSION.matcher(Files.readString(root.resolve(module).resolve("pom.xml")));
-        if (old.find() && current.find() && !old.group(1).equals(current.group(1))) {
-            String updated = pom.substring(0, old.start(1)) + current.group(1) + pom.substring(old.end(1));
-            Path temporary = Files.writeString(copy.resolveSibling("pom.xml.new"), updated, ISO_8859_1);
-            Files.move(temporary, copy, StandardCopyOption.ATOMIC_MOVE);
+        String updated = old.find() && current.find()
+                ? pom.substring(0, old.start(1)) + current.group(1) + pom.substring(old.end(1))
+                : pom;
+        Matcher location = PARENT_PATH.matcher(updated);
+        if (location.find()) {
+            String path = Baseline.encode(relative(directory.toRealPath().resolve(module), root.toRealPath())) + "/";
+            for (String prefix : List.of("<relativePath>", "${project.basedir}/")) {
+                updated = updated.replace(prefix + location.group(1), prefix + path);
+            }
+        }
+        if (!updated.equals(pom)) {
+            AtomicFile.write(copy, updated.getBytes(ISO_8859_1));
         }
     }
 
-    /** Returns a POM without its parent's version, which {@link #updateVersion} maintains. */
+    /** Returns a POM without its parent's version, which {@link #updateParent} maintains. */
     static String withoutVersion(String pom) {
         return PARENT_VERSION.matcher(pom).replaceFirst("");
     }
@@ -85,12 +98,15 @@ final class MavenFiles {
         Path pom = directory.resolve("pom.xml");
         String current = aggregator(week, directory, root);
         if (!Files.exists(pom)) {
-            Files.writeString(pom, current);
+            AtomicFile.write(pom, current.getBytes(UTF_8));
         } else if (!modulesOf(directory).containsAll(modulesIn(current))) {
             String modules =
                     MODULES.matcher(current).results().findFirst().orElseThrow().group();
-            Files.writeString(
-                    pom, MODULES.matcher(Files.readString(pom)).replaceFirst(Matcher.quoteReplacement(modules)));
+            AtomicFile.write(
+                    pom,
+                    MODULES.matcher(Files.readString(pom))
+                            .replaceFirst(Matcher.quoteReplacement(modules))
+                            .getBytes(UTF_8));
         }
         // The parent POM skips the tests of modules that are built only as dependencies.
         List<String> options = new ArrayList<>(
@@ -104,7 +120,7 @@ final class MavenFiles {
         Path config = Files.createDirectories(directory.resolve(".mvn")).resolve("maven.config");
         Set<String> options = new LinkedHashSet<>(Files.exists(config) ? Files.readAllLines(config) : List.of());
         if (options.addAll(needed)) {
-            Files.write(config, options);
+            AtomicFile.write(config, (String.join("\n", options) + "\n").getBytes(UTF_8));
         }
     }
 
@@ -171,6 +187,6 @@ final class MavenFiles {
     }
 
     private static String relative(Path from, Path to) {
-        return Html.escape(from.relativize(to).toString());
+        return Html.escape(from.relativize(to).toString().replace(File.separatorChar, '/'));
     }
 }

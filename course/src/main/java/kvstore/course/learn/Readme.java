@@ -16,6 +16,8 @@ final class Readme {
                 "",
                 introduction(week, signaturesOnly) + sharedModuleNote(week),
                 "",
+                "Commit this directory to Git, including its hidden files, which updates need.",
+                "",
                 "In the directory of the repository:",
                 "",
                 "```sh",
@@ -23,6 +25,7 @@ final class Readme {
                 "./kv learn check " + week + " TASK      # only the tests of one exercise, which is faster",
                 "./kv learn hint " + week + " TASK       # the whole hint",
                 "./kv learn solution " + week + " TASK   # the reference solution",
+                "./kv learn status                # your progress in all weeks",
                 "```",
                 "",
                 "Add `--into DIR` if this is not `learn/" + week + "`. In this directory `"

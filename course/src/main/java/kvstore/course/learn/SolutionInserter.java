@@ -1,5 +1,7 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +40,7 @@ final class SolutionInserter {
             Path path = copy.file(files.get(i));
             Path kept = free(path);
             Files.copy(path, kept);
-            Files.writeString(path, texts.get(i));
+            AtomicFile.write(path, texts.get(i).getBytes(UTF_8));
             done.add(copy.shown(files.get(i)) + (taken ? " has the stub again" : " has our solution")
                     + "; your version is in " + kept.getFileName());
         }
@@ -55,7 +57,7 @@ final class SolutionInserter {
                 .filter(solution -> solution.file().equals(file))
                 .toList();
         Path path = copy.file(file);
-        List<String> lines = Exercises.lines(text);
+        List<String> lines = Exercises.lines(Layout.normalize(text));
         List<Region> theirs = Markers.of(exercises.week(), path.toString(), lines).stream()
                 .filter(region -> region.task().equals(task.name()))
                 .toList();
@@ -75,7 +77,8 @@ final class SolutionInserter {
             at = theirs.get(i).end();
         }
         result.addAll(lines.subList(at, lines.size()));
-        return String.join("\n", result);
+        String reference = Files.readString(exercises.root().resolve(file));
+        return Layout.of(text).apply(Imports.addMissing(String.join("\n", result), reference));
     }
 
     private static Path free(Path path) {

@@ -19,15 +19,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /**
  * Moves a student's solutions into a newer version of their source file, together with the imports, fields, methods
- * and nested classes that they use and that the newer version lacks.
+ * and nested classes that they use and that the newer version lacks. This is the fallback for copies from before
+ * version 0.4, which have no base for a {@link SourceMerge}.
  */
 final class SolutionMerge {
-    private static final Pattern IMPORT = Pattern.compile("(?m)^import (?:static )?[\\w.]+\\.(\\w+|\\*);");
-
     private SolutionMerge() {}
 
     /**
@@ -73,7 +71,7 @@ final class SolutionMerge {
         }
         merged.addAll(newLines.subList(at, newLines.size()));
         return ownRegions.isEmpty()
-                ? Optional.of(withImports(own, withMembers(own, String.join("\n", merged), solutions)))
+                ? Optional.of(Imports.addMissing(withMembers(own, String.join("\n", merged), solutions), own))
                 : Optional.empty();
     }
 
@@ -105,18 +103,6 @@ final class SolutionMerge {
         StringBuilder result = new StringBuilder(merged);
         additions.descendingMap().forEach((offset, text) -> result.insert(offset.intValue(), text));
         return result.toString();
-    }
-
-    private static String withImports(String own, String merged) {
-        List<String> present =
-                IMPORT.matcher(merged).results().map(found -> found.group(1)).toList();
-        String imports = IMPORT.matcher(own)
-                .results()
-                .filter(found -> found.group(1).equals("*")
-                        || (!present.contains(found.group(1)) && mentions(merged, found.group(1))))
-                .map(found -> "\n" + found.group())
-                .collect(Collectors.joining());
-        return imports.isEmpty() ? merged : StudentTests.PACKAGE.matcher(merged).replaceFirst("$0\n" + imports);
     }
 
     private static boolean mentions(CharSequence code, String name) {

@@ -47,10 +47,21 @@ final class Starter {
         Path real = directory.toRealPath();
         Files.writeString(real.resolve(module()).resolve("pom.xml"), MavenFiles.module(module(), real, root));
         MavenFiles.writeProject(exercises.week(), real, root);
-        Checksums.ofReference(exercises).writeTo(real);
+        Baseline baseline = Baseline.ofReference(exercises, real, signaturesOnly);
+        Files.write(real.resolve(Baseline.FILE), baseline.toBytes());
+        Files.write(real.resolve(Checksums.FILE), Checksums.of(baseline).toBytes());
+        writeIgnoreFile(real);
         Files.writeString(real.resolve("README.md"), Readme.of(exercises, real, signaturesOnly));
         if (signaturesOnly) {
             Files.createFile(real.resolve(WorkingCopy.SIGNATURES_ONLY));
+        }
+    }
+
+    /** Keeps generated files out of any Git repository that holds the copy. An existing file is left unchanged. */
+    static void writeIgnoreFile(Path directory) throws IOException {
+        Path file = directory.resolve(".gitignore");
+        if (!Files.exists(file)) {
+            AtomicFile.write(file, "/target/\n/*/target/\n/backup/\n/data/\n/failure.run\n.update*\n".getBytes(UTF_8));
         }
     }
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -30,6 +31,8 @@ public final class StudentNodes {
 
     /** The number of seeds to run: enough to find nearly all planted bugs in a few seconds. */
     private static final int SEEDS = 1_500;
+
+    private static final Duration SHRINK_TIMEOUT = Duration.ofSeconds(10);
 
     private final Simulator simulator;
 
@@ -136,7 +139,7 @@ public final class StudentNodes {
     }
 
     private Optional<Findings> search(String profile) {
-        return Optional.of(simulator.search(profile, 1, SEEDS, () -> false))
+        return Optional.of(simulator.search(profile, 1, SEEDS, new TimeBudget(SHRINK_TIMEOUT, System::nanoTime)))
                 .filter(findings -> findings.found().isPresent());
     }
 

@@ -11,11 +11,16 @@ final class WeekFile {
 
     /** @param name such as {@code week1.tasks} */
     static String text(String name) throws IOException {
-        try (InputStream in = WeekFile.class.getResourceAsStream(name)) {
-            if (in == null) {
-                throw new IllegalStateException("a file of a week is missing: name=" + name);
-            }
+        try (InputStream in = open(name)) {
             return new String(in.readAllBytes(), UTF_8);
         }
+    }
+
+    static InputStream open(String name) {
+        InputStream in = WeekFile.class.getResourceAsStream(name);
+        if (in == null) {
+            throw new IllegalStateException("a file of a week is missing: name=" + name);
+        }
+        return in;
     }
 }

@@ -1,5 +1,7 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +33,8 @@ final class WorkingCopy {
     /** An empty file that marks a copy created with {@code --signatures}. */
     static final String SIGNATURES_ONLY = ".signatures";
 
+    private static final String PASSED = ".passed";
+
     private static final Pattern RULE = Pattern.compile("@DisplayName\\(\\s*\"rule ([0-9]+): ");
 
     private final Week week;
@@ -53,7 +57,7 @@ final class WorkingCopy {
             throw new IOException("there is no working copy of " + week + " in " + directory + "; 'kv learn start "
                     + week + " --into " + directory + "' makes one");
         }
-        MavenFiles.updateVersion(week.module(), directory, root);
+        MavenFiles.updateParent(week.module(), directory, root);
         return new WorkingCopy(week, root, directory.toRealPath(), directory);
     }
 
@@ -186,14 +190,51 @@ final class WorkingCopy {
 
     /** Returns a task's regions in a file; empty if the file's markers are unbalanced. */
     private List<Region> regionsOf(Week owner, String task, String file) throws IOException {
-        List<String> lines = Exercises.lines(Files.readString(directory.resolve(file)));
-        try {
-            return Markers.of(owner, file, lines).stream()
-                    .filter(region -> region.task().equals(task))
-                    .toList();
-        } catch (IllegalArgumentException e) {
-            return List.of();
+        return Markers.ofTask(owner, task, Exercises.lines(Files.readString(directory.resolve(file))));
+    }
+
+    /** The code that a copy has for a task. */
+    enum State {
+        /** At least one part is not written yet. */
+        STUB,
+        /** The reference solution, apart from whitespace. */
+        REFERENCE,
+        /** The student's code, whether it is correct or not. */
+        OWN
+    }
+
+    /** Returns whose code a task has. With only signatures, it is a stub until its classes are complete. */
+    State stateOf(Exercises exercises, Task task) throws IOException {
+        List<Solution> ours = exercises.solution(task);
+        if (isOpen(task, ours) || !unwrittenMethods(exercises.files(task)).isEmpty()) {
+            return State.STUB;
         }
+        return has(task.name(), ours) ? State.REFERENCE : State.OWN;
+    }
+
+    /** Returns a checksum of the Java sources and tests. */
+    String fingerprint() throws IOException {
+        StringBuilder sources = new StringBuilder();
+        for (String file : Exercises.sources(module(), "src")) {
+            if (file.endsWith(".java")) {
+                sources.append(Baseline.read(module().resolve(file)));
+            }
+        }
+        return Long.toHexString(Checksums.crc(sources.toString().getBytes(ISO_8859_1)));
+    }
+
+    /** Records the result of a check of the whole main path, for the sources with the given fingerprint. */
+    void recordCheck(String fingerprint, boolean passed) throws IOException {
+        if (passed) {
+            Files.writeString(file(PASSED), fingerprint + "\n");
+        } else {
+            Files.deleteIfExists(file(PASSED));
+        }
+    }
+
+    /** Whether the main path has passed its check with the current sources. */
+    boolean hasPassed() throws IOException {
+        return Files.exists(file(PASSED)) && Baseline.read(file(PASSED)).strip().equals(fingerprint());
     }
 
     /** Whether the copy contains the unchanged reference solution of a task. */
@@ -201,11 +242,11 @@ final class WorkingCopy {
         for (String file : ours.stream().map(Solution::file).distinct().toList()) {
             List<String> lines = Exercises.lines(Files.readString(directory.resolve(file)));
             List<List<String>> theirs = regionsOf(week, task, file).stream()
-                    .map(region -> lines.subList(region.begin(), region.end()))
+                    .map(region -> Layout.ignore(region.in(lines)))
                     .toList();
             List<List<String>> expected = ours.stream()
                     .filter(solution -> solution.file().equals(file))
-                    .map(Solution::lines)
+                    .map(solution -> Layout.ignore(solution.lines()))
                     .toList();
             if (!theirs.equals(expected)) {
                 return false;
@@ -278,8 +319,8 @@ final class WorkingCopy {
     List<String> changedTests() throws IOException {
         List<String> changed = new ArrayList<>();
         for (String file : Exercises.sources(original(), "src/test")) {
-            byte[] copy = Files.readAllBytes(module().resolve(file));
-            if (!Arrays.equals(copy, Files.readAllBytes(original().resolve(file)))) {
+            String copy = Layout.normalize(Baseline.read(module().resolve(file)));
+            if (!copy.equals(Layout.normalize(Baseline.read(original().resolve(file))))) {
                 changed.add(file);
             }
         }

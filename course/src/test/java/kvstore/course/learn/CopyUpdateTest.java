@@ -35,9 +35,10 @@ class CopyUpdateTest {
     }
 
     @Test
-    void outdatedFileKeepsItsSolutionAndIsBackedUp() throws IOException {
+    void fileWithoutABaseKeepsItsSolutionAndIsBackedUp() throws IOException {
         String solved = edit(LATCH, "throw new Unsupported.*", "return; // mine");
         String old = edit(LATCH, "final class", "/* outdated */ final class");
+        Files.delete(directory.resolve(Baseline.FILE));
         edit(Checksums.FILE, "\\w+( .*/FailureLatch.java)", "0$1");
 
         update();
@@ -50,6 +51,7 @@ class CopyUpdateTest {
     void onlyFilesThatTheRepositoryRemovedMoveToTheBackup() throws IOException {
         Path removed = Files.writeString(directory.resolve("week1-wal/src/Removed.java"), "ours");
         Path own = Files.writeString(removed.resolveSibling("Own.java"), "mine");
+        Files.delete(directory.resolve(Baseline.FILE));
         edit(Checksums.FILE, "^", "0 src/Removed.java\n");
 
         update();
@@ -65,6 +67,7 @@ class CopyUpdateTest {
         String pom = edit("pom.xml", "</project>", "<!-- mine --></project>");
         edit("pom.xml", "integration-tests/test-support", "test-support");
         Path config = Files.writeString(directory.resolve(".mvn/maven.config"), "-P!static-analysis\n-o\n");
+        Files.delete(directory.resolve(Baseline.FILE));
         Files.delete(directory.resolve(Checksums.FILE));
 
         update();

@@ -64,6 +64,7 @@ class RenamesTest {
     }
 
     private void updateFromTheRelease() throws IOException {
+        Files.delete(directory.resolve(Baseline.FILE));
         Files.delete(directory.resolve(Checksums.FILE));
         CopyUpdate.open(exercises, directory, note -> {});
     }

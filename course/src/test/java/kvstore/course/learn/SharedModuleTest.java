@@ -1,5 +1,6 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static kvstore.course.learn.Week.WEEK7;
 import static kvstore.course.learn.Week.WEEK8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +13,8 @@ import java.util.List;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests how copies of weeks 7 and 8 follow each other and the repository. */
 @LongTest
@@ -69,12 +72,49 @@ class SharedModuleTest {
         Path file = student.source(WEEK7, LEADER);
         String solved = Files.readString(file);
         Student.edit(file, "(?s) *// exercise week7/replicate\n(.*?\n) *// exercise ends\n", "$1");
-        Student.edit(student.copy(WEEK7).resolve(Checksums.FILE), "\\w+( .*/Leader.java)", "0$1");
+        Files.delete(student.copy(WEEK7).resolve(Baseline.FILE));
+        Path checksums = student.copy(WEEK7).resolve(Checksums.FILE);
+        Files.writeString(checksums, Files.readString(checksums).replaceAll("(?m)^\\w+", "0"));
 
         update(WEEK7);
 
         assertThat(file).hasContent(solved);
         assertThat(notes).anyMatch(note -> note.contains("keeps our code: replicate"));
+    }
+
+    @Test
+    void editOutsideTheMarkersOfWeek8SurvivesAChangeOfWeek7() throws IOException {
+        student.solve(WEEK7, WEEK8);
+        Student.edit(student.source(WEEK8, LEADER), "void leave\\(\\) \\{", "$0\n// my line");
+        student.prepend(WEEK7, LEADER, "commit", "// my commit");
+
+        update(WEEK8);
+
+        assertThat(student.source(WEEK8, LEADER)).content().contains("// my line", "// my commit");
+    }
+
+    @Test
+    void week7WithTabsAndCrlfReachesWeek8() throws IOException {
+        student.solve(WEEK7);
+        student.prepend(WEEK7, LEADER, "commit", "    // my commit");
+        Path file = student.source(WEEK7, LEADER);
+        Files.writeString(file, Files.readString(file).replace("    ", "\t").replace("\n", "\r\n"));
+
+        student.solve(WEEK8);
+
+        assertThat(student.source(WEEK8, LEADER)).hasSameBinaryContentAs(file);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"main/java/mine/Debug.java", "main/resources/mine.txt", "test/java/mine/MyTest.java"})
+    void ownFileOfWeek7ReachesWeek8(String file) throws IOException {
+        student.solve(WEEK7);
+        String name = "week7-raft/src/" + file;
+        AtomicFile.write(student.copy(WEEK7).resolve(name), "// mine".getBytes(UTF_8));
+
+        student.solve(WEEK8);
+
+        assertThat(student.copy(WEEK8).resolve(name)).hasContent("// mine");
     }
 
     private void update(Week week) throws IOException {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,31 @@ class StudentNodesTest {
                 nodes(copy).shortestFailure(Rule.UP_TO_DATE).flatMap(findings -> findings.found());
 
         assertThat(found).map(FoundViolation::check).contains("LC");
+    }
+
+    @Test
+    void verdictIsReportedBeforeTheClusterIsSimulated() throws IOException, InterruptedException {
+        Student student = new Student(directory);
+        student.solve(Week.WEEK7);
+        List<String> early = new ArrayList<>();
+        ProgressListener listener = new ProgressListener() {
+            @Override
+            public void now(String text) {}
+
+            @Override
+            public void takesLong(String text) {}
+
+            @Override
+            public void report(List<String> lines) {
+                early.addAll(lines);
+            }
+        };
+
+        Learning.Report rest =
+                Learning.of(Week.WEEK7, StarterHarness.root()).check(student.copy(Week.WEEK7), "lead", listener);
+
+        assertThat(early).singleElement().asString().startsWith("done  lead");
+        assertThat(rest.lines()).contains("Your nodes elect a leader:").doesNotContainAnyElementsOf(early);
     }
 
     @Test

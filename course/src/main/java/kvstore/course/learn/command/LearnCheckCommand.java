@@ -1,14 +1,18 @@
 package kvstore.course.learn.command;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Version;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.cli.terminal.Failures;
 import kvstore.course.learn.Learning;
+import kvstore.course.learn.SourceWatcher;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code kv learn check WEEK [TASK]}. */
@@ -35,6 +39,9 @@ final class LearnCheckCommand implements Callable<Integer> {
     @Nullable
     String task;
 
+    @Option(names = "--watch", description = "Check again whenever you save a Java file, until Ctrl-C.")
+    boolean watch;
+
     LearnCheckCommand(CommandContext context) {
         this.context = context;
     }
@@ -42,6 +49,27 @@ final class LearnCheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Learning learning = Learning.of(target.week(), WeekArguments.root());
+        return watch ? checkOnEachSave(learning) : checkOnce(learning);
+    }
+
+    private int checkOnEachSave(Learning learning) throws IOException, InterruptedException {
+        SourceWatcher watcher = learning.watch(target.directory(), task);
+        LearnDisplay display = new LearnDisplay(context);
+        while (true) {
+            try {
+                // The exercises are loaded again, because a pull may have moved their markers.
+                display.show(doing ->
+                        Learning.of(target.week(), WeekArguments.root()).check(target.directory(), task, doing));
+            } catch (IOException e) { // the next save may fix it, for example by resolving a conflict
+                display.report(List.of("kv: " + Failures.message(e)));
+            }
+            display.report(List.of("", "Waiting for you to save a file. Ctrl-C stops."));
+            watcher.awaitChange();
+            display.report(List.of("", "--- Checking again ---", ""));
+        }
+    }
+
+    private int checkOnce(Learning learning) throws IOException, InterruptedException {
         Learning.Report report =
                 new LearnDisplay(context).show(doing -> learning.check(target.directory(), task, doing));
         if (!report.done() && report.compiled()) {

@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code kv learn start|check|run|stop|hint|solution|bugs}. */
+/** {@code kv learn start|status|check|run|stop|hint|solution|bugs}. */
 @Command(
         name = "learn",
         mixinStandardHelpOptions = true,
@@ -29,6 +29,7 @@ public final class LearnCommand implements Callable<Integer> {
     public static CommandLine with(CommandContext context) {
         CommandLine line = new CommandLine(new LearnCommand());
         line.addSubcommand("start", new LearnStartCommand(context));
+        line.addSubcommand("status", new LearnStatusCommand(context));
         line.addSubcommand("check", new LearnCheckCommand(context));
         line.addSubcommand("run", new LearnRunCommand(context));
         line.addSubcommand("stop", new LearnStopCommand(context));
@@ -42,7 +43,7 @@ public final class LearnCommand implements Callable<Integer> {
     public Integer call() {
         throw new CommandLine.ParameterException(
                 spec.commandLine(),
-                "learn needs a subcommand: kv learn start WEEK, check WEEK, run WEEK, stop WEEK, hint WEEK TASK, solution WEEK TASK, or bugs WEEK");
+                "learn needs a subcommand: kv learn start WEEK, status, check WEEK, run WEEK, stop WEEK, hint WEEK TASK, solution WEEK TASK, or bugs WEEK");
     }
 
     /** For help and completion. */

@@ -146,7 +146,7 @@ class LearnCommandTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"check week1", "solution week1 mark --put"})
+    @ValueSource(strings = {"check week1", "check week1 --watch", "solution week1 mark --put"})
     void missingWorkingCopyPrintsHowToCreateOne(String command) {
         assertThat(learn(command.split(" "))).isEqualTo(4);
 

@@ -1,0 +1,125 @@
+package kvstore.course.learn;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import kvstore.cli.terminal.Failures;
+import kvstore.cli.terminal.WordWrap;
+import org.jspecify.annotations.Nullable;
+
+/** The report of {@code kv learn status}: the progress of each week, and the next step. Nothing is compiled. */
+public final class CourseStatus {
+    private static final int COLUMNS = 80;
+
+    private final Path root;
+    private final @Nullable Path parent;
+    private final List<String> notes = new ArrayList<>();
+    private final List<String> rows = new ArrayList<>();
+    private final Set<String> problems = new LinkedHashSet<>();
+
+    private CourseStatus(Path root, @Nullable Path parent) {
+        this.root = root;
+        this.parent = parent;
+    }
+
+    /**
+     * Updates the working copies, and returns the lines to print. The next step is that of the latest started week.
+     *
+     * @param parent the directory that contains the copies, or {@code null} for the default location
+     */
+    public static List<String> of(Path root, @Nullable Path parent) throws IOException {
+        if (parent != null && (!Files.isDirectory(parent) || Files.exists(parent.resolve(Checksums.FILE)))) {
+            throw new IOException(parent
+                    + " is not a directory of working copies; name the one that contains week1, week2 and so on");
+        }
+        return new CourseStatus(root, parent).lines();
+    }
+
+    private List<String> lines() throws IOException {
+        List<String> next = List.of();
+        for (Week week : Week.values()) {
+            if (WorkingCopy.exists(directory(week), week)) {
+                try {
+                    next = addWeek(Exercises.of(week, root));
+                } catch (IOException e) {
+                    addRow(week, "needs your attention");
+                    problems.add("Next: " + Failures.message(e));
+                }
+            } else {
+                addRow(week, "not started");
+                next = next.isEmpty() ? List.of("Next: " + command("start", week, "")) : next;
+            }
+        }
+        List<String> lines = new ArrayList<>(notes);
+        lines.addAll(rows);
+        lines.add("");
+        lines.addAll(problems);
+        if (problems.isEmpty()) {
+            lines.addAll(next.isEmpty() ? List.of("You have finished the last week.") : next);
+        }
+        return lines;
+    }
+
+    /** Adds the rows of a started week. Returns its next step, which is empty if the week has passed. */
+    private List<String> addWeek(Exercises exercises) throws IOException {
+        Week week = exercises.week();
+        WorkingCopy copy = CopyUpdate.open(exercises, directory(week), notes::add);
+        List<Task> stubs = new ArrayList<>();
+        List<String> ours = new ArrayList<>();
+        boolean hasOwn = false;
+        for (Task task : exercises.tasks()) {
+            WorkingCopy.State state = copy.stateOf(exercises, task);
+            hasOwn |= state == WorkingCopy.State.OWN;
+            if (state == WorkingCopy.State.STUB) {
+                stubs.add(task);
+            } else if (state == WorkingCopy.State.REFERENCE && !task.deeper()) {
+                ours.add(task.name());
+            }
+        }
+        Optional<Task> open =
+                stubs.stream().filter(task -> task.track() == Track.MAIN).findFirst();
+        boolean passed = copy.hasPassed();
+        String row = count(exercises.required(Track.MAIN), stubs) + " written";
+        if (open.isEmpty()) {
+            row += passed ? ", passed" : ", to check";
+        }
+        if (copy.hasStarted(exercises, Track.TUNED)) {
+            row += "; deeper track " + count(exercises.required(Track.TUNED), stubs);
+        }
+        if (!ours.isEmpty()) {
+            row += "; ours: " + (hasOwn || open.isPresent() ? String.join(", ", ours) : "all");
+        }
+        addRow(week, row);
+        if (open.isEmpty()) {
+            return passed ? List.of() : List.of("Next: " + command("check", week, ""));
+        }
+        List<String> next = new ArrayList<>(Learning.next(exercises, open.get(), copy));
+        next.add("Then: " + command("check", week, " " + open.get().name()));
+        return next;
+    }
+
+    private static String count(List<Task> tasks, List<Task> stubs) {
+        return tasks.stream().filter(task -> !stubs.contains(task)).count() + " of " + tasks.size();
+    }
+
+    private void addRow(Week week, String text) {
+        String label = String.format(Locale.ROOT, "%-8s", week);
+        List<String> wrapped = WordWrap.lines(text, " ".repeat(label.length()), COLUMNS);
+        rows.add(label + wrapped.get(0).stripLeading());
+        rows.addAll(wrapped.subList(1, wrapped.size()));
+    }
+
+    private String command(String verb, Week week, String task) throws IOException {
+        return "./kv learn " + verb + " " + week + task + (parent == null ? "" : " --into '" + directory(week) + "'");
+    }
+
+    private Path directory(Week week) throws IOException {
+        return parent == null ? DefaultLocation.of(week, Path.of(""), root) : parent.resolve(week.toString());
+    }
+}

@@ -1,0 +1,106 @@
+package kvstore.course.learn;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+
+class SourceMergeTest {
+    private static final String BASE = """
+            package a;
+
+            import java.util.List;
+            import java.util.Set;
+
+            class A {
+                List<String> given;
+
+                int size() {
+                    // exercise week5/simple-ring
+                    return Set.of().size();
+                    // exercise ends
+                }
+            }
+            """;
+    private static final String SOLUTION = "return Set.of().size();";
+    private static final String SET = "import java.util.Set;\n";
+    private static final String SOLVED = BASE.replace(SOLUTION, "return 1;");
+
+    private final SourceMerge merge;
+
+    SourceMergeTest() throws IOException {
+        merge = new SourceMerge(Exercises.of(Week.WEEK5, StarterHarness.root()));
+    }
+
+    @Test
+    void ownSolutionIsKeptWhenOursChanges() {
+        assertThat(merge(SOLVED, BASE.replace(SOLUTION, "return 2;"))).isEqualTo(SOLVED);
+    }
+
+    @Test
+    void insertedReferenceSolutionFollowsOurs() {
+        assertThat(merge(BASE, SOLVED)).isEqualTo(SOLVED);
+    }
+
+    @Test
+    void newExerciseArrivesAsAStub() {
+        String before = BASE.replaceFirst("(?s)    int size.*?}\n", "");
+
+        assertThat(merge.of("A.java", before, before, BASE))
+                .contains(Task.NOT_DONE)
+                .doesNotContain(SOLUTION);
+    }
+
+    @Test
+    void givenCodeThatBecomesAnExerciseStays() {
+        String before = BASE.replaceAll(" *// exercise.*\n", "");
+
+        assertThat(merge.of("A.java", before, before, BASE)).isEqualTo(BASE);
+        assertThat(merge.extended()).containsExactly("simple-ring");
+    }
+
+    @Test
+    void ourChangesGetTheStudentsTabsAndCrlf() {
+        String own = SOLVED.replace("    ", "\t").replace("\n", "\r\n");
+
+        assertThat(merge(own, BASE.replace("given", "renamed"))).isEqualTo(own.replace("given", "renamed"));
+    }
+
+    @Test
+    void anotherIndentationWidthDoesNotConflict() {
+        String own = SOLVED.replace("    ", "  ");
+
+        assertThat(merge(own, BASE.replace("given", "renamed")))
+                .isEqualToIgnoringWhitespace(own.replace("given", "renamed"))
+                .contains("\n  int size");
+    }
+
+    @Test
+    void optimisedImportsGainOnlyWhatTheNewCodeNeeds() {
+        String own = SOLVED.replace(SET, "").replace("util.List", "util.*");
+        String newer = BASE.replace(SET, SET + "import java.io.File;\n").replace("String", "File");
+
+        assertThat(merge(own, newer))
+                .isEqualTo(own.replace("*;", "*;\nimport java.io.File;").replace("String", "File"));
+    }
+
+    @Test
+    void importThatWeRemoveStaysIfTheStudentUsesIt() {
+        String own = BASE.replace("of()", "of(1)");
+
+        assertThat(merge(own, SOLVED.replace(SET, ""))).isEqualTo(own);
+    }
+
+    @Test
+    void importFollowsAMovedClass() {
+        String own = SOLVED.replace(SET, "");
+
+        assertThat(merge(own, BASE.replace("java.util.List", "b.List")))
+                .contains("import b.List;")
+                .doesNotContain("java.util");
+    }
+
+    private String merge(String own, String newer) {
+        return merge.of("A.java", BASE, own, newer);
+    }
+}
