@@ -1,5 +1,6 @@
 package kvstore.course.learn;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -31,6 +32,11 @@ record Layout(boolean tabs, boolean crlf) {
         return lines.stream()
                 .map(line -> WHITESPACE.matcher(line.strip()).replaceAll(" "))
                 .toList();
+    }
+
+    /** Returns whether {@code part} occurs in {@code lines}, apart from whitespace. */
+    static boolean contains(List<String> lines, List<String> part) {
+        return Collections.indexOfSubList(ignore(lines), ignore(part)) >= 0;
     }
 
     private static String reindent(String text, String from, String to) {

@@ -45,8 +45,10 @@ final class LineMerge {
 
     /** Applies the changes from {@code base} to {@code newer} to {@code own}. Indentation never conflicts. */
     static String of(String base, String own, String newer) {
-        List<List<String>> sides =
-                Stream.of(base, own, newer).map(Exercises::lines).toList();
+        List<List<String>> sides = Stream.of(base, own, newer)
+                .<List<String>>map(text -> new ArrayList<>(Exercises.lines(text)))
+                .toList();
+        combineAppended(sides.get(0), sides.get(1), sides.get(2));
         List<String> merged = merge(sides, UnaryOperator.identity());
         if (merged.contains(CONFLICT)) {
             merged = merge(sides, Layout::ignore);
@@ -59,6 +61,28 @@ final class LineMerge {
             }
         }
         return String.join("\n", merged);
+    }
+
+    /** If both sides have added members at the end of the class, moves them all to {@code own} to avoid a conflict. */
+    private static void combineAppended(List<String> base, List<String> own, List<String> newer) {
+        List<String> ofOwn = appended(base, own);
+        List<String> ofNewer = appended(base, newer);
+        if (!ofOwn.isEmpty()) {
+            if (!Layout.contains(ofOwn, ofNewer)) {
+                ofOwn.addAll(0, ofNewer);
+            }
+            ofNewer.clear();
+        }
+    }
+
+    /** Returns a view of the lines that a side has inserted before the closing brace of the class. */
+    private static List<String> appended(List<String> base, List<String> side) {
+        for (Edit edit : new HistogramDiff().diff(BY_KEY, new Lines(base), new Lines(side))) {
+            if (edit.getType() == Edit.Type.INSERT && edit.getBeginA() == base.lastIndexOf("}")) {
+                return side.subList(edit.getBeginB(), edit.getEndB());
+            }
+        }
+        return new ArrayList<>();
     }
 
     private static List<String> merge(List<List<String>> sides, UnaryOperator<List<String>> toKeys) {

@@ -2,7 +2,6 @@ package kvstore.course.learn;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -54,7 +53,7 @@ final class SourceMerge {
                 .map(region -> region.in(own))
                 .toList();
         boolean isUnstarted = inBase.isEmpty()
-                ? !task.deeper() && inNewer.stream().noneMatch(region -> contains(base, region.in(newer)))
+                ? !task.deeper() && inNewer.stream().noneMatch(region -> Layout.contains(base, region.in(newer)))
                 : !bodies.isEmpty() && bodies.stream().allMatch(SourceMerge::isStub);
         boolean corresponds = bodies.size() == inBase.size();
         // The loops run backwards, because a replacement moves the regions after it.
@@ -86,10 +85,6 @@ final class SourceMerge {
 
     private static boolean isStub(List<String> body) {
         return STUB.matcher(String.join("\n", Layout.ignore(body))).matches();
-    }
-
-    private static boolean contains(List<String> lines, List<String> part) {
-        return Collections.indexOfSubList(Layout.ignore(lines), Layout.ignore(part)) >= 0;
     }
 
     /** Carries over only the solutions, for a file whose base is unknown. Empty if the markers do not correspond. */

@@ -100,6 +100,17 @@ class SourceMergeTest {
                 .doesNotContain("java.util");
     }
 
+    @Test
+    void methodsThatBothSidesAppendAreKeptOnce() {
+        String mine = "\n\n    void mine() {\n    }\n}";
+        String newer = BASE.replace("\n}", mine.replace("mine", "ours"));
+
+        String merged = merge(BASE.replace("\n}", mine), newer);
+
+        assertThat(merged).isEqualTo(newer.replace("\n}", mine));
+        assertThat(merge(merged, newer)).isEqualTo(merged);
+    }
+
     private String merge(String own, String newer) {
         return merge.of("A.java", BASE, own, newer);
     }

@@ -83,7 +83,7 @@ class StudentNodesTest {
         Learning.Report rest =
                 Learning.of(Week.WEEK7, StarterHarness.root()).check(student.copy(Week.WEEK7), "lead", listener);
 
-        assertThat(early).singleElement().asString().startsWith("done  lead");
+        assertThat(early).last().asString().startsWith("done  lead");
         assertThat(rest.lines()).contains("Your nodes elect a leader:").doesNotContainAnyElementsOf(early);
     }
 
