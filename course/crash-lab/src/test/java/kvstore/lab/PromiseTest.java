@@ -133,6 +133,7 @@ class PromiseTest {
                 String name = String.valueOf(directory.getFileName());
                 boolean skipped = name.equals("target")
                         || name.equals("benchmarks")
+                        || directory.equals(ROOT.resolve("learn"))
                         || (name.startsWith(".") && !directory.equals(ROOT));
                 return skipped ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
             }

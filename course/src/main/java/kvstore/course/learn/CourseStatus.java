@@ -89,7 +89,9 @@ public final class CourseStatus {
         if (open.isEmpty()) {
             row += passed ? ", passed" : ", to check";
         }
-        if (copy.hasStarted(exercises, Track.TUNED)) {
+        if (week.secondTrack() == Track.PROJECT) {
+            row += "; final project " + count(exercises.required(Track.PROJECT), stubs);
+        } else if (copy.hasStarted(exercises, Track.TUNED)) {
             row += "; deeper track " + count(exercises.required(Track.TUNED), stubs);
         }
         if (!ours.isEmpty()) {

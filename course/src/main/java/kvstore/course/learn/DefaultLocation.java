@@ -26,8 +26,13 @@ public final class DefaultLocation {
      */
     public static Path of(Week week, Path workingDirectory, Path root) throws IOException {
         rescue(week, root);
+        return parent(workingDirectory, root).resolve(week.toString());
+    }
+
+    /** Returns the directory that contains the working copies. */
+    public static Path parent(Path workingDirectory, Path root) {
         Path near = workingDirectory.resolve(NAME);
-        return (Files.isDirectory(near) ? near : root.resolve(NAME)).resolve(week.toString());
+        return Files.isDirectory(near) ? near : root.resolve(NAME);
     }
 
     /** Moves a working copy out of {@link #DELETED}, leaving a symbolic link for open editors and terminals. */

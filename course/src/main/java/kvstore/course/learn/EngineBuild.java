@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kvstore.bench.process.ScratchDirectory;
 
 /**
@@ -44,7 +47,7 @@ final class EngineBuild {
     EngineBuild withCurrentWeek() throws IOException {
         ownWeeks.add(exercises.week());
         notes.add(exercises.week() + ": your code, from " + copy.named());
-        addSources(copy.module());
+        addSources(exercises.week(), copy.module());
         return this;
     }
 
@@ -59,17 +62,37 @@ final class EngineBuild {
     }
 
     private void addEarlier(Week week) throws IOException {
-        EarlierWeek earlier = EarlierWeek.of(week, track, copy, notes::add);
+        EarlierWeek earlier = EarlierWeek.of(week, track == Track.PROJECT ? Track.MAIN : track, copy, notes::add);
         notes.add(earlier.note());
+        if (week == Week.WEEK8 && earlier.own().isEmpty()) {
+            addEarlier(Week.WEEK7); // its copy has the reference code of week 8
+            return;
+        }
         earlier.own().ifPresent(own -> ownWeeks.add(week));
         addSources(
+                week,
                 earlier.own().map(WorkingCopy::module).orElse(exercises.root().resolve(week.module())));
     }
 
-    private void addSources(Path module) throws IOException {
+    /** Adds the track's packages, and those that the student has created. */
+    private void addSources(Week week, Path module) throws IOException {
+        Set<String> given = Exercises.sources(exercises.root().resolve(week.module()), "src/main/java").stream()
+                .filter(file -> file.endsWith(".java"))
+                .map(EngineBuild::packageOf)
+                .collect(Collectors.toSet());
         Exercises.sources(module, "src/main/java").stream()
-                .filter(file -> file.endsWith(".java") && track.isInEngine(file))
-                .forEach(file -> sources.add(module.resolve(file)));
+                .filter(file -> file.endsWith(".java") && (track.isInEngine(file) || !given.contains(packageOf(file))))
+                .forEach(file -> addSource(module, file));
+    }
+
+    /** A later week's version of a class replaces an earlier one, because the student may have copied it. */
+    private void addSource(Path module, String file) {
+        sources.removeIf(source -> source.endsWith(file));
+        sources.add(module.resolve(file));
+    }
+
+    private static String packageOf(String file) {
+        return file.substring(0, file.lastIndexOf('/'));
     }
 
     /** Compiles the selected sources. Without any of the student's, the built reference classes suffice. */
@@ -94,12 +117,12 @@ final class EngineBuild {
         return new Result(List.of(classes), List.of());
     }
 
-    /** Returns what the sources are compiled against. From week 4 on, they use other classes of their own module. */
+    /** Returns what the sources are compiled against. They may use their modules' classes outside the track. */
     List<Path> libraries() throws IOException {
         List<Path> libraries = new ArrayList<>(ClassPath.of(exercises.week(), exercises.root()));
-        if (exercises.week().hasProcesses()) {
-            libraries.add(exercises.root().resolve(exercises.week().module()).resolve("target/classes"));
-        }
+        Stream.concat(Stream.of(exercises.week()), exercises.week().prerequisites(track).stream())
+                .forEach(week ->
+                        libraries.add(exercises.root().resolve(week.module()).resolve("target/classes")));
         return libraries;
     }
 

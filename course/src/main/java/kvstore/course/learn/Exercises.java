@@ -110,8 +110,8 @@ final class Exercises {
         return tasks(track).stream().filter(task -> !task.deeper()).toList();
     }
 
-    boolean hasTunedTrack() {
-        return !tasks(Track.TUNED).isEmpty();
+    boolean hasSecondTrack() {
+        return !tasks(week.secondTrack()).isEmpty();
     }
 
     Optional<FinalTest> finalTest(Track track) {
@@ -170,7 +170,7 @@ final class Exercises {
 
     /** Returns the files of the week's core classes: those that contain a required task. */
     List<String> coreFiles() {
-        return Stream.of(Track.values())
+        return Stream.of(Track.MAIN, Track.TUNED) // the signatures of the project would reveal its design
                 .flatMap(track -> coreFiles(track).stream())
                 .toList();
     }

@@ -24,6 +24,19 @@ final class FirstTest {
         Files.writeString(directory.resolve("FirstTest.java"), source);
     }
 
+    /** Returns whether a file is the example test of any week. */
+    static boolean isUnchanged(Path file) throws IOException {
+        if (file.endsWith("FirstTest.java")) {
+            String text = Layout.normalize(Baseline.decode(Baseline.read(file)));
+            for (Week week : Week.values()) {
+                if (text.equals(source(week))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     private static String source(Week week) throws IOException {
         Optional<String> engine = week.engine();
         return engine.isPresent() ? ofStore(week, engine.get()) : WeekFile.text(week + ".first-test");

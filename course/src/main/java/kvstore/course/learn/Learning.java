@@ -119,19 +119,21 @@ public final class Learning {
 
     private List<String> allDone(Track track, WorkingCopy copy) throws IOException {
         List<String> lines = new ArrayList<>();
-        if (!exercises.hasTunedTrack()) {
+        if (track == Track.PROJECT) {
+            lines.add("The final project is done.");
+        } else if (exercises.tasks(Track.TUNED).isEmpty()) {
             lines.add("All exercises of " + week + " are done.");
         } else if (track == Track.TUNED) {
             lines.add("All exercises of " + week.tunedCode() + " of " + week + " are done.");
         } else {
             lines.add("All exercises of the main path of " + week + " are done.");
         }
-        if (track == Track.MAIN) {
+        if (track == week.storeTrack()) {
             lines.addAll(waysToRun());
-            if (exercises.hasTunedTrack() && !copy.hasStarted(exercises, Track.TUNED)) {
-                lines.add("Deeper track, " + week.tunedCode() + ": ./kv learn check " + week + " "
-                        + exercises.required(Track.TUNED).get(0).name());
-            }
+        }
+        if (track == Track.MAIN && exercises.hasSecondTrack() && !copy.hasStarted(exercises, week.secondTrack())) {
+            lines.add(week.secondTitle() + ": ./kv learn check " + week + " "
+                    + exercises.required(week.secondTrack()).get(0).name());
         }
         exercises.tasks(track).stream()
                 .filter(Task::deeper)
@@ -166,12 +168,12 @@ public final class Learning {
         if (asked == null) {
             copy.recordCheck(fingerprint, first.done());
         }
-        if (asked != null || !first.compiled() || !copy.hasStarted(exercises, Track.TUNED)) {
+        if (asked != null || !first.compiled() || !copy.hasStarted(exercises, week.secondTrack())) {
             return first;
         }
-        lines.addAll(List.of("", "Deeper track, " + week.tunedCode() + ":"));
-        Report tuned = checkTrack(copy, Track.TUNED, null, lines, doing);
-        return new Report(lines, tuned.compiled(), first.done() && tuned.done());
+        lines.addAll(List.of("", week.secondTitle() + ":"));
+        Report second = checkTrack(copy, week.secondTrack(), null, lines, doing);
+        return new Report(lines, second.compiled(), first.done() && second.done());
     }
 
     /** Starts to watch the sources that {@link #check} uses. Fails if the copy or the task does not exist. */

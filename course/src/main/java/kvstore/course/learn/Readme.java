@@ -38,9 +38,9 @@ final class Readme {
         } else if (week.engine().isPresent()) {
             lines.addAll(List.of("", "`./kv --mine` runs your engine."));
         }
-        if (exercises.hasTunedTrack()) {
-            lines.addAll(List.of("", "## Deeper track: " + week.tunedCode(), ""));
-            lines.addAll(table(exercises.tasks(Track.TUNED)));
+        if (exercises.hasSecondTrack()) {
+            lines.addAll(List.of("", "## " + week.secondTitle().replace(',', ':'), ""));
+            lines.addAll(table(exercises.tasks(week.secondTrack())));
         }
         lines.addAll(List.of("", "## Hints", "", "Try first. Then open the hint that you need."));
         for (Task task : exercises.tasks()) {

@@ -13,7 +13,7 @@ import kvstore.cli.terminal.Escaping;
 import kvstore.lab.bugs.SourceTree;
 import org.jspecify.annotations.Nullable;
 
-/** The student's engines of weeks 1 to 3 and programs of weeks 4 to 8, for {@code --mine}. Notes go to standard error. */
+/** The student's engines of weeks 1 to 3 and programs of weeks 4 to 9, for {@code --mine}. Notes go to standard error. */
 public final class StudentCode {
     /** Names a working copy that was created with {@code --into}. */
     private static final String COPY_VARIABLE = "KV_WORKING_COPY";
@@ -106,24 +106,26 @@ public final class StudentCode {
         return classPath(StudentNodes.weekOf(copy), copy);
     }
 
-    /** Compiles a copy of weeks 4 to 8 with its earlier weeks, and returns the class path of its processes. */
+    /** Compiles a copy of weeks 4 to 9 with its earlier weeks, and returns the class path of its processes. */
     public String classPath(Week week, Path directory) throws IOException {
         Exercises exercises = Exercises.of(week, root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory, this::note);
-        EngineBuild build = new EngineBuild(exercises, copy, Track.MAIN).withCurrentWeek();
+        EngineBuild build = new EngineBuild(exercises, copy, week.storeTrack()).withCurrentWeek();
         List<String> classPath =
                 new ArrayList<>(List.of(compile(build, week.toString()).toString()));
-        List<String> unwritten = copy.unwritten(exercises, Track.MAIN);
+        List<String> unwritten = copy.unwritten(exercises, week.storeTrack());
         if (!unwritten.isEmpty()) {
             note("Not written yet: " + String.join(", ", unwritten));
         }
-        if (!week.hasNodes()) {
-            // The student's gRPC service needs the original libraries; the program's jar has them under other names.
-            build.libraries().forEach(library -> classPath.add(library.toString()));
-        }
+
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
             classPath.add(Path.of(entry).toAbsolutePath().toString());
         }
+        // The student's classes need the original libraries, which the program's jar has under other names. The
+        // generated gRPC classes must match their user: the student's service, or the program's in a Raft node.
+        int position = week.compareTo(Week.WEEK7) < 0 ? 1 : classPath.size();
+        classPath.addAll(
+                position, build.libraries().stream().map(Path::toString).toList());
         return String.join(File.pathSeparator, classPath);
     }
 

@@ -30,12 +30,13 @@ import kvstore.lab.Promise;
  * </pre>
  *
  * <p>The line {@code deeper} marks an optional task. {@code properties} is optional and separated by spaces. The
- * line {@code track tuned} ends the main path: the tasks and the final test after it belong to {@link Track#TUNED}.
+ * line {@code track tuned} or {@code track project} ends the main path: the tasks and the final test after it belong
+ * to that {@link Track}.
  */
 final class TaskFile {
     private static final String TASK = "task";
     private static final String FINAL = "final";
-    private static final String TUNED_TRACK = "track tuned";
+    private static final Map<String, Track> TRACKS = Map.of("track tuned", Track.TUNED, "track project", Track.PROJECT);
     private static final String TESTS = "tests";
     private static final String DEEPER = "deeper";
     private static final String PROPERTIES = "properties";
@@ -85,8 +86,8 @@ final class TaskFile {
             if (line.startsWith(TASK + " ") || line.startsWith(FINAL + " ")) {
                 blocks.add(new Block(name, track));
             }
-            if (line.equals(TUNED_TRACK)) {
-                track = Track.TUNED;
+            if (TRACKS.containsKey(line)) {
+                track = TRACKS.get(line);
             } else if (!line.isBlank()
                     && (blocks.isEmpty() || !blocks.get(blocks.size() - 1).add(line))) {
                 throw new IllegalStateException("not a line of a task: place=" + name + ":" + (i + 1));

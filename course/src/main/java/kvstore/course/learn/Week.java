@@ -1,9 +1,11 @@
 package kvstore.course.learn;
 
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import kvstore.cli.terminal.Suggestion;
 
 /** A week of the learning path that has exercises. */
@@ -72,7 +74,7 @@ public enum Week {
 
     /** Whether {@code kv learn run} can start this week's program. */
     public boolean hasProcesses() {
-        return compareTo(WEEK4) >= 0 && compareTo(WEEK8) <= 0;
+        return compareTo(WEEK4) >= 0 && compareTo(WEEK9) <= 0;
     }
 
     /** Returns the earlier weeks, in other modules, on whose code a track of this week runs. */
@@ -80,10 +82,33 @@ public enum Week {
         if (engine.isPresent()) {
             return withEngines().subList(0, withEngines().indexOf(this));
         }
-        if (track == Track.TUNED || !hasProcesses()) {
+        if (track != storeTrack() || !hasProcesses()) {
             return List.of();
         }
+        if (this == WEEK9) {
+            return List.of(WEEK1, WEEK2, WEEK3, WEEK4, WEEK5, WEEK8);
+        }
         return this == WEEK4 ? withEngines() : List.of(WEEK1, WEEK2, WEEK3, WEEK4);
+    }
+
+    /** The weeks in which the student builds one store. */
+    static Set<Week> ofOwnStore() {
+        return EnumSet.range(WEEK1, WEEK9);
+    }
+
+    /** The track that contributes to the student's store. */
+    Track storeTrack() {
+        return this == WEEK9 ? Track.PROJECT : Track.MAIN;
+    }
+
+    /** The track after {@link Track#MAIN}. It may have no exercises. */
+    Track secondTrack() {
+        return this == WEEK9 ? Track.PROJECT : Track.TUNED;
+    }
+
+    /** The heading of {@link #secondTrack}. */
+    String secondTitle() {
+        return this == WEEK9 ? "Final project" : "Deeper track, " + tunedCode();
     }
 
     /** Names the code of {@link Track#TUNED} in messages. */

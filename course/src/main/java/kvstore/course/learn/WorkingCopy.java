@@ -28,7 +28,7 @@ final class WorkingCopy {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
     /** Maven's output directory for protobuf sources. They are generated, so the copy uses the original's. */
-    private static final String GENERATED = "target/generated-sources/protobuf";
+    static final String GENERATED = "target/generated-sources/protobuf";
 
     /** An empty file that marks a copy created with {@code --signatures}. */
     static final String SIGNATURES_ONLY = ".signatures";
@@ -282,7 +282,7 @@ final class WorkingCopy {
 
     /** Returns whether the student has begun any exercise of a track. */
     boolean hasStarted(Exercises exercises, Track track) throws IOException {
-        if (isSignaturesOnly()) {
+        if (isSignaturesOnly() && track != Track.PROJECT) {
             Starter starter = new Starter(exercises, root, true);
             for (String name : exercises.coreFiles(track)) {
                 if (!Arrays.equals(Files.readAllBytes(file(name)), starter.source(name, Set.of()))) {

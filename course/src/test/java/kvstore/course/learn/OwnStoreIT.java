@@ -5,13 +5,16 @@ import static kvstore.course.learn.Week.WEEK1;
 import static kvstore.course.learn.Week.WEEK2;
 import static kvstore.course.learn.Week.WEEK3;
 import static kvstore.course.learn.Week.WEEK4;
+import static kvstore.course.learn.Week.WEEK5;
 import static kvstore.course.learn.Week.WEEK7;
 import static kvstore.course.learn.Week.WEEK8;
+import static kvstore.course.learn.Week.WEEK9;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -28,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Runs working copies of weeks 4 to 8 as processes. */
+/** Runs working copies of weeks 4 to 9 as processes. */
 @LongTest
 class OwnStoreIT {
     /** Enough for a snapshot, and for flushes of both stores. */
@@ -41,7 +44,7 @@ class OwnStoreIT {
     private final Run run;
     private final List<ProcessHandle> unrelated =
             ProcessHandle.current().children().toList();
-    private final int port = FreePorts.firstOf(203) + 100;
+    private final int port = FreePorts.firstOf(210) + 100;
 
     OwnStoreIT(@TempDir Path directory) throws IOException {
         student = new Student(directory);
@@ -88,6 +91,50 @@ class OwnStoreIT {
                 .contains("my week1", "my week2", "my week3", "my week4", "my week7", "my week8");
         assertThat(kv("learn", "stop", "week8")).isZero();
         Eventually.isTrue(() -> processes().isEmpty());
+    }
+
+    @Test
+    void ownRouterResumesAJoinAfterItAndALeaderAreKilled() throws Exception {
+        student.solve(WEEK5, WEEK7, WEEK9);
+        trace(WEEK7, "raft/State", "save");
+        trace(WEEK5, "simple/sharding/Ring", "simple-ring");
+        // The first router dies after it has copied one key.
+        Student.edit(
+                student.source(WEEK9, "simple/cluster/GroupRouter"),
+                "(?s)entry : missing.*?;",
+                "$0 if (Boolean.getBoolean(\"dies\")) Runtime.getRuntime().halt(1);");
+        run.variable("KV_JAVA_OPTS", "-XX:TieredStopAtLevel=1 -Ddies=true");
+        assertThat(start(WEEK9)).as(run::errors).isZero();
+        try (Client client = new Client(port, Duration.ofMinutes(2))) {
+            for (int key = 0; key < 40; key++) {
+                assertThat(client.handle(Command.of("INCR", key))).isEqualTo(new Reply.Int(1));
+            }
+            assertThatThrownBy(() -> client.handle(Command.of("JOIN", 2))).isInstanceOf(IOException.class);
+            Eventually.isTrue(() -> kv("learn", "stop", "week9", "router", "g1leader", "g2leader") == 0);
+            run.variable("KV_JAVA_OPTS", "-XX:TieredStopAtLevel=1");
+            assertThat(start(WEEK9, "router")).as(run::errors).isZero();
+
+            assertThat(client.handle(Command.of("JOIN", 2))).isEqualTo(Reply.ok());
+
+            for (int key = 0; key < 40; key++) {
+                assertThat(client.handle(Command.of("INCR", key))).isEqualTo(new Reply.Int(2));
+            }
+        }
+        assertThat(data.resolve("router/log.txt")).content().contains("my week5");
+        assertThat(data.resolve("g2/n1/log.txt")).content().contains("my week7", "in term");
+    }
+
+    @Test
+    void logsOfTheReferenceProjectAreNotReplayedByOtherCode() throws IOException {
+        student.solve(WEEK9);
+        assertThat(kv("learn", "run", "week9", "router", "--port=" + port))
+                .as(run::errors)
+                .isZero();
+        assertThat(kv("learn", "stop", "week9")).isZero();
+
+        assertThat(start(WEEK9)).isEqualTo(2);
+        assertThat(run.errors()).contains("cannot replay");
+        assertThat(run.kv("raft", "start", "--data=" + data.resolve("g1"))).isEqualTo(2);
     }
 
     @Test

@@ -18,7 +18,7 @@ record Student(Path directory) {
             Exercises exercises = Exercises.of(week, StarterHarness.root());
             Learning.of(week, exercises.root()).start(copy(week));
             WorkingCopy copy = WorkingCopy.in(copy(week), week, exercises.root());
-            for (Task task : exercises.tasks(Track.MAIN)) {
+            for (Task task : exercises.tasks(week.storeTrack())) {
                 new SolutionInserter(exercises, copy).of(task);
             }
         }

@@ -1,5 +1,6 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -98,6 +99,19 @@ class StudentCodeTest {
         assertThat(run.errors())
                 .containsSubsequence(
                         "week1: your code", "week2: our code", "week3: your code", "WriteAheadLog.java:", "marker");
+    }
+
+    @Test
+    @LongTest
+    void ownPackageOfAnEarlierWeekIsCompiled() throws IOException {
+        solve(Week.WEEK1, Track.MAIN);
+        AtomicFile.write(
+                directory.resolve("week1/week1-wal/src/main/java/mine/Trace.java"),
+                "package mine; public class Trace {}".getBytes(UTF_8));
+        edit(LOG, APPEND, "new mine.Trace(); " + APPEND);
+        solve(Week.WEEK2, Track.MAIN);
+
+        assertThat(run.kv("--mine", "put", "a", "1")).as(run::errors).isZero();
     }
 
     @Test

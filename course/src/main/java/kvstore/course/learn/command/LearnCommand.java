@@ -10,7 +10,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code kv learn start|status|check|run|stop|hint|solution|bugs}. */
+/** {@code kv learn start|status|check|run|stop|hint|solution|bugs|export}. */
 @Command(
         name = "learn",
         mixinStandardHelpOptions = true,
@@ -36,6 +36,7 @@ public final class LearnCommand implements Callable<Integer> {
         line.addSubcommand("hint", new LearnHintCommand(context));
         line.addSubcommand("solution", new LearnSolutionCommand(context));
         line.addSubcommand("bugs", new LearnBugsCommand(context));
+        line.addSubcommand("export", new LearnExportCommand(context));
         return line;
     }
 
@@ -43,7 +44,7 @@ public final class LearnCommand implements Callable<Integer> {
     public Integer call() {
         throw new CommandLine.ParameterException(
                 spec.commandLine(),
-                "learn needs a subcommand: kv learn start WEEK, status, check WEEK, run WEEK, stop WEEK, hint WEEK TASK, solution WEEK TASK, or bugs WEEK");
+                "learn needs a subcommand: kv learn start WEEK, status, check WEEK, run WEEK, stop WEEK, hint WEEK TASK, solution WEEK TASK, bugs WEEK, or export DIR");
     }
 
     /** For help and completion. */

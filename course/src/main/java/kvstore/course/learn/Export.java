@@ -1,0 +1,143 @@
+package kvstore.course.learn;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kvstore.bench.process.ScratchDirectory;
+import kvstore.cli.command.Engines;
+import kvstore.cli.terminal.Failures;
+import kvstore.course.standalone.StartCluster;
+import kvstore.course.standalone.StartServer;
+import kvstore.course.standalone.StartShards;
+import kvstore.course.standalone.StartShell;
+import kvstore.io.RealDisk;
+import kvstore.simple.replication.ReplicaMain;
+import kvstore.simple.server.ServerMain;
+import kvstore.simple.sharding.RouterMain;
+
+/** Writes the student's main path as one Maven project that does not depend on the repository. */
+public final class Export {
+    private final Path root;
+    private final List<ExportedWeek> weeks;
+
+    private Export(Path root, List<ExportedWeek> weeks) {
+        this.root = root;
+        this.weeks = weeks;
+    }
+
+    /**
+     * Exports the working copies in {@code parent} to a new or empty directory. Returns the lines to print.
+     *
+     * @param notes receives compiler errors, and notes on updated or omitted files
+     */
+    public static List<String> write(Path root, Path parent, Path directory, Consumer<String> notes)
+            throws IOException {
+        if (Files.exists(directory)
+                && !(Files.isDirectory(directory)
+                        && RealDisk.instance().list(directory).isEmpty())) {
+            throw new IOException(directory + " is not an empty directory, and nothing is overwritten; name a new one");
+        }
+        List<ExportedWeek> weeks = ExportedWeek.in(parent, root, notes);
+        if (weeks.isEmpty()) {
+            throw new IOException("there is no working copy of weeks 1 to 9 in " + parent
+                    + "; begin with 'kv learn start week1', or name their directory with --from");
+        }
+        Map<String, byte[]> files = new Export(root, weeks).files(notes);
+        try {
+            for (Map.Entry<String, byte[]> file : files.entrySet()) {
+                Path path = directory.resolve(file.getKey());
+                Files.createDirectories(path.toAbsolutePath().getParent());
+                Files.write(path, file.getValue(), StandardOpenOption.CREATE_NEW);
+            }
+        } catch (IOException e) {
+            throw new IOException(
+                    "the export is incomplete (" + Failures.message(e) + "); delete " + directory + ", and try again",
+                    e);
+        }
+        List<String> lines = new ArrayList<>(
+                List.of("Exported " + names(weeks.stream()) + " to " + directory + ", in " + files.size() + " files."));
+        String unfinished =
+                names(weeks.stream().filter(week -> !week.blockedTests(weeks).isEmpty()));
+        if (!unfinished.isEmpty()) {
+            lines.add("Tests of " + unfinished + " need unfinished exercises, and are excluded in pom.xml.");
+        }
+        lines.addAll(List.of("In that directory:", "  mvn verify", "  java -jar target/store.jar"));
+        return lines;
+    }
+
+    private static String names(Stream<ExportedWeek> weeks) {
+        return weeks.map(week -> week.week().toString()).collect(Collectors.joining(", "));
+    }
+
+    private Map<String, byte[]> files(Consumer<String> notes) throws IOException {
+        Week latest = weeks.stream()
+                .filter(week -> week.works(weeks))
+                .map(ExportedWeek::week)
+                .max(Comparator.naturalOrder())
+                .orElse(Week.WEEK1);
+        Class<?> main = switch (latest) {
+            case WEEK1, WEEK2, WEEK3 -> StartShell.class;
+            case WEEK4, WEEK5, WEEK6 -> StartServer.class;
+            default -> entryPointOf(latest);
+        };
+        String engine =
+                entryPointOf(latest.engine().isPresent() ? latest : Week.WEEK3).getName();
+        List<String> entryPoints = new ArrayList<>(List.of(main.getName(), engine));
+        weeks.forEach(week -> entryPoints.add(entryPointOf(week.week()).getName()));
+        try (ScratchDirectory scratch = Compilation.scratch()) {
+            ExportSources sources = new ExportSources(root, scratch.path(), notes);
+            Map<String, byte[]> files = new TreeMap<>();
+            for (Map.Entry<String, Path> file :
+                    sources.select(weeks, entryPoints).entrySet()) {
+                files.put(file.getKey(), Files.readAllBytes(file.getValue()));
+            }
+            String code = files.values().stream()
+                    .map(bytes -> new String(bytes, UTF_8))
+                    .collect(Collectors.joining());
+            if (code.contains("io.grpc")) {
+                files.put(
+                        ExportProject.PROTO,
+                        Files.readAllBytes(root.resolve(Week.WEEK4.module()).resolve(ExportProject.PROTO)));
+            }
+            Set<String> blocked = new TreeSet<>();
+            weeks.forEach(week -> week.blockedTests(weeks).forEach(test -> blocked.add(ExportSources.fileOf(test))));
+            Map.of(
+                            "pom.xml",
+                            ExportProject.pom(root, code, main, blocked),
+                            "README.md",
+                            ExportProject.readme(weeks, sources, main, !blocked.isEmpty()),
+                            ".gitignore",
+                            "/target/\n/data/\n",
+                            "src/main/resources/META-INF/services/kvstore.StorageEngine",
+                            engine + "\n")
+                    .forEach((name, text) -> files.put(name, text.getBytes(UTF_8)));
+            return files;
+        }
+    }
+
+    /** Returns the class that runs a week's code, which is exported even if the week is unfinished. */
+    private static Class<?> entryPointOf(Week week) {
+        return switch (week) {
+            case WEEK1, WEEK2, WEEK3 ->
+                Engines.simple().get(Week.withEngines().indexOf(week)).getClass();
+            case WEEK4 -> ServerMain.class;
+            case WEEK5 -> RouterMain.class;
+            case WEEK6 -> ReplicaMain.class;
+            case WEEK7, WEEK8 -> StartCluster.class;
+            default -> StartShards.class;
+        };
+    }
+}

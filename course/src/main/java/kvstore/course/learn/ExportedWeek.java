@@ -1,0 +1,105 @@
+package kvstore.course.learn;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * A started week of an export.
+ *
+ * @param copy the source of the week's code; for week 7, this is week 8's copy if that is exported
+ * @param states the state of each exercise of the main path, in course order
+ */
+record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, WorkingCopy.State> states) {
+    /** Returns the started weeks that contribute to the store, in order. */
+    static List<ExportedWeek> in(Path parent, Path root, Consumer<String> notes) throws IOException {
+        Map<Week, ExportedWeek> weeks = new EnumMap<>(Week.class);
+        for (Week week : Week.ofOwnStore()) {
+            Path directory = parent.resolve(week.toString());
+            if (WorkingCopy.exists(directory, week)) {
+                Exercises exercises = Exercises.of(week, root);
+                WorkingCopy copy = CopyUpdate.open(exercises, directory, notes);
+                Map<Task, WorkingCopy.State> states = new LinkedHashMap<>();
+                for (Task task : exercises.tasks(week.storeTrack())) {
+                    states.put(task, copy.stateOf(exercises, task));
+                }
+                weeks.put(week, new ExportedWeek(exercises, copy, states));
+            }
+        }
+        ExportedWeek week7 = weeks.get(Week.WEEK7);
+        ExportedWeek week8 = weeks.get(Week.WEEK8);
+        if (week7 != null && week8 != null) {
+            EarlierWeek inherited = EarlierWeek.beforeWeek8(week8.exercises, week8.copy, notes);
+            if (inherited.own().isPresent()) {
+                weeks.put(Week.WEEK7, new ExportedWeek(week7.exercises, week8.copy, week7.states));
+            } else {
+                weeks.remove(Week.WEEK8);
+                notes.accept(
+                        "Note: week8 is left out, since it does not contain your week7 (" + inherited.note() + ").");
+            }
+        }
+        return List.copyOf(weeks.values());
+    }
+
+    Week week() {
+        return exercises.week();
+    }
+
+    /** Returns whether the store can use this week: neither it nor the code that it runs on has a stub. */
+    boolean works(List<ExportedWeek> all) {
+        return isWritten() && hasWorkingBase(all);
+    }
+
+    private boolean isWritten() {
+        return states.keySet().stream().filter(this::isInStore).noneMatch(this::isStub);
+    }
+
+    private boolean isInStore(Task task) {
+        return exercises.files(task).stream().anyMatch(Track.MAIN::isInEngine);
+    }
+
+    private boolean isStub(Task task) {
+        return states.get(task) == WorkingCopy.State.STUB;
+    }
+
+    /** A Raft node needs the code of both its weeks. */
+    private boolean hasWorkingBase(List<ExportedWeek> all) {
+        Set<String> modules = new HashSet<>(Set.of(week().module()));
+        week().prerequisites(week().storeTrack()).forEach(earlier -> modules.add(earlier.module()));
+        return all.stream()
+                .filter(other ->
+                        other.week() != week() && modules.contains(other.week().module()))
+                .allMatch(ExportedWeek::isWritten);
+    }
+
+    /** Returns the tests of the exercises and the final test, as {@code class#method}. */
+    List<String> tests() {
+        List<String> tests = new ArrayList<>();
+        states.keySet().forEach(task -> tests.addAll(task.tests()));
+        exercises.finalTest(week().storeTrack()).ifPresent(test -> tests.addAll(test.tests()));
+        return tests;
+    }
+
+    /** Returns the tests that may reach a stub. Each exercise uses the earlier ones. */
+    List<String> blockedTests(List<ExportedWeek> all) {
+        if (!hasWorkingBase(all)) {
+            return tests();
+        }
+        if (isWritten()) { // only the naive store can be unfinished
+            return states.keySet().stream()
+                    .filter(this::isStub)
+                    .flatMap(task -> task.tests().stream())
+                    .toList();
+        }
+        List<String> blocked = tests();
+        states.keySet().stream().takeWhile(task -> !isStub(task)).forEach(task -> blocked.removeAll(task.tests()));
+        return blocked;
+    }
+}

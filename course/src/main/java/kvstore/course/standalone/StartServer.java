@@ -1,0 +1,20 @@
+package kvstore.course.standalone;
+
+import kvstore.KeyValueStore;
+import kvstore.StoreOptions;
+import kvstore.simple.leveled.SimpleLeveledEngine;
+import kvstore.simple.server.Commands;
+import kvstore.simple.server.Server;
+
+/** One Redis server. */
+public final class StartServer {
+    private StartServer() {}
+
+    public static void main(String[] args) throws InterruptedException {
+        Invocation.run(args, 2, invocation -> {
+            KeyValueStore store = new SimpleLeveledEngine().open(invocation.directory(), StoreOptions.defaults());
+            Server.start(invocation.port(), new Commands(store));
+            System.out.println("Listening on port " + invocation.port());
+        });
+    }
+}
