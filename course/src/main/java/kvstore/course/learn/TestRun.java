@@ -39,7 +39,10 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
     private static final String MAIN = "kvstore.fork.ForkedTests";
     private static final int LINES_OF_TROUBLE = 20;
 
-    /** After this many timeouts, the remaining tests are skipped: one infinite loop usually affects many tests. */
+    /**
+     * After this many timeouts, the remaining tests are skipped: one infinite loop usually affects many tests. A single
+     * deadlock suffices, because a busy machine cannot cause it.
+     */
     private static final int MAX_TIMEOUTS = 2;
 
     /** After this many tests have terminated their JVM, the remaining tests are skipped. */
@@ -74,6 +77,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
         private @Nullable Verdict last;
         private String output = "";
         private int timeouts;
+        private boolean deadlocked;
         private boolean done;
     }
 
@@ -110,7 +114,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
             if (!hearing.done && hearing.last != null) {
                 hearing.lost.add(hearing.last);
             }
-            if (hearing.lost.size() == MAX_LOST || hearing.timeouts == MAX_TIMEOUTS) {
+            if (hearing.lost.size() == MAX_LOST || hearing.timeouts == MAX_TIMEOUTS || hearing.deadlocked) {
                 giveUp(hearing, listener);
             }
         }
@@ -119,8 +123,10 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
 
     private static void giveUp(Hearing hearing, Listener listener) {
         Verdict first = hearing.lost.get(0);
-        String reason = "skipped: " + hearing.lost.size() + " earlier tests timed out or terminated the JVM"
-                + "\nthe first of them: " + first.test() + "\n" + first.text();
+        String cause = hearing.lost.size() == 1
+                ? "an earlier test is blocked: "
+                : hearing.lost.size() + " earlier tests timed out or terminated the JVM\nthe first of them: ";
+        String reason = "skipped: " + cause + first.test() + "\n" + first.text();
         for (String test : hearing.planned) {
             if (!hearing.verdicts.containsKey(test)) {
                 hear(hearing, new Verdict(test, Verdict.Outcome.SKIPPED, reason), listener);
@@ -197,6 +203,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
             case "plan" -> hearing.planned.add(words.get(1));
             case "long" -> listener.takesLong(words.get(1));
             case "late" -> hearing.timeouts++;
+            case "deadlock" -> hearing.deadlocked = true;
             case "begin" -> hearing.running = words.get(1);
             case "output" -> hearing.output = decoded(words.get(1));
             case "end" -> {

@@ -88,6 +88,18 @@ class TestRunTest {
         void last() {}
     }
 
+    static class Deadlocked {
+        @Test
+        void one() throws InterruptedException {
+            new CountDownLatch(1).await();
+        }
+
+        @Test
+        void other() throws InterruptedException {
+            one();
+        }
+    }
+
     static class Ending {
         @Test
         void first() {}
@@ -218,6 +230,16 @@ class TestRunTest {
                 .extracting(verdict -> method(verdict) + " " + verdict.outcome())
                 .containsExactlyInAnyOrder("first GREEN", "forever TIMED_OUT", "last GREEN");
         assertThat(text(verdicts, "forever")).startsWith("blocked after ").contains("Stuck.forever");
+    }
+
+    @Test
+    void deadlockEndsTheRunBeforeTheTimeout() throws Exception {
+        List<Verdict> verdicts = run(Deadlocked.class.getName());
+
+        assertThat(verdicts)
+                .extracting(Verdict::outcome)
+                .containsExactly(Verdict.Outcome.TIMED_OUT, Verdict.Outcome.SKIPPED);
+        assertThat(verdicts.get(0).text()).contains("no thread has made progress", "Deadlocked.one(");
     }
 
     @Test

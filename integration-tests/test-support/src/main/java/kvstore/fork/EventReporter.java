@@ -28,10 +28,14 @@ final class EventReporter implements TestExecutionListener {
     private static final long LOOK_MILLIS = 50;
     private static final long LONG_MILLIS = 10_000;
 
+    /** Longer than the timeouts of 10 s, after which another thread may still wake the test. */
+    private static final long DEADLOCK_MILLIS = 15_000;
+
     private final PrintStream said;
     private final OutputTail output;
     private final long limitMillis;
     private final Thread tests;
+    private final DeadlockDetector deadlocks;
 
     private final Map<String, String> failures = new HashMap<>();
 
@@ -55,6 +59,7 @@ final class EventReporter implements TestExecutionListener {
         this.output = output;
         this.limitMillis = limitMillis;
         this.tests = tests;
+        this.deadlocks = new DeadlockDetector(tests);
     }
 
     @Override
@@ -187,9 +192,15 @@ final class EventReporter implements TestExecutionListener {
             return;
         }
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
-        if (millis > limitMillis) {
-            say("late\t" + running);
-            end(running, "timed_out", FailureText.ofEndless(limitMillis, tests));
+        boolean isDeadlocked = deadlocks.sample() * LOOK_MILLIS >= DEADLOCK_MILLIS;
+        if (isDeadlocked || millis > limitMillis) {
+            say((isDeadlocked ? "deadlock\t" : "late\t") + running);
+            end(
+                    running,
+                    "timed_out",
+                    isDeadlocked
+                            ? FailureText.ofDeadlock(DEADLOCK_MILLIS, tests)
+                            : FailureText.ofEndless(limitMillis, tests));
             Runtime.getRuntime().halt(0);
         }
         if (millis > LONG_MILLIS && !saidThatItIsLong) {

@@ -95,6 +95,11 @@ final class FailureText {
         return String.join("\n", lines);
     }
 
+    static String ofDeadlock(long idleMillis, Thread test) {
+        return "blocked: no thread has made progress for " + idleMillis / 1000 + " s\n"
+                + String.join("\n", frames(test.getStackTrace()));
+    }
+
     static boolean callsExit(StackTraceElement[] stack) {
         return Arrays.stream(stack)
                 .anyMatch(frame -> frame.getClassName().equals("java.lang.Runtime")

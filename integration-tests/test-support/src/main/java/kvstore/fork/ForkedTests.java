@@ -31,7 +31,8 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * NAME}, {@code method NAME#METHOD} (restricts that class to the listed methods), and {@code skip NAME#METHOD}.
  *
  * <p><b>Output</b> lines, tab-separated: {@code plan TEST} for each discovered test, {@code begin TEST}, {@code long
- * TEST} after 10 s, {@code late TEST} on timeout, {@code end TEST green|red|timed_out|skipped TEXT}, and finally {@code done}.
+ * TEST} after 10 s, {@code late TEST} on timeout, {@code deadlock TEST} if no thread makes progress,
+ * {@code end TEST green|red|timed_out|skipped TEXT}, and finally {@code done}.
  * TEXT is the failure message in Base64. Before {@code end}, {@code output TEXT} has the last lines that a failed test
  * printed. All invocations of a method count as one test.
  *
