@@ -66,9 +66,14 @@ final class ClusterText {
         RunTrace trace = findings.get().trace().orElseThrow();
         Files.writeString(copy.file(FILE), trace.run());
         List<String> lines = drawn("A simulated cluster of your nodes fails in this run:", trace);
-        lines.addAll(FailureText.wrapped(found.check() + " broken: " + found.text()));
+        lines.addAll(violation(found.check(), found.text()));
         lines.add("View it in a browser: ./" + command(copy) + " '" + copy.shown(FILE) + "' --html failure.html");
         return lines;
+    }
+
+    /** Formats a violated invariant. Its text may have several lines, such as the history of a stale read. */
+    static List<String> violation(String check, String text) {
+        return FailureText.lines(check + " broken: " + text, "", Integer.MAX_VALUE);
     }
 
     private static List<String> drawn(String title, RunTrace trace) {
