@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import kvstore.raft.Effect.Send;
 import kvstore.raft.Message.Vote;
+import kvstore.raft.sim.Decoded;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class CampaignTest {
     private static final int TIMEOUT = 13;
 
     private final State state = new State(
-            "n1",
+            Decoded.name("n1"),
             new Stored(5, null, Snapshot.first(List.of("n1", "n2", "n3")), NodeHarness.entries(1, 1, 1, 2)),
             NodeHarness.SETTINGS);
     private final Elections elections = new Elections(state, (term, attempt) -> TIMEOUT);

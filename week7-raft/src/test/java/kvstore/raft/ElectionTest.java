@@ -91,10 +91,9 @@ class ElectionTest {
     @Test
     @DisplayName("rule 3: a candidate may repeat its request, because a response may be lost")
     void sameCandidateMayAskAgain() {
-        String sameName = String.join("", "n", "2"); // another object, as after decoding a message
         bench.receive(new Vote("n2", 1, false, 0, 0));
 
-        bench.receive(new Vote(sameName, 1, false, 0, 0));
+        bench.receive(new Vote("n2", 1, false, 0, 0));
 
         assertThat(bench.sent(Voted.class)).containsExactly(new Voted("n1", 1, false, true));
     }
@@ -245,6 +244,22 @@ class ElectionTest {
     }
 
     @Test
+    @DisplayName("rule 2: a request of an older term does not restart the timer")
+    void requestOfAnOlderTermDoesNotRestartTheTimer() {
+        NodeHarness follower = NodeHarness.withLog(3, 1, 2);
+        List<Message> requests = List.of(
+                NodeHarness.append("n2", 2, 2, 2, 0),
+                new Install("n2", 2, 1, Snapshot.first(List.of("n1", "n2", "n3"))),
+                new Vote("n2", 2, false, 2, 2));
+
+        for (Message request : requests) {
+            assertThat(follower.node.step(new Event.Received(request)))
+                    .as("effects of %s", request)
+                    .doesNotContain(new Effect.Because(Rule.TIMER));
+        }
+    }
+
+    @Test
     @DisplayName("rule 7: a refused candidate does not restart the timer")
     void refusedCandidateDoesNotRestartTheTimer() {
         NodeHarness voter = NodeHarness.withLog(2, 1, 2);
@@ -361,8 +376,9 @@ class ElectionTest {
 
         leader.ticks(3);
 
-        assertThat(leader.sent(Append.class))
-                .hasSize(2)
-                .allMatch(append -> append.entries().isEmpty());
+        assertThat(leader.last(Effect.Send.class))
+                .allMatch(send -> send.message() instanceof Append)
+                .extracting(Effect.Send::to)
+                .containsOnly("n2", "n3");
     }
 }

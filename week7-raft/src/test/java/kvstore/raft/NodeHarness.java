@@ -5,6 +5,7 @@ import java.util.List;
 import kvstore.raft.Message.Append;
 import kvstore.raft.Message.Appended;
 import kvstore.raft.Message.Voted;
+import kvstore.raft.sim.Decoded;
 
 /**
  * Harness for the single Raft node n1. Tests inject messages from its peers and inspect its effects. The election
@@ -17,7 +18,7 @@ final class NodeHarness {
     private List<Effect> effects = List.of();
 
     NodeHarness(Stored stored) {
-        this.node = new RaftNode("n1", stored, (term, attempt) -> SETTINGS.electionTicks(), SETTINGS);
+        this.node = new RaftNode("n1", Decoded.stored(stored), (term, attempt) -> SETTINGS.electionTicks(), SETTINGS);
     }
 
     /** A new node of a new cluster. */
@@ -69,7 +70,7 @@ final class NodeHarness {
     }
 
     List<Effect> step(Event event) {
-        effects = node.step(event).stream()
+        effects = node.step(Decoded.event(event)).stream()
                 .filter(effect -> !(effect instanceof Effect.Because))
                 .toList();
         return effects;

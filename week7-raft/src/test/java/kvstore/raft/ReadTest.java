@@ -106,6 +106,7 @@ class ReadTest {
     @Test
     void readsThatComeDuringARoundShareTheNext() {
         leader.receive(new Appended("n2", 1, 0, true, 1));
+        leader.receive(new Appended("n3", 1, 0, true, 1));
         leader.step(new Event.Read(first));
         assertThat(leader.step(new Event.Read(second))).isEmpty();
 

@@ -22,6 +22,11 @@ class ReplicationTest {
     private static final List<String> NODES = List.of("n1", "n2", "n3", "n4", "n5");
     private static final long TERM = 8;
     private static final int MAX_REQUESTS = 100;
+    private static final int CLIENTS = 10;
+    private static final int WRITES = 200;
+
+    /** A leader needs one request per write and follower with pipelining, and up to two without. */
+    private static final int MAX_REQUESTS_PER_WRITE = 3;
 
     @Test
     @DisplayName("rule 12: a request names the index and term of the entry before its first one")
@@ -106,18 +111,54 @@ class ReplicationTest {
     }
 
     @Test
-    void acknowledgementWithoutProgressContinuesReplication() {
-        long[] terms = new long[20];
-        Arrays.fill(terms, 1);
-        NodeHarness leader = leader(Snapshot.first(NODES), terms);
-        leader.receive(NodeHarness.accepted("n2", TERM, 2));
-        leader.receive(rejected("n2", 2));
+    void lostRequestIsRepeatedWithoutAnotherWrite() {
+        NodeHarness leader = leader(Snapshot.first(NODES));
+        NodeHarness follower = NodeHarness.withLog(1);
+        exchange(leader, follower);
+        leader.step(new Event.Write(NodeHarness.command("c1", 1))); // its request is not delivered
 
-        leader.receive(NodeHarness.accepted("n2", TERM, 2));
+        leader.ticks(NodeHarness.SETTINGS.heartbeatTicks());
+        exchange(leader, follower);
 
+        assertThat(follower.terms()).as("the terms in the follower's log").isEqualTo(leader.terms());
+    }
+
+    /** Each client sends its next write when the follower has acknowledged its previous one. */
+    @Test
+    void concurrentWritesStayWithinTheMessageBudget() {
+        NodeHarness leader = leader(Snapshot.first(NODES));
+        NodeHarness follower = NodeHarness.withLog(1);
+        Deque<Append> inFlight = new ArrayDeque<>(requests(leader));
+        int writes = 0;
+
+        for (int delivered = 0; !inFlight.isEmpty(); delivered++) {
+            assertThat(delivered)
+                    .as("requests to one follower, after %d of %d writes", writes, WRITES)
+                    .isLessThanOrEqualTo(MAX_REQUESTS_PER_WRITE * WRITES);
+            inFlight.addAll(roundTrip(leader, follower, inFlight.remove()));
+            long acknowledged = follower.node.status().log().lastIndex() - 1; // without the no-op entry
+            while (writes < Math.min(WRITES, acknowledged + CLIENTS)) {
+                writes++;
+                leader.step(new Event.Write(NodeHarness.command("c" + writes, 1)));
+                inFlight.addAll(requests(leader));
+            }
+        }
+
+        assertThat(follower.terms()).as("the terms in the follower's log").hasSize(WRITES + 1);
+    }
+
+    @Test
+    @DisplayName("rule 2: a response of an older term acknowledges nothing")
+    void responseOfAnOlderTermAcknowledgesNothing() {
+        NodeHarness leader = leader(Snapshot.first(NODES));
+
+        leader.receive(NodeHarness.accepted("n2", TERM - 1, 1));
+
+        leader.receive(rejected("n2", 0));
         assertThat(requests(leader))
-                .as("requests to a follower that still lacks entries")
-                .isNotEmpty();
+                .as("previousIndex of the requests to a follower that has acknowledged nothing in this term")
+                .extracting(Append::previousIndex)
+                .containsExactly(0L);
     }
 
     @Test
@@ -208,12 +249,19 @@ class ReplicationTest {
                     .as("requests without an end; the next one is %s", inFlight.element())
                     .isLessThan(MAX_REQUESTS);
             delivered.add(inFlight.element());
-            follower.receive(inFlight.remove());
-            for (Appended response : follower.sent(Appended.class)) {
-                leader.receive(new Appended("n2", TERM, response.round(), response.accepted(), response.index()));
-                inFlight.addAll(requests(leader));
-            }
+            inFlight.addAll(roundTrip(leader, follower, inFlight.remove()));
         }
         return delivered;
+    }
+
+    /** Delivers a request and its response. Returns the requests that the response triggers. */
+    private static List<Append> roundTrip(NodeHarness leader, NodeHarness follower, Append request) {
+        List<Append> triggered = new ArrayList<>();
+        follower.receive(request);
+        for (Appended response : follower.sent(Appended.class)) {
+            leader.receive(new Appended("n2", TERM, response.round(), response.accepted(), response.index()));
+            triggered.addAll(requests(leader));
+        }
+        return triggered;
     }
 }

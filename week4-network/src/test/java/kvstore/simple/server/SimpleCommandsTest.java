@@ -53,6 +53,16 @@ class SimpleCommandsTest {
     }
 
     @Test
+    void incrementUsesAll64Bits() throws IOException {
+        for (long value : new long[] {Integer.MAX_VALUE, Long.MAX_VALUE - 1, Long.MIN_VALUE}) {
+            run("SET", "n", value);
+
+            assertThat(run("INCR", "n")).isEqualTo(new Reply.Int(value + 1));
+            assertThat(store.get(bytes("n"))).isEqualTo(bytes(Long.toString(value + 1)));
+        }
+    }
+
+    @Test
     void invalidIncrementChangesNothing() throws IOException {
         for (String value : List.of("fig", "", Long.toString(Long.MAX_VALUE))) {
             run("SET", "n", value);

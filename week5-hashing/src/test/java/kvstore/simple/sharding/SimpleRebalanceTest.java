@@ -1,5 +1,9 @@
 package kvstore.simple.sharding;
 
+import static kvstore.simple.sharding.TestShards.A;
+import static kvstore.simple.sharding.TestShards.B;
+import static kvstore.simple.sharding.TestShards.C;
+import static kvstore.simple.sharding.TestShards.D;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,15 +16,15 @@ class SimpleRebalanceTest {
     @Test
     void joinMovesExactlyTheKeysOfTheNewServer() throws IOException {
         TestShards shards = new TestShards().fill(400);
-        Ring after = new Ring(List.of(1, 2, 3));
+        Ring after = new Ring(List.of(A, B, C));
         long moving = shards.model.keySet().stream()
-                .filter(key -> after.owner(key) == 3)
+                .filter(key -> after.owner(key) == C)
                 .count();
 
-        assertThat(shards.run("JOIN", 3)).isEqualTo(new Reply.Int(moving));
+        assertThat(shards.run("JOIN", C)).isEqualTo(new Reply.Int(moving));
 
-        assertThat(shards.sizeOf(3)).as("keys on the new server").isEqualTo(moving);
-        assertThat(shards.sizeOf(1) + shards.sizeOf(2))
+        assertThat(shards.sizeOf(C)).as("keys on the new server").isEqualTo(moving);
+        assertThat(shards.sizeOf(A) + shards.sizeOf(B))
                 .as("keys on the old servers")
                 .isEqualTo(400 - moving);
         shards.assertMatchesModel();
@@ -29,7 +33,7 @@ class SimpleRebalanceTest {
     @Test
     void restartedRouterRemembersTheJoin() throws IOException {
         TestShards shards = new TestShards().fill(20);
-        shards.run("JOIN", 3);
+        shards.run("JOIN", C);
 
         shards.restartRouter();
 
@@ -40,13 +44,13 @@ class SimpleRebalanceTest {
     void failureAtAnyStepIsReportedAndLosesNoKey() throws IOException {
         TestShards complete = new TestShards().fill(20);
         int first = complete.calls + 1;
-        complete.run("JOIN", 3);
+        complete.run("JOIN", C);
 
         for (int call = first; call <= complete.calls; call++) {
             TestShards shards = new TestShards().fill(20);
             shards.failingCall = call;
 
-            assertThatThrownBy(() -> shards.run("JOIN", 3)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> shards.run("JOIN", C)).isInstanceOf(IOException.class);
             shards.assertMatchesModel();
         }
     }
@@ -56,19 +60,19 @@ class SimpleRebalanceTest {
         TestShards shards = new TestShards().fill(20);
         shards.routerDisk.limitBytes(shards.routerDisk.usedBytes());
 
-        assertThatThrownBy(() -> shards.run("JOIN", 3)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> shards.run("JOIN", C)).isInstanceOf(IOException.class);
 
         assertThatThrownBy(() -> shards.run("GET", "a")).hasMessageContaining("restart the router");
-        assertThat(shards.sizeOf(1) + shards.sizeOf(2)).isEqualTo(20);
+        assertThat(shards.sizeOf(A) + shards.sizeOf(B)).isEqualTo(20);
     }
 
     @Test
     void onlyANewAndEmptyServerCanJoin() throws IOException {
         TestShards shards = new TestShards();
-        shards.run("JOIN", 3);
-        shards.runOn(4, "SET", "stale", "");
+        shards.run("JOIN", C);
+        shards.runOn(D, "SET", "stale", "");
 
-        assertThatThrownBy(() -> shards.run("JOIN", 3)).hasMessageContaining("already joined");
-        assertThatThrownBy(() -> shards.run("JOIN", 4)).hasMessageContaining("empty");
+        assertThatThrownBy(() -> shards.run("JOIN", C)).hasMessageContaining("already joined");
+        assertThatThrownBy(() -> shards.run("JOIN", D)).hasMessageContaining("empty");
     }
 }

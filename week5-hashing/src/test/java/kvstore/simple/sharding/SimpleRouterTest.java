@@ -1,6 +1,8 @@
 package kvstore.simple.sharding;
 
 import static kvstore.simple.check.Fixtures.bytes;
+import static kvstore.simple.sharding.TestShards.A;
+import static kvstore.simple.sharding.TestShards.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,13 +15,13 @@ class SimpleRouterTest {
     @Test
     void keyIsStoredOnlyOnItsOwner() throws IOException {
         TestShards shards = new TestShards().fill(30);
-        Ring ring = new Ring(List.of(1, 2));
+        Ring ring = new Ring(List.of(A, B));
 
         for (byte[] key : shards.model.keySet()) {
             assertThat(shards.run("OWNER", key)).isEqualTo(new Reply.Int(ring.owner(key)));
             assertThat(shards.runOn(ring.owner(key), "GET", key)).isEqualTo(new Reply.Bulk(shards.model.get(key)));
         }
-        assertThat(shards.sizeOf(1) + shards.sizeOf(2)).isEqualTo(30);
+        assertThat(shards.sizeOf(A) + shards.sizeOf(B)).isEqualTo(30);
     }
 
     @Test

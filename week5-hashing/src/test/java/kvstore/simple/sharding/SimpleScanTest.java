@@ -2,6 +2,8 @@ package kvstore.simple.sharding;
 
 import static kvstore.simple.check.Fixtures.bytes;
 import static kvstore.simple.check.Fixtures.put;
+import static kvstore.simple.sharding.TestShards.A;
+import static kvstore.simple.sharding.TestShards.B;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,13 +19,13 @@ class SimpleScanTest {
     @Test
     void pagesNeitherRepeatNorSkipAKey() throws IOException {
         TestShards shards = new TestShards();
-        Handler server = command -> shards.runOn(1, command.words().toArray());
+        Handler server = command -> shards.runOn(A, command.words().toArray());
         List<KeyValue> stored = new ArrayList<>();
 
         for (int size : List.of(0, 1, 99, 100, 101, 199, 250)) {
             while (stored.size() < size) {
                 String key = "key" + (1000 + stored.size());
-                shards.runOn(1, "SET", key, "of " + key);
+                shards.runOn(A, "SET", key, "of " + key);
                 stored.add(put(key, "of " + key));
             }
             assertThat(new RemoteScan(server, Bytes.EMPTY).toList()).containsExactlyElementsOf(stored);
@@ -51,10 +53,10 @@ class SimpleScanTest {
     @Test
     void copiesOnOtherServersAreIgnored() throws IOException {
         TestShards shards = new TestShards().fill(20);
-        Ring ring = new Ring(List.of(1, 2));
+        Ring ring = new Ring(List.of(A, B));
         for (int i = 0; i < 40; i++) {
             byte[] key = TestShards.key(i);
-            shards.runOn(ring.owner(key) == 1 ? 2 : 1, "SET", key, "stale");
+            shards.runOn(ring.owner(key) == A ? B : A, "SET", key, "stale");
         }
 
         shards.assertMatchesModel();

@@ -1,6 +1,7 @@
 package kvstore.simple.sharding;
 
 import static kvstore.simple.check.Fixtures.bytes;
+import static kvstore.simple.sharding.TestShards.C;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -15,7 +16,7 @@ class SimpleShardingModelTest {
         Random random = new Random(Setting.seed());
         TestShards shards = new TestShards().fill(100);
 
-        for (int server = 3; server < 15; server++) {
+        for (int server = C; server < C + 12; server++) {
             shards.failingCall = shards.calls + 1 + random.nextInt(70);
             try {
                 shards.run("JOIN", server);

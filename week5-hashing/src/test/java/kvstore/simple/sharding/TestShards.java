@@ -5,6 +5,8 @@ import static kvstore.simple.check.Fixtures.DATA;
 import static kvstore.simple.check.Fixtures.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -22,9 +24,16 @@ import kvstore.simple.server.Command;
 import kvstore.simple.server.Commands;
 import kvstore.simple.server.Handler;
 import kvstore.simple.server.Reply;
+import kvstore.simple.server.Resp;
 
-/** A router and its servers in memory, with a model of their contents. Servers 1 and 2 form the initial ring. */
+/** A router and its servers in memory, with a model of their contents. Servers A and B form the initial ring. */
 final class TestShards {
+    // Realistic ports: Java shares boxed integers up to 127, which would hide a comparison by ==.
+    static final int A = 7541;
+    static final int B = 7542;
+    static final int C = 7543;
+    static final int D = 7544;
+
     final NavigableMap<byte[], byte[]> model = new TreeMap<>(Bytes::compare);
     final SimulatedDisk routerDisk = new SimulatedDisk();
 
@@ -36,12 +45,12 @@ final class TestShards {
 
     private final Map<Integer, Handler> servers = new HashMap<>();
     private final KeyValueStore members = open(routerDisk);
-    private Router router = new Router(members, List.of(1, 2), this::client);
+    private Router router = new Router(members, List.of(A, B), this::client);
 
     TestShards() throws IOException {}
 
     void restartRouter() throws IOException {
-        router = new Router(members, List.of(1, 2), this::client);
+        router = new Router(members, List.of(A, B), this::client);
     }
 
     Reply run(Object... words) throws IOException {
@@ -105,11 +114,18 @@ final class TestShards {
                     .isLessThan(50_000);
             return calls == failingCall
                     ? new Reply.Failure("ERR injected")
-                    : runOn(port, command.words().toArray());
+                    : decoded(runOn(port, command.words().toArray()));
         };
     }
 
     private static KeyValueStore open(SimulatedDisk disk) throws IOException {
         return new SimpleMapEngine().open(DATA, StoreOptions.defaults().withDisk(disk));
+    }
+
+    /** Passes a reply through the codec, so that it shares no object with its sender, as between processes. */
+    private static Reply decoded(Reply reply) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Resp.writeReply(bytes, reply);
+        return Resp.readReply(new ByteArrayInputStream(bytes.toByteArray()));
     }
 }

@@ -43,6 +43,17 @@ class SimpleShipTest {
     }
 
     @Test
+    void standbyCatchesUpWithALongLog() throws IOException {
+        for (int i = 0; i < 130; i++) { // Java shares boxed numbers up to 127, which would hide a comparison by ==
+            replicas.run(A, "INCR", "n");
+        }
+
+        replicas.tick(A);
+
+        assertThat(replicas.run(B, "GET", "n")).isEqualTo(value("130"));
+    }
+
+    @Test
     void shippingResumesAtTheStandbysPosition() throws IOException {
         for (int i = 0; i < 9; i++) {
             replicas.run(A, "INCR", "n");

@@ -5,6 +5,8 @@ import static kvstore.simple.check.Fixtures.DATA;
 import static kvstore.simple.check.Fixtures.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -17,12 +19,13 @@ import kvstore.simple.map.SimpleMapEngine;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Handler;
 import kvstore.simple.server.Reply;
+import kvstore.simple.server.Resp;
 
 /** Replicas on simulated disks, connected in memory. {@link #A} starts as the primary of {@link #B}. */
 final class TestReplicas {
-    static final int A = 1;
-    static final int B = 2;
-    static final int C = 3;
+    static final int A = 7640;
+    static final int B = 7641;
+    static final int C = 7642;
 
     Predicate<Command> losesRequest = command -> false;
     Predicate<Command> losesReply = command -> false;
@@ -80,7 +83,14 @@ final class TestReplicas {
             if (losesReply.test(command)) {
                 throw new IOException("lost reply");
             }
-            return reply;
+            return decoded(reply);
         };
+    }
+
+    /** Passes a reply through the codec, so that it shares no object with its sender, as between processes. */
+    private static Reply decoded(Reply reply) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Resp.writeReply(bytes, reply);
+        return Resp.readReply(new ByteArrayInputStream(bytes.toByteArray()));
     }
 }

@@ -118,7 +118,7 @@ final class Host {
         if (replica == null) {
             return;
         }
-        for (Effect effect : replica.node().step(event)) {
+        for (Effect effect : replica.node().step(Decoded.event(event))) {
             if (!(effect instanceof Effect.Because) && !carryOut(replica, effect)) {
                 stop();
                 return;

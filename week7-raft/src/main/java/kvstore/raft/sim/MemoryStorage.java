@@ -29,7 +29,7 @@ final class MemoryStorage implements Storage {
 
     @Override
     public Stored load() {
-        return new Stored(term, vote, snapshot, List.copyOf(entries));
+        return Decoded.stored(new Stored(term, vote, snapshot, entries));
     }
 
     @Override

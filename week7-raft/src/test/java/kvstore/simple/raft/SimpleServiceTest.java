@@ -21,6 +21,7 @@ import kvstore.raft.Effect.Answer;
 import kvstore.raft.Effect.Result;
 import kvstore.raft.Event;
 import kvstore.raft.Request;
+import kvstore.raft.sim.Decoded;
 import kvstore.simple.map.SimpleMapEngine;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Commands;
@@ -173,7 +174,7 @@ class SimpleServiceTest {
     /** Applies the oldest proposed write at a node, and returns its ID. */
     private Request commitAt(RaftHandler node) throws IOException {
         assertThat(events.peek()).as("the event for the node").isInstanceOf(Event.Write.class);
-        kvstore.raft.Command command = ((Event.Write) events.remove()).command();
+        kvstore.raft.Command command = Decoded.command(((Event.Write) events.remove()).command());
         node.apply(command.request(), command.change());
         return command.request();
     }
