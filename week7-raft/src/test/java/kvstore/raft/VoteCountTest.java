@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Map;
 import kvstore.raft.Message.Voted;
+import kvstore.raft.sim.Decoded;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class VoteCountTest {
 
         Campaign(Members members) {
             Snapshot first = new Snapshot(0, 0, members, new byte[0]);
-            state = new State("n1", new Stored(0, null, first, List.of()), NodeHarness.SETTINGS);
+            state = new State(Decoded.name("n1"), new Stored(0, null, first, List.of()), NodeHarness.SETTINGS);
             elections = new Elections(state, (term, attempt) -> 1);
             elections.tick();
         }
