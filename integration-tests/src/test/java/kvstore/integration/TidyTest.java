@@ -125,4 +125,13 @@ class TidyTest {
 
         assertThat(described).isEqualTo(packages);
     }
+
+    /** The compiler of Eclipse and VS Code rejects a second declaration, although javac accepts it. */
+    @Test
+    void noModuleDeclaresAPackageTwice() {
+        assertThat(SOURCES.stream()
+                        .filter(source -> source.endsWith("package-info.java"))
+                        .map(source -> Project.relative(source).replace("/src/test/", "/src/main/")))
+                .doesNotHaveDuplicates();
+    }
 }

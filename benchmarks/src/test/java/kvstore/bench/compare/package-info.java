@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.bench.compare;
-
-import org.jspecify.annotations.NullMarked;

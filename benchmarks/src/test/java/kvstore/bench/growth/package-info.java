@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.bench.growth;
-
-import org.jspecify.annotations.NullMarked;

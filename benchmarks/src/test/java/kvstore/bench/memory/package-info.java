@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.bench.memory;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.bench;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.bench.plot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.bench.process;
-
-import org.jspecify.annotations.NullMarked;

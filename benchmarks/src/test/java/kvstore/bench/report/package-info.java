@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.bench.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.bench.sidebyside;
-
-import org.jspecify.annotations.NullMarked;

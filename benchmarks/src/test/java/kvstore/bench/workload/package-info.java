@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.bench.workload;
-
-import org.jspecify.annotations.NullMarked;

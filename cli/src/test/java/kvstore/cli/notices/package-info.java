@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.cli.notices;
-
-import org.jspecify.annotations.NullMarked;

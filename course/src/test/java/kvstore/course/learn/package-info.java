@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.course.learn;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.repeat;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.production.backup;
-
-import org.jspecify.annotations.NullMarked;

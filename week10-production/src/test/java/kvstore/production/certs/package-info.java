@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.production.certs;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.production.limits;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.production.metrics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.production.node;
-
-import org.jspecify.annotations.NullMarked;

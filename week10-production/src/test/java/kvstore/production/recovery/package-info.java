@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.production.recovery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.production.s3;
-
-import org.jspecify.annotations.NullMarked;

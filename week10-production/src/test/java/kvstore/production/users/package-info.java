@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.production.users;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the leveled engine. */
-@NullMarked
-package kvstore.leveled;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.net.resp;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of key placement. */
-@NullMarked
-package kvstore.hashing;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of replication. */
-@NullMarked
-package kvstore.replication;
-
-import org.jspecify.annotations.NullMarked;

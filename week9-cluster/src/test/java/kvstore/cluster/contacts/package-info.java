@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.cluster.contacts;
-
-import org.jspecify.annotations.NullMarked;

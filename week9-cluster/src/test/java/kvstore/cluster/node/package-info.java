@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.cluster.node;
-
-import org.jspecify.annotations.NullMarked;

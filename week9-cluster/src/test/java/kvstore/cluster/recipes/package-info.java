@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.cluster.recipes;
-
-import org.jspecify.annotations.NullMarked;

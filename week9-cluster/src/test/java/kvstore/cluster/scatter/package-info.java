@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.cluster.scatter;
-
-import org.jspecify.annotations.NullMarked;

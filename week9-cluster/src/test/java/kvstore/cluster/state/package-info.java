@@ -1,4 +1,0 @@
-@NullMarked
-package kvstore.cluster.state;
-
-import org.jspecify.annotations.NullMarked;
