@@ -89,11 +89,10 @@ public record Address(String host, int port) {
     /** Wraps a bind failure in an exception that explains the cause and the remedy. */
     public IOException cannotListen(Throwable failure) {
         Throwable cause = failure.getCause() == null ? failure : failure.getCause();
-        String said = String.valueOf(cause.getMessage());
-        String problem = said.contains("in use")
+        String problem = PortProbe.isInUse(cause)
                 ? "port " + port + " is in use, so nothing can listen on " + this
                         + "; choose another port, or stop the program that has it"
-                : "cannot listen on " + this + " (" + said
+                : "cannot listen on " + this + " (" + cause.getMessage()
                         + "); choose an address of this machine and a port above 1023";
         return new IOException(problem, failure);
     }

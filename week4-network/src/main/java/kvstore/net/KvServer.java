@@ -140,7 +140,9 @@ public final class KvServer implements Closeable {
      */
     @Override
     public void close() throws IOException {
-        wellKnown.end();
+        if (!server.isShutdown()) {
+            wellKnown.end(); // gRPC logs a stack trace if this is repeated
+        }
         server.shutdown();
         endpoint.drain();
         if (!Workers.awaitEnd(server::awaitTermination, SECONDS_TO_DRAIN)) {

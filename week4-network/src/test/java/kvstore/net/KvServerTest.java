@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import com.google.protobuf.ByteString;
 import io.grpc.ManagedChannel;
@@ -17,11 +18,13 @@ import io.grpc.reflection.v1.ServerReflectionResponse;
 import io.grpc.reflection.v1.ServiceResponse;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import kvstore.Limits;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
@@ -135,14 +138,32 @@ class KvServerTest {
     }
 
     @Test
+    void otherBindFailuresAreNotReportedAsAPortInUse() {
+        assertThat(new Address("127.0.0.1", 80).cannotListen(new BindException("Permission non accordée")))
+                .hasMessageContainingAll("(Permission non accordée)", "a port above 1023");
+    }
+
+    @Test
+    void closingTwiceLogsNoWarning() throws IOException {
+        try (GrpcWarnings warnings = new GrpcWarnings()) {
+            served.server.close();
+            served.server.close();
+
+            assertThat(warnings.messages).isEmpty();
+        }
+    }
+
+    @Test
     void failsFastIfNoAddressHasAServer() throws IOException {
         int free = served.server.port();
         served.server.close();
+        Throwable inSystemLanguage = catchThrowable(() -> new Socket(InetAddress.getLoopbackAddress(), free).close());
+        String refused = String.valueOf(inSystemLanguage.getMessage()).replaceFirst(": .*", "");
 
         assertThatThrownBy(() -> KvClient.connect("127.0.0.1:" + free + ",127.0.0.1:" + free))
                 .isInstanceOf(IOException.class)
                 .hasMessageMatching("no server answers at 127\\.0\\.0\\.1:" + free
-                        + " \\(Connection refused(: [\\w ]+)?\\)" // Windows adds a detail
+                        + " \\(" + Pattern.quote(refused) + "(: [\\w ]+)?\\)" // Windows adds a detail
                         + "; check the address, and start the server if it is not running");
     }
 

@@ -92,6 +92,17 @@ class ReplyMemoryTest {
         assertOnlySomeWereDone();
     }
 
+    @Test
+    void clientsThatDisconnectWithUnreadResponsesCauseNoWarning() throws IOException {
+        askWithoutReading(StoreGrpc.getAskMethod(), HUNDRED_GETS);
+
+        try (GrpcWarnings warnings = new GrpcWarnings()) {
+            close();
+
+            assertThat(warnings.messages).isEmpty();
+        }
+    }
+
     /** The bounds are loose because the server estimates response sizes. */
     private void assertOnlySomeWereDone() {
         assertThat(service.asked.size()).isBetween(GREEDY_CLIENTS, 2 * MEGABYTES);

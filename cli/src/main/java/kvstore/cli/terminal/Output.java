@@ -2,8 +2,9 @@ package kvstore.cli.terminal;
 
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 
 /** A data output stream, to standard output or a file, that distinguishes a broken pipe from other write failures. */
 public final class Output {
@@ -52,8 +53,22 @@ public final class Output {
 
     private IOException failure(IOException e) {
         String message = String.valueOf(e.getMessage());
-        return message.toLowerCase(Locale.ROOT).contains("broken pipe")
+        return isBrokenPipe(e)
                 ? new OutputClosedException(e)
                 : new IOException("cannot write to " + name + ": " + message, e);
+    }
+
+    /** Java reports no error code, only a translated message, so this breaks another pipe and compares the messages. */
+    private static boolean isBrokenPipe(IOException failure) {
+        try {
+            Pipe pipe = Pipe.open();
+            try (Pipe.SinkChannel sink = pipe.sink()) {
+                pipe.source().close();
+                sink.write(ByteBuffer.allocate(1));
+            }
+            return false;
+        } catch (IOException broken) {
+            return broken.getMessage() != null && broken.getMessage().equals(failure.getMessage());
+        }
     }
 }

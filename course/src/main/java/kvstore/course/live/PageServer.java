@@ -8,6 +8,7 @@ import java.net.BindException;
 import java.util.Optional;
 import kvstore.net.Address;
 import kvstore.net.link.Listeners;
+import kvstore.net.link.PortProbe;
 import kvstore.net.link.Sockets;
 
 /**
@@ -67,9 +68,8 @@ final class PageServer implements Closeable {
     }
 
     private static IOException refused(int port, BindException e) {
-        boolean inUse = String.valueOf(e.getMessage()).contains("in use");
         return new IOException(
-                inUse
+                PortProbe.isInUse(e)
                         ? "port " + port + " is in use; give another one with --port, or --port 0 for any that is free"
                         : "port " + port + " cannot be had: " + e.getMessage() + "; give another one with --port",
                 e);

@@ -3,7 +3,7 @@
 
 answer() { # line
     printf '%s\n' "$1" | sed -E 's/"src":"([^"]*)","dest":"([^"]*)"/"src":"\2","dest":"\1"/
-        s/"type":"([a-z]*)"/"type":"\1_ok"/
+        s/"type":"([[:lower:]]*)"/"type":"\1_ok"/
         s/"msg_id"/"in_reply_to"/'
 }
 

@@ -19,6 +19,7 @@ final class ListeningChannel extends NioServerSocketChannel {
     ListeningChannel(ClientLimit limit, Consumer<Channel> onAccept) {
         this.onAccept = onAccept;
         this.limit = limit;
+        ClosedStreamFilter.install();
     }
 
     @Override

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
@@ -353,10 +354,11 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
         }));
     }
 
-    private static void fail(StreamObserver<?> asker, RuntimeException failure) {
+    /** Fails a call, unless it has ended or the server's event loops have stopped in the meantime. */
+    static void fail(StreamObserver<?> asker, RuntimeException failure) {
         try {
             asker.onError(failure);
-        } catch (IllegalStateException e) {
+        } catch (IllegalStateException | RejectedExecutionException e) {
             LOG.debug("the caller is no longer waiting for the response", e);
         }
     }
