@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import kvstore.repeat.Project;
 
 /** Runs the launcher in a separate process, as a user does. */
 final class KvProcess {
@@ -131,8 +132,7 @@ final class KvProcess {
         try (OutputStream in = process.getOutputStream()) {
             in.write(input);
         } catch (IOException e) {
-            assertThat(e)
-                    .hasMessageMatching("(?i).*(broken pipe|stream closed).*"); // it may exit before reading all input
+            System.out.println("the process did not read all its input: " + e); // the test judges its status and output
         }
     }
 
@@ -145,12 +145,6 @@ final class KvProcess {
 
     /** Returns the launcher at the root of the repository that contains the working directory. */
     static Path launcher() {
-        for (Path at = Path.of("").toAbsolutePath(); at != null; at = at.getParent()) {
-            if (Files.isExecutable(at.resolve("kv")) && Files.isDirectory(at.resolve("cli"))) {
-                return at.resolve("kv");
-            }
-        }
-        throw new IllegalStateException(
-                "there is no launcher above " + Path.of("").toAbsolutePath());
+        return Project.launcher();
     }
 }

@@ -47,7 +47,7 @@ final class ResidentProcess implements Closeable {
      */
     static ResidentProcess start(Path directory, String options) throws IOException {
         Path root = Documentation.root();
-        Process process = new ProcessBuilder(
+        ProcessBuilder builder = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:+UseSerialGC",
                         "-XX:TieredStopAtLevel=1",
@@ -60,8 +60,9 @@ final class ResidentProcess implements Closeable {
                                 + root.resolve("integration-tests/target/test-classes"),
                         ResidentKv.class.getName())
                 .directory(directory.toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD) // progress bars
-                .start();
+                .redirectError(ProcessBuilder.Redirect.DISCARD); // progress bars
+        Sandbox.useEnglish(builder.environment());
+        Process process = builder.start();
         String port = new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.US_ASCII))
                 .readLine();
         return new ResidentProcess(process, options + " " + directory.toRealPath(), port);

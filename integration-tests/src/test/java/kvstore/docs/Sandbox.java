@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kvstore.repeat.Project;
 
 /**
  * A fresh directory that mirrors the project's through symbolic links, like the one a reader creates for each page.
@@ -49,7 +50,7 @@ final class Sandbox implements Closeable {
     Sandbox(Path directory) throws IOException {
         this.directory = directory;
         fill();
-        Files.createSymbolicLink(directory.resolve(LAUNCHER), launcher());
+        Files.createSymbolicLink(directory.resolve(LAUNCHER), Project.launcher());
         writeScript(directory.resolve(TOOLS).resolve("java"), "#!/bin/sh\nexec " + JAVA + " \"$@\"\n");
     }
 
@@ -57,13 +58,9 @@ final class Sandbox implements Closeable {
     Sandbox(Path directory, ResidentProcess resident) throws IOException {
         this.directory = directory;
         fill();
-        writeScript(directory.resolve(LAUNCHER), resident.insteadOf("\"" + launcher() + "\""));
+        writeScript(directory.resolve(LAUNCHER), resident.insteadOf("\"" + Project.launcher() + "\""));
         writeScript(directory.resolve(TOOLS).resolve("java"), resident.insteadOf(JAVA));
         writeScript(directory.resolve(TOOLS).resolve("javac"), resident.insteadOf(JAVAC));
-    }
-
-    private static Path launcher() {
-        return Documentation.root().resolve(LAUNCHER);
     }
 
     private void fill() throws IOException {
@@ -155,7 +152,7 @@ final class Sandbox implements Closeable {
         builder.directory(directory.toFile()).redirectErrorStream(true);
         Map<String, String> environment = builder.environment();
         environment.keySet().removeIf(name -> name.startsWith("KV_") || name.equals("NO_COLOR"));
-        environment.put("LC_ALL", "C.UTF-8");
+        useEnglish(environment);
         environment.put("TERM", "dumb");
         environment.put("KV_JAVA_OPTS", OPTIONS);
         environment.put("XDG_STATE_HOME", directory.resolve(".state").toString());
@@ -163,6 +160,12 @@ final class Sandbox implements Closeable {
         environment.put("JAVA_HOME", java);
         environment.put("PATH", directory.resolve(TOOLS) + ":" + Path.of(java, "bin") + ":" + environment.get("PATH"));
         return builder;
+    }
+
+    /** Selects the language of the system errors that the pages show. */
+    static void useEnglish(Map<String, String> environment) {
+        environment.put("LC_ALL", "C.UTF-8");
+        environment.remove("LANGUAGE");
     }
 
     private static int await(Process process) throws IOException, InterruptedException {

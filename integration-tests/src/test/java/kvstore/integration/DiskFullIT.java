@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -33,7 +34,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Tests on a real file system that is full, or fills up after any number of pages. Needs permission to mount one. */
 @LongTest
 class DiskFullIT {
-    private static final String NO_SPACE = "No space left";
     private static final int MAX_PAGES = 400;
 
     /** The number of free pages added between attempts. */
@@ -82,7 +82,7 @@ class DiskFullIT {
         KeyValueStore store = engine.open(directory, options(Durability.OS));
         Throwable failure = catchThrowable(() -> fill(store, 10_000, acknowledged));
         assertThat(failure).isInstanceOf(IOException.class);
-        assertThat(Exceptions.messages(failure)).contains(NO_SPACE);
+        assertThat(Exceptions.messages(failure)).contains(noSpace());
         assertStoppedButReadable(store, acknowledged);
         assertThat(catchThrowable(store::close)).as("closing says so").isInstanceOf(IOException.class);
         disk.makeRoom();
@@ -125,7 +125,7 @@ class DiskFullIT {
             disk.makeRoom();
             return true;
         }
-        assertThat(Exceptions.messages(failure)).as("%d pages", pages).contains(NO_SPACE);
+        assertThat(Exceptions.messages(failure)).as("%d pages", pages).contains(noSpace());
         assertStoppedButReadable(store, all);
         assertThat(catchThrowable(store::close)).as("closing says so").isInstanceOf(WritesStoppedException.class);
         disk.makeRoom();
@@ -162,7 +162,7 @@ class DiskFullIT {
             opened = failure == null;
             if (failure != null) {
                 assertThat(failure).isInstanceOf(IOException.class);
-                assertThat(Exceptions.messages(failure)).as("%d pages", pages).contains(NO_SPACE);
+                assertThat(Exceptions.messages(failure)).as("%d pages", pages).contains(noSpace());
                 pages += STEP_PAGES;
             }
             disk.makeRoom();
@@ -223,5 +223,12 @@ class DiskFullIT {
             store.put(bytes(key), bytes(value));
             acknowledged.put(key, value);
         }
+    }
+
+    /** Returns "No space left on device" in the system's language. */
+    private static String noSpace() {
+        return String.valueOf(
+                catchThrowable(() -> Files.write(Path.of("/dev/full"), new byte[1], StandardOpenOption.WRITE))
+                        .getMessage());
     }
 }

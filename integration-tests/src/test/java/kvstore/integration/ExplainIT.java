@@ -2,13 +2,13 @@ package kvstore.integration;
 
 import static kvstore.integration.Engines.bytes;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import kvstore.Cursor;
 import kvstore.Durability;
 import kvstore.KeyRange;
@@ -27,19 +27,18 @@ import kvstore.explain.Step;
 import kvstore.explain.Trace;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** For every engine, an explanation matches the steps that were actually taken. */
-@ParameterizedClass
-@MethodSource("kvstore.integration.Engines#all")
 class ExplainIT {
     private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemtableBytes(1 << 20);
 
-    private final StorageEngine engine;
+    @SuppressWarnings("NullAway.Init")
+    private StorageEngine engine;
 
     @TempDir
     @SuppressWarnings("NullAway.Init")
@@ -51,12 +50,14 @@ class ExplainIT {
     @SuppressWarnings("NullAway.Init")
     private KeyValueStore store;
 
-    ExplainIT(StorageEngine engine) {
-        this.engine = engine;
+    static Stream<Named<StorageEngine>> withTables() {
+        return StorageEngine.all().stream()
+                .filter(engine -> !engine.name().equals("map"))
+                .map(engine -> Named.of(engine.name(), engine));
     }
 
-    @BeforeEach
-    void open() throws IOException {
+    private void open(StorageEngine engine) throws IOException {
+        this.engine = engine;
         directory = temporary.resolve("data");
         store = engine.open(directory, OPTIONS);
     }
@@ -66,8 +67,10 @@ class ExplainIT {
         store.close();
     }
 
-    @Test
-    void aGetThatIsExplainedFindsWhatAGetFinds() throws IOException {
+    @ParameterizedTest
+    @MethodSource("kvstore.integration.Engines#all")
+    void aGetThatIsExplainedFindsWhatAGetFinds(StorageEngine engine) throws IOException {
+        open(engine);
         twoTablesAndAMemtable();
 
         for (int i = 0; i < 90; i++) {
@@ -79,8 +82,10 @@ class ExplainIT {
         }
     }
 
-    @Test
-    void aSnapshotsGetIsExplainedAsOfItsMoment() throws IOException {
+    @ParameterizedTest
+    @MethodSource("kvstore.integration.Engines#all")
+    void aSnapshotsGetIsExplainedAsOfItsMoment(StorageEngine engine) throws IOException {
+        open(engine);
         store.put(bytes("k"), bytes("old"));
         try (Snapshot snapshot = store.snapshot()) {
             store.delete(bytes("k"));
@@ -90,8 +95,10 @@ class ExplainIT {
         assertThat(explainGet(store, "k").result()).isNotEqualTo(Outcome.FOUND);
     }
 
-    @Test
-    void keyInMemoryIsFoundWithoutDiskReads() throws IOException {
+    @ParameterizedTest
+    @MethodSource("kvstore.integration.Engines#all")
+    void keyInMemoryIsFoundWithoutDiskReads(StorageEngine engine) throws IOException {
+        open(engine);
         twoTablesAndAMemtable();
         store.put(bytes("k1"), bytes("new"));
 
@@ -104,9 +111,10 @@ class ExplainIT {
         assertThat(told.sum(Figure.BYTES_READ)).isZero();
     }
 
-    @Test
-    void aTableThatCannotHaveTheKeyIsSkippedWithAReasonAndNotRead() throws IOException {
-        assumeTables();
+    @ParameterizedTest
+    @MethodSource("withTables")
+    void aTableThatCannotHaveTheKeyIsSkippedWithAReasonAndNotRead(StorageEngine engine) throws IOException {
+        open(engine);
         twoTablesAndAMemtable();
 
         Explanation told = explainGet(store, "k25");
@@ -118,9 +126,10 @@ class ExplainIT {
         assertThat(told.result()).isEqualTo(Outcome.FOUND);
     }
 
-    @Test
-    void theTablesThatAreNamedAreThereAndTheOneWithTheKeyIsTheLast() throws IOException {
-        assumeTables();
+    @ParameterizedTest
+    @MethodSource("withTables")
+    void theTablesThatAreNamedAreThereAndTheOneWithTheKeyIsTheLast(StorageEngine engine) throws IOException {
+        open(engine);
         twoTablesAndAMemtable();
 
         List<Place> tables = explainGet(store, "k25").places().stream()
@@ -134,7 +143,7 @@ class ExplainIT {
 
     @Test
     void negativeFilterSkipsTheBlockRead() throws IOException {
-        assumeTrue(engine.name().equals("leveled"));
+        open(StorageEngine.named("leveled"));
         twoTablesAndAMemtable();
 
         List<Explanation> ruledOut = new ArrayList<>();
@@ -151,9 +160,10 @@ class ExplainIT {
         });
     }
 
-    @Test
-    void aTombstoneEndsTheSearch() throws IOException {
-        assumeTables();
+    @ParameterizedTest
+    @MethodSource("withTables")
+    void aTombstoneEndsTheSearch(StorageEngine engine) throws IOException {
+        open(engine);
         twoTablesAndAMemtable();
         store.delete(bytes("k5"));
         store.flush();
@@ -166,10 +176,10 @@ class ExplainIT {
 
     @Test
     void aBlockIsReadOnceAndThenComesFromTheCache() throws IOException {
-        assumeTrue(engine.name().equals("leveled"));
+        open(StorageEngine.named("leveled"));
         twoTablesAndAMemtable();
         close();
-        open();
+        open(engine);
 
         Explanation first = explainGet(store, "k5");
         Explanation second = explainGet(store, "k5");
@@ -179,8 +189,10 @@ class ExplainIT {
         assertThat(second.sum(Figure.BYTES_READ)).isZero();
     }
 
-    @Test
-    void putReportsItsLogOffsetAndFsync() throws IOException {
+    @ParameterizedTest
+    @MethodSource("kvstore.integration.Engines#all")
+    void putReportsItsLogOffsetAndFsync(StorageEngine engine) throws IOException {
+        open(engine);
         long before = store.stats().value("log_size").orElseThrow();
 
         Explanation told = explainPut("k", "value");
@@ -193,8 +205,10 @@ class ExplainIT {
         assertThat(store.get(bytes("k"))).isEqualTo(bytes("value"));
     }
 
-    @Test
-    void aPutThatIsNotForcedSaysWhy() throws IOException {
+    @ParameterizedTest
+    @MethodSource("kvstore.integration.Engines#all")
+    void aPutThatIsNotForcedSaysWhy(StorageEngine engine) throws IOException {
+        open(engine);
         close();
         store = engine.open(directory, OPTIONS.withDurability(Durability.OS));
 
@@ -204,9 +218,10 @@ class ExplainIT {
         assertThat(force.count(Figure.FORCES)).hasValue(0);
     }
 
-    @Test
-    void aPutThatFindsTheMemtableFullSaysThatItWasFrozen() throws IOException {
-        assumeTables();
+    @ParameterizedTest
+    @MethodSource("withTables")
+    void aPutThatFindsTheMemtableFullSaysThatItWasFrozen(StorageEngine engine) throws IOException {
+        open(engine);
         assertThat(steps(explainPut("a", "small"), Action.ROOM).get(0).outcome())
                 .isEqualTo(Outcome.PASSED);
         store.put(bytes("large"), new byte[1 << 20]);
@@ -216,8 +231,10 @@ class ExplainIT {
         assertThat(room.why()).contains("frozen");
     }
 
-    @Test
-    void aScanThatIsExplainedCountsTheEntriesOfEachPlace() throws IOException {
+    @ParameterizedTest
+    @MethodSource("kvstore.integration.Engines#all")
+    void aScanThatIsExplainedCountsTheEntriesOfEachPlace(StorageEngine engine) throws IOException {
+        open(engine);
         twoTablesAndAMemtable();
         store.put(bytes("k1"), bytes("once more"));
 
@@ -227,9 +244,10 @@ class ExplainIT {
                 .isEqualTo(engine.name().equals("map") ? 90 : 91);
     }
 
-    @Test
-    void scanReportsTablesOutsideItsRange() throws IOException {
-        assumeTables();
+    @ParameterizedTest
+    @MethodSource("withTables")
+    void scanReportsTablesOutsideItsRange(StorageEngine engine) throws IOException {
+        open(engine);
         twoTablesAndAMemtable();
 
         Explanation told = explainScan(KeyRange.of(bytes("k10"), bytes("k20")), false);
@@ -242,8 +260,10 @@ class ExplainIT {
                 .isEqualTo(1);
     }
 
-    @Test
-    void everyStepHasTakenSomeTime() throws IOException {
+    @ParameterizedTest
+    @MethodSource("kvstore.integration.Engines#all")
+    void everyStepHasTakenSomeTime(StorageEngine engine) throws IOException {
+        open(engine);
         twoTablesAndAMemtable();
 
         assertThat(explainGet(store, "k25").steps())
@@ -273,10 +293,6 @@ class ExplainIT {
         for (int i = from; i < to; i++) {
             store.put(bytes("k" + i), bytes("value " + i));
         }
-    }
-
-    private void assumeTables() {
-        assumeTrue(!engine.name().equals("map"), "has tables");
     }
 
     private static Explanation explainGet(Reader reader, String key) throws IOException {

@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URI;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import kvstore.programs.ShortLivedJvm;
+import kvstore.repeat.Project;
 import kvstore.repeat.Setting;
 
 /**
@@ -70,11 +72,11 @@ final class Program implements AutoCloseable {
             }
         }
         String jar = other.orElse(run.resolve("kv.jar").toString());
-        String classes = Commands.class
+        Path classes = Path.of(URI.create(Commands.class
                 .getProtectionDomain()
                 .getCodeSource()
                 .getLocation()
-                .getPath();
+                .toString()));
         command.addAll(List.of("-cp", jar + File.pathSeparator + classes, Commands.class.getName(), jar));
         builder = new ProcessBuilder(command)
                 .directory(directory.toFile())
@@ -86,7 +88,7 @@ final class Program implements AutoCloseable {
 
     /** Has the launcher build the program if necessary, along with a CDS archive that halves its startup time. */
     private static void build() throws IOException, InterruptedException {
-        Process launcher = new ProcessBuilder(ROOT.resolve("kv").toString(), "--version")
+        Process launcher = new ProcessBuilder(Project.launcher().toString(), "--version")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

@@ -43,6 +43,7 @@ import kvstore.net.KvClient;
 import kvstore.ports.FreePorts;
 import kvstore.production.settings.SettingsClient;
 import kvstore.programs.ShortLivedJvm;
+import kvstore.repeat.Project;
 import org.jspecify.annotations.Nullable;
 
 /** Three node processes, which are ended when this object is closed. */
@@ -126,7 +127,7 @@ final class NodesOfTest implements AutoCloseable {
 
     /** Returns the command for the launcher's jar with its CDS archive, which halves a node's startup time. */
     private static List<String> program() throws IOException, InterruptedException {
-        Process launcher = new ProcessBuilder(ROOT.resolve("kv").toString(), "--version")
+        Process launcher = new ProcessBuilder(Project.launcher().toString(), "--version")
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();

@@ -24,6 +24,15 @@ public final class Project {
         throw new IllegalStateException("cannot find common/pom.xml; run the tests in the project's directory");
     }
 
+    /** Returns the script {@code kv}. Restores its executable bit, which a copy from a ZIP file may lack. */
+    public static Path launcher() {
+        Path launcher = root().resolve("kv");
+        if (!Files.isExecutable(launcher) && !launcher.toFile().setExecutable(true)) {
+            throw new IllegalStateException(launcher + " is not executable; run 'chmod +x kv' as its owner");
+        }
+        return launcher;
+    }
+
     /** Returns the directories of all modules, including nested modules and those that only a profile builds. */
     public static List<Path> modules() {
         Path root = root();

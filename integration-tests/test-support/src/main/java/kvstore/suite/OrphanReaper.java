@@ -40,10 +40,13 @@ public final class OrphanReaper implements TestExecutionListener {
     private static synchronized void startOnce() {
         String mark = System.getenv(VARIABLE);
         // A JVM that a test started inherits the variable, and must not kill its siblings.
-        boolean startedByMaven = System.getProperty("sun.java.command", "").contains("surefirebooter");
-        if (watchdog == null && mark != null && startedByMaven && Files.exists(Path.of("/proc/self/environ"))) {
+        if (watchdog == null && mark != null && isStartedByMaven() && Files.exists(Path.of("/proc/self/environ"))) {
             watchdog = watch(mark);
         }
+    }
+
+    static boolean isStartedByMaven() {
+        return System.getProperty("sun.java.command", "").contains("surefirebooter");
     }
 
     /** Starts a watchdog that kills the marked processes when its standard input is closed. */

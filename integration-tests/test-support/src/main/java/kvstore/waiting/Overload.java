@@ -3,6 +3,7 @@ package kvstore.waiting;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 
 /**
@@ -19,14 +20,16 @@ public final class Overload {
     private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final DoubleSupplier probe;
+    private final Consumer<String> notices;
     private int retries;
     private double slowdown = 1;
 
     public Overload() {
-        this(Overload::measureSlowdown);
+        this(Overload::measureSlowdown, System.out::println);
     }
 
-    Overload(DoubleSupplier probe) {
+    Overload(DoubleSupplier probe, Consumer<String> notices) {
+        this.notices = notices;
         this.probe = probe;
     }
 
@@ -37,7 +40,7 @@ public final class Overload {
             return false;
         }
         retries++;
-        System.out.println("OVERLOADED: a time bound was missed, and is applied again; " + this);
+        notices.accept("OVERLOADED: a time bound was missed, and is applied again; " + this);
         return true;
     }
 

@@ -3,7 +3,7 @@ package kvstore.cluster.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -288,18 +288,21 @@ class TransactionContractIT {
     }
 
     @Test
-    void aTransactionAcrossShardsIsRejectedWithAdviceAndWritesNothing() throws IOException {
-        assumeTrue(kind == StoreKind.SHARDED_SERVERS);
+    void onlyShardedServersRejectATransactionWithoutACommonHashTag() throws IOException {
+        Throwable failure = catchThrowable(() -> store.transact(transaction -> {
+            for (int i = 0; i < 64; i++) {
+                transaction.get(("anywhere" + i).getBytes(UTF_8));
+            }
+            return increment(transaction);
+        }));
 
-        assertThatThrownBy(() -> store.transact(transaction -> {
-                    for (int i = 0; i < 64; i++) {
-                        transaction.get(("anywhere" + i).getBytes(UTF_8));
-                    }
-                    return increment(transaction);
-                }))
-                .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("tag");
-        assertThat(entries(store)).containsExactly("x=10", "y=20");
+        if (kind == StoreKind.SHARDED_SERVERS) {
+            assertThat(failure).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("tag");
+            assertThat(entries(store)).containsExactly("x=10", "y=20");
+        } else {
+            assertThat(failure).isNull();
+            assertThat(entries(store)).containsExactly("x=11", "y=20");
+        }
     }
 
     private void onlyTheFirstCommits(String... expectedEntries) throws IOException {
