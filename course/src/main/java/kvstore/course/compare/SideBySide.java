@@ -8,16 +8,16 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.WriteBatch;
 import kvstore.bench.report.Sample;
+import kvstore.bench.workload.ClosedLoop;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.net.KvClient;
 import kvstore.net.Login;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Benchmarks the same puts and gets against two remote stores in alternating turns. For the production cluster and the
@@ -40,7 +40,7 @@ final class SideBySide {
                             puts that arrive meanwhile share the next one.""";
 
     /** One of the two stores, with the duration of each measurement turn. */
-    private record Side(String address, KvClient client, long turnNanos) {
+    private record Side(String address, KvClient client, Duration turn) {
         boolean isCluster() {
             return client.engine().equals("cluster");
         }
@@ -91,7 +91,7 @@ final class SideBySide {
         ServedEngine second = ServedEngine.at(theirs, Login.NONE);
         try (KvClient one = KvClient.connect(ours);
                 KvClient other = KvClient.connect(theirs)) {
-            return compare(new Side(ours, one, turn.toNanos()), new Side(theirs, other, turn.toNanos()), rounds);
+            return compare(new Side(ours, one, turn), new Side(theirs, other, turn), rounds);
         } finally {
             try {
                 first.empty();
@@ -156,22 +156,12 @@ final class SideBySide {
     }
 
     private static double perSecond(Side side, boolean puts, int inFlight) throws IOException, InterruptedException {
-        Semaphore free = new Semaphore(inFlight);
-        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        long begun = System.nanoTime();
-        int number = 0;
-        while (System.nanoTime() - begun < side.turnNanos() && failure.get() == null) {
-            free.acquire();
-            CompletableFuture<?> unused = side.begin(puts, number++).whenComplete((done, problem) -> {
-                failure.compareAndSet(null, problem);
-                free.release();
-            });
+        AtomicInteger number = new AtomicInteger();
+        try {
+            return ClosedLoop.rate(inFlight, side.turn(), () -> side.begin(puts, number.getAndIncrement()));
+        } catch (IllegalStateException e) {
+            Throwable problem = Objects.requireNonNullElse(e.getCause(), e);
+            throw new IOException(side.address() + " has failed: " + problem.getMessage(), e);
         }
-        free.acquire(inFlight);
-        Throwable problem = failure.get();
-        if (problem != null) {
-            throw new IOException(side.address() + " has failed: " + problem.getMessage(), problem);
-        }
-        return number * 1e9 / (System.nanoTime() - begun);
     }
 }

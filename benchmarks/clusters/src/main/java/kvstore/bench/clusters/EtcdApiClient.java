@@ -13,6 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import kvstore.bench.workload.ClosedLoop;
 import kvstore.etcd.v3.KVGrpc;
 import kvstore.etcd.v3.MaintenanceGrpc;
 import kvstore.etcd.v3.PutRequest;

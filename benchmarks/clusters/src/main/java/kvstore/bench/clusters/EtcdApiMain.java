@@ -16,6 +16,7 @@ import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.process.StoreRound;
 import kvstore.bench.report.RatioTable;
+import kvstore.bench.workload.ClosedLoop;
 import kvstore.net.Address;
 import kvstore.net.KvClient;
 

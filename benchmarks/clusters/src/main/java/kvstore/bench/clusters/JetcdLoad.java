@@ -19,6 +19,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
+import kvstore.bench.workload.ClosedLoop;
 import kvstore.net.Address;
 
 /** Workloads through jetcd with its default settings, which sends requests to all nodes in turn. Thread-safe. */

@@ -19,6 +19,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import kvstore.bench.workload.ClosedLoop;
 
 /** Runs one round of the benchmark on one cluster and collects the metrics in measurement order. */
 final class Measurement {

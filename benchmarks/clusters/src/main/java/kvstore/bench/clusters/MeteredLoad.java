@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import kvstore.bench.process.CpuMeter;
 import kvstore.bench.report.RatioTable;
+import kvstore.bench.workload.ClosedLoop;
 import kvstore.bench.workload.Keys;
 
 /** Runs random puts and gets on our cluster, and records their cost for the nodes in one column of a table. */

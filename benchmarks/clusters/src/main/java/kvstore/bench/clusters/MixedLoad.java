@@ -15,6 +15,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import kvstore.bench.workload.ClosedLoop;
 import kvstore.bench.workload.Keys;
 import kvstore.net.KvClient;
 import org.jspecify.annotations.Nullable;

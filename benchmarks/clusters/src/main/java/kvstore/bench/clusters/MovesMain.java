@@ -1,12 +1,14 @@
 package kvstore.bench.clusters;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import kvstore.bench.process.ExternalCpuLoad;
@@ -14,6 +16,7 @@ import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.Sample;
+import kvstore.bench.workload.SteadyLoad;
 import kvstore.net.KvClient;
 
 /**
@@ -24,6 +27,8 @@ public final class MovesMain {
     private static final int PER_SECOND = 400;
 
     private static final int ROUNDS = 3;
+    private static final int KEYS = 100_000;
+    private static final int VALUE_BYTES = 100;
     private static final String SHARDING = "initial sharding (once)";
     private static final String BASELINE = "baseline";
 
@@ -71,7 +76,7 @@ public final class MovesMain {
     private void measure() throws IOException, InterruptedException {
         cluster.start("4");
         try (KvClient client = KvClient.connect(cluster.address());
-                SteadyLoad load = new SteadyLoad(client, PER_SECOND)) {
+                SteadyLoad load = startLoad(client)) {
             TimeUnit.SECONDS.sleep(WARM_UP_SECONDS);
             during(SHARDING, load, () -> cluster.command("balance"));
             cluster.command("remove", "4");
@@ -88,6 +93,21 @@ public final class MovesMain {
         }
     }
 
+    private static SteadyLoad startLoad(KvClient client) {
+        Random random = new Random(1);
+        byte[] value = new byte[VALUE_BYTES];
+        random.nextBytes(value);
+        return SteadyLoad.start(PER_SECOND, number -> {
+            byte[] key =
+                    String.format(Locale.ROOT, "%016d", random.nextInt(KEYS)).getBytes(StandardCharsets.US_ASCII);
+            return isPut(number) ? client.putAsync(key, value) : client.getAsync(key);
+        });
+    }
+
+    private static boolean isPut(long number) {
+        return number % 2 == 0;
+    }
+
     private interface Work {
         void run() throws IOException, InterruptedException;
     }
@@ -97,9 +117,11 @@ public final class MovesMain {
         long from = System.nanoTime();
         work.run();
         long to = System.nanoTime();
-        TimeUnit.SECONDS.sleep(2); // waits for the last responses
         phases.computeIfAbsent(name, first -> new ArrayList<>())
-                .add(new Phase((to - from) / 1e9, load.p99Millis(true, from, to), load.p99Millis(false, from, to)));
+                .add(new Phase(
+                        (to - from) / 1e9,
+                        load.p99Millis(MovesMain::isPut, from, to),
+                        load.p99Millis(number -> !isPut(number), from, to)));
     }
 
     private String page(MachineInfo machine) {

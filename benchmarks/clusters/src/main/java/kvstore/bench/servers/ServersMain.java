@@ -1,20 +1,22 @@
 package kvstore.bench.servers;
 
-import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import kvstore.bench.clusters.ResultsSection;
 import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.Sample;
+import kvstore.bench.workload.ClosedLoop;
+import kvstore.bench.workload.SteadyLoad;
 
 /**
  * {@code benchmarks/run servers [ROUNDS] [SECONDS] [PAGE]}: compares {@code kv serve} with Redis, and writes tables to
@@ -23,6 +25,7 @@ import kvstore.bench.report.Sample;
 public final class ServersMain {
     private static final double WARM_UP_SECONDS = 10;
     private static final int PAUSE_ROUNDS = 5;
+    private static final int IN_FLIGHT = 64;
     private static final int CALLS_A_SECOND = 7_500;
     private static final int STREAMED_A_SECOND = 60_000;
 
@@ -139,26 +142,25 @@ public final class ServersMain {
                 | | requests a second | steady rate | ms at that rate | ms at half speed |
                 |---|---:|---:|---:|---:|
                 """);
-        try (GrpcLoad load = new GrpcLoad(server.grpcAddress())) {
-            add("gets, a call each", load, CALLS_A_SECOND, load::getByCall);
-            add("puts, a call each", load, CALLS_A_SECOND, load::putByCall);
-            add("gets in a stream", load, STREAMED_A_SECOND, load::getByStream);
-            add("puts in a stream", load, STREAMED_A_SECOND, load::putByStream);
-            addPauses(load);
+        try (GrpcRequests requests = new GrpcRequests(server.grpcAddress())) {
+            add("gets, a call each", CALLS_A_SECOND, requests::getByCall);
+            add("puts, a call each", CALLS_A_SECOND, requests::putByCall);
+            add("gets in a stream", STREAMED_A_SECOND, requests::getByStream);
+            add("puts in a stream", STREAMED_A_SECOND, requests::putByStream);
+            addPauses();
         }
     }
 
-    private void add(String name, GrpcLoad load, int steadyRate, Function<ByteString, CompletableFuture<?>> request)
-            throws InterruptedException {
+    private void add(String name, int steadyRate, Supplier<CompletableFuture<?>> request) throws InterruptedException {
         System.err.println(name);
-        load.perSecond(WARM_UP_SECONDS, request);
+        ClosedLoop.runFor(IN_FLIGHT, duration(WARM_UP_SECONDS), request);
         List<Double> speeds = new ArrayList<>();
         List<Double> atSteadyRate = new ArrayList<>();
         List<Double> atHalfSpeed = new ArrayList<>();
         for (int round = 0; round < rounds; round++) {
-            speeds.add(load.perSecond(seconds, request));
-            atSteadyRate.add(load.p99Millis(steadyRate, seconds, request));
-            atHalfSpeed.add(load.p99Millis(speeds.get(round) / 2, seconds, request));
+            speeds.add(ClosedLoop.rate(IN_FLIGHT, duration(seconds), request));
+            atSteadyRate.add(SteadyLoad.p99Millis(steadyRate, duration(seconds), request));
+            atHalfSpeed.add(SteadyLoad.p99Millis(speeds.get(round) / 2, duration(seconds), request));
         }
         page.append(String.format(
                 Locale.ROOT,
@@ -171,10 +173,11 @@ public final class ServersMain {
     }
 
     /** Reports the latency floor of the load generator itself. */
-    private void addPauses(GrpcLoad load) throws InterruptedException {
+    private void addPauses() throws InterruptedException {
         List<Double> times = new ArrayList<>();
         for (int round = 0; round < PAUSE_ROUNDS; round++) {
-            times.add(load.p99Millis(CALLS_A_SECOND, seconds, key -> CompletableFuture.completedFuture(key)));
+            times.add(SteadyLoad.p99Millis(
+                    CALLS_A_SECOND, duration(seconds), () -> CompletableFuture.completedFuture(true)));
         }
         page.append(String.format(
                 Locale.ROOT,
@@ -183,5 +186,9 @@ public final class ServersMain {
                 Sample.median(times, time -> time),
                 PAUSE_ROUNDS,
                 Collections.max(times)));
+    }
+
+    private static Duration duration(double seconds) {
+        return Duration.ofNanos((long) (seconds * 1e9));
     }
 }

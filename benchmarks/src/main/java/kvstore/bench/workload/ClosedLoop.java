@@ -1,4 +1,4 @@
-package kvstore.bench.clusters;
+package kvstore.bench.workload;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -11,11 +11,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Closed-loop load generator: keeps a fixed number of asynchronous requests in flight. Any failure ends the run. */
-final class ClosedLoop {
+public final class ClosedLoop {
     private ClosedLoop() {}
 
     /** Returns the requests per second. */
-    static double rate(int inFlight, Duration time, Supplier<CompletableFuture<?>> request)
+    public static double rate(int inFlight, Duration time, Supplier<CompletableFuture<?>> request)
             throws InterruptedException {
         long started = System.nanoTime();
         long requests = runFor(inFlight, time, request);
@@ -23,14 +23,14 @@ final class ClosedLoop {
     }
 
     /** Sends requests for the given time, and returns their count. */
-    static long runFor(int inFlight, Duration time, Supplier<CompletableFuture<?>> request)
+    public static long runFor(int inFlight, Duration time, Supplier<CompletableFuture<?>> request)
             throws InterruptedException {
         long started = System.nanoTime();
         return run(inFlight, sent -> System.nanoTime() - started < time.toNanos(), number -> request.get());
     }
 
     /** Sends requests, numbered from 0, while the condition holds for the next number. Returns their count. */
-    static long run(int inFlight, LongPredicate condition, LongFunction<CompletableFuture<?>> request)
+    public static long run(int inFlight, LongPredicate condition, LongFunction<CompletableFuture<?>> request)
             throws InterruptedException {
         Semaphore free = new Semaphore(inFlight);
         AtomicReference<@Nullable Throwable> firstFailure = new AtomicReference<>();
@@ -50,7 +50,7 @@ final class ClosedLoop {
     }
 
     /** Waits for responses, each of which releases one permit. */
-    static void await(Semaphore responses, int count) throws InterruptedException {
+    public static void await(Semaphore responses, int count) throws InterruptedException {
         if (!responses.tryAcquire(count, 1, TimeUnit.MINUTES)) {
             throw new IllegalStateException("no response within a minute");
         }
