@@ -1,6 +1,7 @@
 package kvstore.bench.workload;
 
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -17,18 +18,21 @@ public final class OperationTimer {
     private final int timedEvery;
     private final Histogram nanos = new Histogram(60_000_000_000L, 3);
     private final long deadline;
-    private final long started = System.nanoTime();
+    private final LongSupplier nanoTime;
+    private long started;
     private final long allocatedBefore;
     private long operations;
-    private long elapsed;
+    private long ended;
     private long allocated;
 
     /** Must be called by the thread that runs the operations. */
     OperationTimer(long maxSeconds) {
-        this(maxSeconds, TIMED_EVERY);
+        this(maxSeconds, TIMED_EVERY, System::nanoTime);
     }
 
-    private OperationTimer(long maxSeconds, int timedEvery) {
+    OperationTimer(long maxSeconds, int timedEvery, LongSupplier nanoTime) {
+        this.nanoTime = nanoTime;
+        this.started = nanoTime.getAsLong();
         this.timedEvery = timedEvery;
         this.deadline = started + maxSeconds * 1_000_000_000L;
         this.allocatedBefore = Threads.allocatedBytes();
@@ -39,7 +43,7 @@ public final class OperationTimer {
      * latency for every operation.
      */
     static OperationTimer ofLongOperations(long maxSeconds) {
-        return new OperationTimer(maxSeconds, 1);
+        return new OperationTimer(maxSeconds, 1, System::nanoTime);
     }
 
     /** The operation to measure. */
@@ -58,18 +62,18 @@ public final class OperationTimer {
         long i = 0;
         while (i < count) {
             pace.await(i);
-            long before = System.nanoTime();
+            long before = nanoTime.getAsLong();
             if (before > deadline && i > 0) {
                 break;
             }
             operation.run(i++);
-            nanos.recordValue(Math.min(System.nanoTime() - before, nanos.getHighestTrackableValue()));
+            nanos.recordValue(Math.min(nanoTime.getAsLong() - before, nanos.getHighestTrackableValue()));
             for (int untimed = 1; untimed < timedEvery && i < count; untimed++) {
                 operation.run(i++);
             }
         }
         operations = i;
-        elapsed = System.nanoTime() - started;
+        ended = nanoTime.getAsLong();
         allocated = Threads.allocatedBytes() - allocatedBefore;
         return this;
     }
@@ -81,21 +85,23 @@ public final class OperationTimer {
 
     /** Returns this thread's results with an explicit count, for operations that each read many key-value pairs. */
     Outcome outcome(long counted) {
-        return new Outcome(counted, elapsed / 1e9, micros(50), micros(99), micros(99.9), (double) allocated / counted);
+        return new Outcome(
+                counted, (ended - started) / 1e9, micros(50), micros(99), micros(99.9), (double) allocated / counted);
     }
 
     private double micros(double percentile) {
         return nanos.getValueAtPercentile(percentile) / 1e3;
     }
 
-    /** Combines the results of concurrent threads. */
+    /** Combines the results of threads, from the first start to the last end: the threads may have taken turns. */
     static Outcome together(List<OperationTimer> clocks) {
         OperationTimer first = clocks.get(0);
         for (OperationTimer clock : clocks.subList(1, clocks.size())) {
             first.nanos.add(clock.nanos);
             first.operations += clock.operations;
             first.allocated += clock.allocated;
-            first.elapsed = Math.max(first.elapsed, clock.elapsed);
+            first.started = Math.min(first.started, clock.started);
+            first.ended = Math.max(first.ended, clock.ended);
         }
         return first.outcome();
     }

@@ -21,9 +21,9 @@ public record WorkloadLoops(Plan plan, Keys keys) {
         List<Callable<OperationTimer>> writers = new ArrayList<>();
         for (int thread = 0; thread < threads; thread++) {
             int first = thread;
+            Values values = plan.values(plan.seed() + first); // before the first thread starts the clock
             writers.add(() -> {
                 byte[] key = new byte[Keys.BYTES];
-                Values values = plan.values(plan.seed() + first);
                 long own = (plan.count() - first + threads - 1) / threads; // distributes the remainder too
                 return new OperationTimer(maxSeconds).run(own, i -> {
                     order.key(i * threads + first, key);
