@@ -154,7 +154,7 @@ public final class BenchCommand implements Callable<Integer> {
         List<SubjectProvider> providers = common.stores.isEmpty() ? Subjects.all() : common.providers(List.of());
         Plan plan = common.plan(wanted, count, valueBytes, threads, seconds)
                 .with(Compressions.named(compression.get().orElse("none")), compressible, writesPerSecond);
-        Results results = new Runner(plan, providers, rounds, jvmArguments, common.directory)
+        Results results = new Runner(plan, providers, rounds, jvmArguments, common.directory())
                 .run(common.command(), common.progress());
         String page = MarkdownReport.of(results, "", "");
         if (!results.hasMeasurements()) {

@@ -41,13 +41,9 @@ public final class CommonOptions {
     @Option(names = "--seed", paramLabel = "N", description = "Which keys and values. Default ${DEFAULT-VALUE}.")
     long seed = 20_260_101;
 
-    @Option(
-            names = "--in",
-            paramLabel = "DIR",
-            description =
-                    "Where the stores are made; the disk that it is on is measured. Default: the system's place for"
-                            + " temporary files.")
-    Path directory = Path.of(System.getProperty("kvstore.bench.directory", System.getProperty("java.io.tmpdir")));
+    @Option(names = "--in", paramLabel = "DIR", description = StoreLocation.HELP)
+    @Nullable
+    Path in;
 
     @Option(names = "--report", paramLabel = "DIR", description = "Writes the pages there, as text, JSON and HTML.")
     @Nullable
@@ -84,12 +80,17 @@ public final class CommonOptions {
                         "--stores has '" + store + "' twice; each is measured once in a round");
             }
         }
-        OutputPaths.directory("--in", directory);
+        var unused = directory();
         if (report != null) {
             new ReportDirectory(report).check(file, readme);
         } else if (readme != null) {
             throw new IllegalArgumentException("--readme needs --report DIR, which stores the results for the table");
         }
+    }
+
+    /** Returns the parent directory of the stores, after validating it. */
+    Path directory() throws IOException {
+        return StoreLocation.choose(in, System.getenv("TMPDIR"));
     }
 
     /** @param defaults the default stores if none is named; unavailable ones are skipped */

@@ -88,7 +88,8 @@ final class MemoryCommand implements Callable<Integer> {
         ChildJvm.requireStarting("--small-heap", smallHeap);
         ChildJvm.requireStarting("--large-heap", largeHeap);
         Plan plan = common.plan(List.of(Workload.FILLRANDOM), count, valueBytes, 1, limit);
-        MachineInfo machine = MachineInfo.look(common.directory);
+        MachineInfo machine = MachineInfo.look(common.directory());
+        machine.ramDiskWarning().ifPresent(warning -> common.progress().accept("warning: " + warning));
         Map<String, MemoryReport.Found> stores = new LinkedHashMap<>();
         for (SubjectProvider provider : common.providers(DEFAULT_STORES)) {
             List<String> failures = new ArrayList<>();
@@ -102,9 +103,10 @@ final class MemoryCommand implements Callable<Integer> {
         return stores.values().stream().allMatch(found -> found.failures().isEmpty()) ? 0 : 1;
     }
 
-    private Measurements fill(SubjectProvider provider, Plan plan, List<String> heap, List<String> failures) {
+    private Measurements fill(SubjectProvider provider, Plan plan, List<String> heap, List<String> failures)
+            throws IOException {
         common.progress().accept("filling " + provider.name() + " with " + String.join(" ", heap));
-        StoreRound turn = StoreRound.take(common.directory, provider.name(), (own, into) -> {
+        StoreRound turn = StoreRound.take(common.directory(), provider.name(), (own, into) -> {
             Path log = own.resolve("pauses.log");
             List<String> java = new ArrayList<>(heap);
             java.addAll(List.of(ChildJob.EXIT_WITHOUT_MEMORY, PauseLog.argument(log)));

@@ -133,7 +133,7 @@ final class PublishCommand implements Callable<Integer> {
     }
 
     private Results measure(Plan plan, List<SubjectProvider> stores, int times) throws IOException {
-        return new Runner(plan, stores, times, LargePages.with("-Xmx1g"), common.directory)
+        return new Runner(plan, stores, times, LargePages.with("-Xmx1g"), common.directory())
                 .run("benchmarks/run publish", common.progress());
     }
 
@@ -163,7 +163,7 @@ final class PublishCommand implements Callable<Integer> {
                         1,
                         List.of(JAVA_FOR_LARGE),
                         STEP_LIMIT_SECONDS,
-                        common.directory,
+                        common.directory(),
                         common.progress())
                 .run("", List.of(Sweep.SIZES));
     }

@@ -62,7 +62,7 @@ final class StepOptions {
             String file)
             throws IOException {
         GrowthReport report = new GrowthRunner(
-                        settings, providers, rounds, jvmArguments, limit, common.directory, common.progress())
+                        settings, providers, rounds, jvmArguments, limit, common.directory(), common.progress())
                 .run(common.command(), sweeps);
         common.finish(new GrowthPages(report, GrowthNotes.parse("")).markdown(), file, report, null);
         return report;

@@ -17,8 +17,12 @@ import kvstore.bench.report.Json;
  *
  * @param runs the number of runs
  * @param directory the parent directory of the stores
+ * @param javaOptions the user's JVM options, of which the contenders get the {@linkplain #isTuningOption tuning options}
  */
-public record Comparison(LoadSettings load, List<Contender> contenders, int runs, Path directory) {
+public record Comparison(
+        LoadSettings load, List<Contender> contenders, int runs, Path directory, List<String> javaOptions) {
+    static final String TMPDIR_FLAG = "-Djava.io.tmpdir=";
+
     /** Progress listener. */
     @FunctionalInterface
     public interface Listener {
@@ -32,6 +36,15 @@ public record Comparison(LoadSettings load, List<Contender> contenders, int runs
 
     public Comparison {
         contenders = List.copyOf(contenders);
+        javaOptions = javaOptions.stream().filter(Comparison::isTuningOption).toList();
+    }
+
+    /**
+     * Whether a JVM option tunes the heap, the collector, the compiler or assertions. Agents, logs and system properties do
+     * not: they may name a port or a file that this process holds, or a password that must not appear in a report.
+     */
+    static boolean isTuningOption(String option) {
+        return option.matches("-X(?!log|run).*|-[ed]a(:.*)?");
     }
 
     /** Returns the total number of measurements: contenders times runs. */
@@ -58,7 +71,7 @@ public record Comparison(LoadSettings load, List<Contender> contenders, int runs
                         contender.engine().name(),
                         (own, unused) -> done.add(measure(contender, round, own)));
                 if (turn.failed()) {
-                    failures.add(contender.name() + " in run " + (run + 1) + ": " + turn.failure());
+                    failures.add(contender.name() + " in run " + (run + 1) + ": " + withAdvice(turn.failure()));
                 }
             }
         }
@@ -72,10 +85,19 @@ public record Comparison(LoadSettings load, List<Contender> contenders, int runs
                 failures);
     }
 
+    private static String withAdvice(String failure) {
+        return failure.equals(ChildJvm.OUT_OF_MEMORY)
+                ? failure + "; lower --num, or raise the heap, as in KV_JAVA_OPTS=-Xmx4g"
+                : failure;
+    }
+
     private ComparisonResult.Run measure(Contender contender, int run, Path own) throws IOException {
         if (contender.isFoundByName()) {
-            child("measure", contender, own).run(Measurements.empty(), ChildJvm.NO_LIMIT);
-            child("recover", contender, own).run(Measurements.empty(), ChildJvm.NO_LIMIT);
+            // A halted process leaves its unpacked native libraries behind. The stores' disk may not allow executables.
+            try (WorkDirectory libraries = WorkDirectory.in(Path.of(System.getProperty("java.io.tmpdir")))) {
+                child("measure", contender, own, libraries.path()).run(Measurements.empty(), ChildJvm.NO_LIMIT);
+                child("recover", contender, own, libraries.path()).run(Measurements.empty(), ChildJvm.NO_LIMIT);
+            }
         } else { // a remote store already runs in its own process
             MeasuredProcess.measure(contender, load, own).close();
             MeasuredProcess.recover(contender, load, own);
@@ -98,14 +120,15 @@ public record Comparison(LoadSettings load, List<Contender> contenders, int runs
                 smaller);
     }
 
-    private ChildJvm child(String step, Contender contender, Path own) {
+    private ChildJvm child(String step, Contender contender, Path own, Path libraries) {
         List<String> arguments = new ArrayList<>(List.of(step, own.toString()));
         List<String> ofLoad = load.toArguments();
         arguments.add(Integer.toString(ofLoad.size()));
         arguments.addAll(ofLoad);
         arguments.addAll(contender.toArguments());
-        List<String> flags = new ArrayList<>(LiveHeap.JVM_FLAGS);
-        flags.addAll(List.of("-cp", contender.classPath()));
+        List<String> flags = new ArrayList<>(javaOptions);
+        flags.addAll(LiveHeap.JVM_FLAGS);
+        flags.addAll(List.of(TMPDIR_FLAG + libraries, "-cp", contender.classPath()));
         return new ChildJvm(flags, MeasuredProcess.class, arguments);
     }
 

@@ -27,7 +27,7 @@ public final class ComparisonPage {
             plots over time are from the run with the median throughput.
 
             Heap B/op is the allocation per operation by the workload's threads. With several sizes, read-only workloads ran for a fixed time,
-            the trend of recovery comes from a warm JVM, and all results except the trends are those of the largest size.
+            the recovery time comes from a warm JVM, and all results except the trends are those of the largest size.
             At the end, the process exited without closing the store; another process measured the recovery and checked every key.
             """;
 

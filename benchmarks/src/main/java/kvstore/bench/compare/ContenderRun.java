@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import kvstore.Durability;
 import kvstore.KeyValueStore;
@@ -39,6 +40,7 @@ final class ContenderRun implements AutoCloseable {
 
     private final LoadSettings load;
     private final Path directory;
+    private final LongSupplier clock;
     private final List<WorkloadResult> phases = new ArrayList<>();
     private final ReferenceModel model;
     private final KeyValueStore store;
@@ -49,10 +51,17 @@ final class ContenderRun implements AutoCloseable {
     private long putBytes;
     private long writes;
 
-    private ContenderRun(Contender contender, LoadSettings load, Path directory, StoreOptions options, int inserted)
+    private ContenderRun(
+            Contender contender,
+            LoadSettings load,
+            Path directory,
+            StoreOptions options,
+            int inserted,
+            LongSupplier clock)
             throws IOException {
         this.load = load;
         this.directory = directory;
+        this.clock = clock;
         this.model = new ReferenceModel(load, inserted);
         this.writtenBefore = WrittenBytes.now();
         this.disk = new ObservedDisk(options.disk());
@@ -69,6 +78,18 @@ final class ContenderRun implements AutoCloseable {
      */
     static ContenderRun run(Contender contender, LoadSettings load, Path parent, String name, StoreListener listener)
             throws IOException {
+        return run(contender, load, parent, name, listener, System::nanoTime);
+    }
+
+    /** @param clock times the operations, in nanoseconds */
+    static ContenderRun run(
+            Contender contender,
+            LoadSettings load,
+            Path parent,
+            String name,
+            StoreListener listener,
+            LongSupplier clock)
+            throws IOException {
         StoreOptions configured = contender.options().withListener(listener);
         ContenderRun last = null;
         List<WorkloadResult> phases = new ArrayList<>();
@@ -81,7 +102,12 @@ final class ContenderRun implements AutoCloseable {
             boolean sync = first == Workload.FILLSYNC;
             StoreOptions options = sync ? configured.withDurability(Durability.SYNC) : configured;
             last = new ContenderRun(
-                    contender, load, parent.resolve(name + "-" + first.id()), options, inserted(load, ofOneStore));
+                    contender,
+                    load,
+                    parent.resolve(name + "-" + first.id()),
+                    options,
+                    inserted(load, ofOneStore),
+                    clock);
             for (Workload workload : ofOneStore) {
                 last.run(workload);
             }
@@ -171,7 +197,7 @@ final class ContenderRun implements AutoCloseable {
     }
 
     private ThreadRun lap(Observation seen) {
-        return new ThreadRun(store, model, load.valueBytes(), seen.began);
+        return new ThreadRun(store, model, load.valueBytes(), clock, seen.began);
     }
 
     /** Scans the whole store, repeatedly if it is small. An additional, untimed scan checks the contents. */
@@ -231,7 +257,7 @@ final class ContenderRun implements AutoCloseable {
                 marked,
                 ContenderRun.class.desiredAssertionStatus(),
                 ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                        .filter(flag -> !LiveHeap.JVM_FLAGS.contains(flag))
+                        .filter(flag -> !LiveHeap.JVM_FLAGS.contains(flag) && !flag.startsWith(Comparison.TMPDIR_FLAG))
                         .toList(),
                 memory,
                 stats(),
@@ -272,10 +298,10 @@ final class ContenderRun implements AutoCloseable {
         private final Map<String, Long> before = stats();
         private final long collectorBefore = collectorMillis();
         private final double begunAtMillis = WorkloadResult.clockMillis();
-        private final long began = System.nanoTime();
+        private final long began = clock.getAsLong();
 
         boolean isTimeUp() {
-            return System.nanoTime() - began >= load.readNanos();
+            return clock.getAsLong() - began >= load.readNanos();
         }
 
         WorkloadResult phase(String metric, List<ThreadRun> laps) {
@@ -292,15 +318,12 @@ final class ContenderRun implements AutoCloseable {
                     operations,
                     begunAtMillis,
                     endedAtMillis - begunAtMillis,
-                    laps.stream()
-                            .filter(lap -> lap.busyNanos > 0)
-                            .mapToDouble(lap -> lap.operations / (lap.busyNanos / 1e9))
-                            .sum(),
+                    operations * 1e9 / Math.max(1, timeline.busyNanos()),
                     (double) laps.stream().mapToLong(lap -> lap.allocatedBytes).sum() / Math.max(1, operations),
                     WorkloadResult.percentiles(nanos),
                     WorkloadResult.encoded(nanos),
                     timeline.sliceMillis(),
-                    timeline.perSecond(laps.size()),
+                    timeline.perSecond(),
                     List.of(),
                     before,
                     stats(),

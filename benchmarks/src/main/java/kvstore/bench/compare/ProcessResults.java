@@ -38,4 +38,8 @@ record ProcessResults(
     long wrong() {
         return phases.stream().mapToLong(WorkloadResult::wrong).sum();
     }
+
+    long usedDiskBytes() {
+        return diskBytes - preallocatedBytes;
+    }
 }

@@ -23,6 +23,7 @@ final class ReliabilityWarnings {
                     outcome.machine().load(),
                     ReportLabels.counted(outcome.machine().cores(), "core", "cores")));
         }
+        outcome.machine().ramDiskWarning().ifPresent(warnings::add);
         java(outcome, warnings);
         if (outcome.runs() < ENOUGH_RUNS) {
             warnings.add(ReportLabels.counted(outcome.runs(), "run is", "runs are")
@@ -36,7 +37,7 @@ final class ReliabilityWarnings {
     private static void java(ComparisonResult outcome, List<String> warnings) {
         if (outcome.done().stream().anyMatch(run -> run.found().assertions())) {
             warnings.add("assertions were on, which makes everything slower: start Java without -ea"
-                    + " (JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS).");
+                    + " (KV_JAVA_OPTS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS).");
         }
         outcome.done().stream()
                 .flatMap(run -> run.found().javaArguments().stream())
@@ -44,7 +45,7 @@ final class ReliabilityWarnings {
                 .findFirst()
                 .ifPresent(argument ->
                         warnings.add("the engines ran without Java's optimising compiler: start Java without "
-                                + argument + " (JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS)."));
+                                + argument + " (KV_JAVA_OPTS, JAVA_TOOL_OPTIONS, JDK_JAVA_OPTIONS)."));
     }
 
     private static void spread(ComparisonResult outcome, List<String> warnings) {

@@ -25,6 +25,7 @@ final class ReportSettings {
                 .toList();
         if (!local.isEmpty()) {
             lines.add(durability(local, outcome.load()));
+            lines.add("file system " + outcome.machine().fileSystem() + javaOptions(outcome, local.get(0)));
         }
         List<Entrant> flushing =
                 local.stream().filter(entrant -> entrant.week() >= 2).toList();
@@ -61,6 +62,15 @@ final class ReportSettings {
                 ReportLabels.counted(load.threads(), "thread", "threads"),
                 load.keys() == KeyChoice.USUAL ? "" : ", " + load.keys().name().toLowerCase(Locale.ROOT) + " keys",
                 ReportLabels.counted(runs, "run", "runs"));
+    }
+
+    private static String javaOptions(ComparisonResult outcome, Entrant entrant) {
+        List<String> options = outcome.runsOf(entrant.name()).stream()
+                .limit(1)
+                .flatMap(run -> run.found().javaArguments().stream())
+                .filter(Comparison::isTuningOption)
+                .toList();
+        return options.isEmpty() ? "" : "; Java options " + String.join(" ", options);
     }
 
     private static String durability(List<Entrant> local, LoadSettings load) {

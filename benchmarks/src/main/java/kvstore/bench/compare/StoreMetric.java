@@ -1,6 +1,7 @@
 package kvstore.bench.compare;
 
 import java.util.List;
+import java.util.function.ToDoubleFunction;
 import kvstore.bench.compare.ComparisonResult.Entrant;
 import kvstore.bench.compare.ComparisonResult.Run;
 import kvstore.bench.report.Sample;
@@ -18,10 +19,11 @@ enum StoreMetric {
             List.of(WRITE_AMPLIFICATION, READ_AMPLIFICATION, SPACE_AMPLIFICATION);
 
     static final String LEGEND =
-            "Measured after the last workload. Write amplification is bytes written per byte put, including the log and its"
-                    + " preallocation (which the summary omits); read amplification is"
+            "Measured after the last workload. Write amplification is bytes written per byte put, including the log;"
+                    + " read amplification is"
                     + " the most tables that a get may search; space amplification is bytes on disk per live byte; heap is what"
-                    + " the store retains after a garbage collection. A dash means not reported.";
+                    + " the store retains after a garbage collection. Bytes exclude the log's preallocated space."
+                    + " A dash means not reported.";
 
     private final String title;
 
@@ -33,10 +35,23 @@ enum StoreMetric {
         return title;
     }
 
-    /** Returns the values of those runs in which the metric was measured. */
+    /** Returns the values of those runs in which the metric was measured. Costs in the summary are defined there. */
     Sample sample(ComparisonResult outcome, String name) {
+        Entrant entrant = outcome.entrant(name);
+        return switch (this) {
+            case WRITE_AMPLIFICATION -> TrendMetric.WRITTEN.atLargest(outcome, name);
+            case READ_AMPLIFICATION -> ofRuns(outcome, name, found -> entrant.readAmplification(found.stats()));
+            case SPACE_AMPLIFICATION -> TrendMetric.SPACE.atLargest(outcome, name);
+            case DISK -> entrant.remote() ? Sample.of() : ofRuns(outcome, name, found -> found.usedDiskBytes() / 1e6);
+            case RECOVERY -> TrendMetric.RECOVERY.atLargest(outcome, name);
+            case LIVE_HEAP -> TrendMetric.HEAP.atLargest(outcome, name);
+        };
+    }
+
+    private static Sample ofRuns(ComparisonResult outcome, String name, ToDoubleFunction<ProcessResults> value) {
         return Sample.of(outcome.runsOf(name).stream()
-                .mapToDouble(run -> value(outcome.entrant(name), run))
+                .map(Run::found)
+                .mapToDouble(value)
                 .filter(Double::isFinite)
                 .toArray());
     }
@@ -52,25 +67,5 @@ enum StoreMetric {
             case READ_AMPLIFICATION, RECOVERY -> ReportLabels.whole(median);
             default -> ReportLabels.tenths(median);
         };
-    }
-
-    private double value(Entrant entrant, Run run) {
-        if (entrant.remote() && this != READ_AMPLIFICATION) {
-            return Double.NaN; // the measured process and directory are the client's
-        }
-        ProcessResults found = run.found();
-        return switch (this) {
-            case WRITE_AMPLIFICATION -> ifCounted((double) found.writtenBytes()) / found.putBytes();
-            case READ_AMPLIFICATION -> entrant.readAmplification(found.stats());
-            case SPACE_AMPLIFICATION -> (double) found.diskBytes() / found.liveBytes();
-            case DISK -> found.diskBytes() / 1e6;
-            case RECOVERY -> run.recovered().millis();
-            case LIVE_HEAP -> found.liveHeapBytes() / 1e6;
-        };
-    }
-
-    /** Only Linux has this counter, and it does not count writes to a tmpfs. */
-    private static double ifCounted(double bytes) {
-        return bytes > 0 ? bytes : Double.NaN;
     }
 }

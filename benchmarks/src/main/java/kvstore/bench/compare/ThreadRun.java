@@ -2,6 +2,7 @@ package kvstore.bench.compare;
 
 import java.io.IOException;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
@@ -24,21 +25,22 @@ final class ThreadRun {
     private final KeyValueStore store;
     private final ReferenceModel model;
     private final Operation[] steps = new Operation[GROUP];
+    private final LongSupplier clock;
     private final long phaseBegan;
     private long scannedBytes;
     final Histogram nanos = new Histogram(LONGEST_NANOS, 3);
     final Timeline timeline = new Timeline();
     long operations;
-    long busyNanos;
     long allocatedBytes;
     long putBytes;
     long writes;
     long wrong;
 
-    /** @param phaseBegan the workload's start time, from {@link System#nanoTime} */
-    ThreadRun(KeyValueStore store, ReferenceModel model, int valueBytes, long phaseBegan) {
+    /** @param phaseBegan the workload's start time, from {@code clock}, in nanoseconds */
+    ThreadRun(KeyValueStore store, ReferenceModel model, int valueBytes, LongSupplier clock, long phaseBegan) {
         this.store = store;
         this.model = model;
+        this.clock = clock;
         this.phaseBegan = phaseBegan;
         for (int i = 0; i < GROUP; i++) {
             steps[i] = new Operation(valueBytes);
@@ -71,14 +73,13 @@ final class ThreadRun {
     long walk() throws IOException {
         scannedBytes = 0;
         long allocatedBefore = Threads.allocatedBytes();
-        long last = System.nanoTime();
+        long last = clock.getAsLong();
         try (Cursor cursor = store.scan(KeyRange.all())) {
             int read;
             do {
                 read = readGroup(cursor);
-                long now = System.nanoTime();
+                long now = clock.getAsLong();
                 timeline.add(last - phaseBegan, now - phaseBegan, read);
-                busyNanos += now - last;
                 operations += read;
                 last = now;
             } while (read == GROUP);
@@ -101,16 +102,15 @@ final class ThreadRun {
             script.write(first + i, steps[i]);
         }
         long allocatedBefore = Threads.allocatedBytes();
-        long began = System.nanoTime();
+        long began = clock.getAsLong();
         long last = began;
         for (int i = 0; i < count; i++) {
             steps[i].run(store);
-            long now = System.nanoTime();
+            long now = clock.getAsLong();
             nanos.recordValue(Math.min(now - last, LONGEST_NANOS));
             last = now;
         }
         allocatedBytes += Threads.allocatedBytes() - allocatedBefore;
-        busyNanos += last - began;
         operations += count;
         timeline.add(began - phaseBegan, last - phaseBegan, count);
         for (int i = 0; i < count; i++) {

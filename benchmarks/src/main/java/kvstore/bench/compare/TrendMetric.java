@@ -12,7 +12,7 @@ import kvstore.bench.workload.Workload;
 
 /**
  * The costs that the summary follows as the data grows. Lower is better. Times follow the counts that explain them.
- * Unlike in {@link StoreMetric}, bytes exclude the log's preallocation, which depends on timing and dominates small stores.
+ * Bytes exclude the log's preallocation, which depends on timing and dominates small stores.
  */
 enum TrendMetric {
     HEAP("live heap, MB"),
@@ -62,13 +62,14 @@ enum TrendMetric {
 
     private Sample sample(ComparisonResult outcome, String name, int size) {
         return Sample.of(outcome.runsOf(name).stream()
-                .mapToDouble(run -> value(outcome.entrant(name), run.at(size)))
+                .mapToDouble(run -> value(
+                        outcome.entrant(name), run.at(size), outcome.load().threads()))
                 .filter(value -> Double.isFinite(value) && value >= 0)
                 .toArray());
     }
 
     /** Returns a negative number or NaN if the metric was not measured. */
-    private double value(Entrant entrant, Run run) {
+    private double value(Entrant entrant, Run run, int threads) {
         if (entrant.remote() && LOCAL_ONLY.contains(this)) {
             return Double.NaN;
         }
@@ -79,15 +80,15 @@ enum TrendMetric {
             case LOG -> found.stats().getOrDefault("log_size", -1L) / 1e6;
             case RECOVERY -> recovered.warmMillis() >= 0 ? recovered.warmMillis() : recovered.millis();
             case TABLES_PER_GET -> recovered.tablesPerGet();
-            case GET -> micros(run, Workload.READRANDOM);
-            case MISSING -> micros(run, Workload.READMISSING);
+            case GET -> micros(run, threads, Workload.READRANDOM);
+            case MISSING -> micros(run, threads, Workload.READMISSING);
             case TABLES_PER_SEEK -> entrant.readAmplification(statsDuringSeeks(run));
-            case SEEK -> micros(run, Workload.SEEKRANDOM);
-            case SCAN -> micros(run, Workload.READSEQ) * 1e3;
+            case SEEK -> micros(run, threads, Workload.SEEKRANDOM);
+            case SCAN -> micros(run, 1, Workload.READSEQ) * 1e3;
             case WRITTEN -> (double) found.appendedBytes() / found.putBytes();
             case FSYNCS -> 1e3 * found.fsyncs() / found.writes();
-            case PUT -> micros(run, Workload.FILLRANDOM);
-            case SPACE -> (double) (found.diskBytes() - found.preallocatedBytes()) / found.liveBytes();
+            case PUT -> micros(run, threads, Workload.FILLRANDOM);
+            case SPACE -> (double) found.usedDiskBytes() / found.liveBytes();
         };
     }
 
@@ -97,7 +98,11 @@ enum TrendMetric {
                 .orElse(run.found().stats());
     }
 
-    private static double micros(Run run, Workload workload) {
-        return run.phase(workload.id()).map(phase -> 1e6 / phase.perSecond()).orElse(Double.NaN);
+    /** Returns the mean latency, which is the inverse of the throughput only for one thread. */
+    private static double micros(Run run, int threads, Workload workload) {
+        return run.phase(workload.id())
+                .map(phase ->
+                        threads == 1 ? 1e6 / phase.perSecond() : phase.nanos().getMean() / 1e3)
+                .orElse(Double.NaN);
     }
 }

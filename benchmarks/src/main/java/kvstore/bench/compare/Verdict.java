@@ -7,7 +7,7 @@ import kvstore.bench.report.Sample;
 
 /**
  * A comparison of two contenders in one workload. The throughput ratio is computed per run, since the two
- * ran close together in time. The sentence gives the median ratio ± half the range of the ratios.
+ * ran close together in time. The sentence gives the median ratio and the range of the ratios, which is often skewed.
  */
 record Verdict(ComparisonResult outcome, String figure, String base, String other) {
     static final String LEGEND =
@@ -33,7 +33,7 @@ record Verdict(ComparisonResult outcome, String figure, String base, String othe
         return outcome.paired(figure, fast, slow, (faster, slower) -> faster.perSecond() / slower.perSecond());
     }
 
-    /** Returns a sentence such as {@code lsm writes 1.70 ± 0.10 × slower than map}, with any cause or observations. */
+    /** Returns a sentence such as {@code lsm writes 1.70 × slower than map (1.60 to 1.80)}, with any cause. */
     String sentence() {
         Sample asFast = ratio(other, base);
         if (asFast.median().isEmpty()) {
@@ -43,38 +43,37 @@ record Verdict(ComparisonResult outcome, String figure, String base, String othe
         Sample times = faster ? asFast : ratio(base, other);
         double median = times.median().orElse(1);
         boolean once = times.size() < 2; // a single run is weak evidence and has no spread
-        String deviation = once ? "" : String.format(Locale.ROOT, " ± %.2f", times.halfRange());
+        String range = once ? "" : String.format(Locale.ROOT, " (%.2f to %.2f)", times.min(), times.max());
         String inOneRun = once ? " in one run" : "";
-        if (!once && median - 1 <= times.halfRange()) {
+        if (!once && times.min() <= 1) {
             return String.format(
                     Locale.ROOT,
-                    "%s and %s cannot be told apart: the ratio, %.2f%s ×, is within the spread.",
+                    "%s and %s cannot be told apart: the ratio ranges from %.2f to %.2f.",
                     other,
                     base,
-                    median,
-                    deviation);
+                    asFast.min(),
+                    asFast.max());
         }
         if (median - 1 <= SAME) {
             return String.format(
                     Locale.ROOT,
-                    "%s %s as fast as %s%s: the difference, %.2f%s ×, is too small to count.",
+                    "%s %s as fast as %s%s: the difference, %.2f ×%s, is too small to count.",
                     other,
                     ReportLabels.verb(figure),
                     base,
                     inOneRun,
                     median,
-                    deviation);
+                    range);
         }
         return String.format(
                 Locale.ROOT,
-                "%s %s %.2f%s × %s than %s%s%s.",
+                "%s %s %.2f × %s than %s%s%s.",
                 other,
                 ReportLabels.verb(figure),
                 median,
-                deviation,
                 faster ? "faster" : "slower",
                 base,
-                inOneRun,
+                inOneRun + range,
                 reason(faster));
     }
 

@@ -15,7 +15,7 @@ import org.HdrHistogram.Histogram;
  * @param figure the name of the workload or of a part of it, such as {@code readwhilewriting.writer}
  * @param begunAtMillis the wall-clock start time since the epoch
  * @param wallMillis the elapsed time, including preparing and checking steps
- * @param perSecond throughput over the threads' busy time; for {@code readseq}, in key-value pairs
+ * @param perSecond throughput while any thread was being timed; for {@code readseq}, in key-value pairs
  * @param allocated heap bytes allocated per operation
  * @param percentiles latency percentiles in µs, by name; empty if operations are not timed individually
  * @param histogram the latency histogram in ns, in HdrHistogram's encoding

@@ -31,6 +31,9 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
     /** The message that a child prints before halting because its parent has exited. */
     public static final String ORPHANED = "the process that has started this one is gone";
 
+    /** The failure reason of a child whose heap was full. */
+    public static final String OUT_OF_MEMORY = "out of memory";
+
     private static final int MAX_LINES = 200;
 
     public ChildJvm {
@@ -154,7 +157,7 @@ public record ChildJvm(List<String> jvmArguments, Class<?> main, List<String> ar
     /** Derives a failure reason from a process's exit status and output. */
     static String reason(int status, List<String> said) {
         if (said.stream().anyMatch(line -> line.contains("OutOfMemoryError"))) {
-            return "out of memory";
+            return OUT_OF_MEMORY;
         }
         if (said.stream().anyMatch(line -> line.contains("Could not create the Java Virtual Machine"))) {
             return "Java does not start: "

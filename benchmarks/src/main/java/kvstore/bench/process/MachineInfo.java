@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** A description of the benchmark machine. It contains no host name or path. */
 public record MachineInfo(
@@ -40,9 +41,23 @@ public record MachineInfo(
         return load > cores * 0.5;
     }
 
-    /** Returns a warning for the report if the machine was busy, otherwise an empty string. */
+    /** Whether a file system of this type keeps its files only in memory. */
+    public static boolean isRamDisk(String fileSystem) {
+        return fileSystem.equals("tmpfs") || fileSystem.equals("ramfs");
+    }
+
+    /** Returns a warning with a suggested action if the stores were not on a disk. */
+    public Optional<String> ramDiskWarning() {
+        return isRamDisk(fileSystem)
+                ? Optional.of("the stores were on a RAM disk (" + fileSystem
+                        + "), where an fsync costs nothing: choose a directory on a disk with --in DIR.")
+                : Optional.empty();
+    }
+
+    /** Returns the warnings for a report in Markdown, or an empty string. */
     public String warning() {
-        return busy() ? " **The machine was busy, so these results may be unreliable.**" : "";
+        return (busy() ? " **The machine was busy, so these results may be unreliable.**" : "")
+                + ramDiskWarning().map(warning -> " **Warning:** " + warning).orElse("");
     }
 
     public String describe() {

@@ -16,8 +16,8 @@ public final class HtmlReport {
 
     public static String of(Results results) {
         HtmlPage page = new HtmlPage("Side by side");
-        page.paragraph(
-                "Made by `" + results.command() + "`. " + results.machine().describe() + ".");
+        page.paragraph("Made by `" + results.command() + "`. "
+                + results.machine().describe() + "." + results.machine().warning());
         page.paragraph(SettingsText.of(results));
         page.paragraph(
                 "Operations a second, median of " + results.rounds() + " rounds; the thin line runs from the worst"

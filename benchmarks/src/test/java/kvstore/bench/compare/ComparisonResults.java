@@ -23,6 +23,8 @@ final class ComparisonResults {
     private double collectorMillis;
     private double untimedMillis;
     private String durability = "os";
+    private String fileSystem = "ext4";
+    private int threads = 1;
 
     /** Replaces the default write workload with a read workload. */
     ComparisonResults reading(Workload other) {
@@ -32,6 +34,16 @@ final class ComparisonResults {
 
     ComparisonResults load(double other) {
         load = other;
+        return this;
+    }
+
+    ComparisonResults fileSystem(String type) {
+        fileSystem = type;
+        return this;
+    }
+
+    ComparisonResults threads(int count) {
+        threads = count;
         return this;
     }
 
@@ -82,7 +94,7 @@ final class ComparisonResults {
         names.add(name);
         for (int run = 0; run < rates.length; run++) {
             runs.add(new ComparisonResult.Run(
-                    name, run, found(rates[run]), new RecoveryResult(12, 0, -1, -1), List.of()));
+                    name, run, found(rates[run]), new RecoveryResult(900, 0, 12, -1), List.of()));
         }
         after.clear();
         return this;
@@ -116,15 +128,15 @@ final class ComparisonResults {
                 List.of(),
                 Map.of("peakAnonymousBytes", 5e8),
                 Map.copyOf(after),
-                116,
+                216,
                 58,
                 100,
-                300,
+                400,
                 300_000_000,
                 1_000,
                 1,
-                200,
-                0);
+                300,
+                100);
     }
 
     /** Combines outcomes of the same contenders into one with sizes of 1,000 keys, 2,000 keys and so on. */
@@ -149,8 +161,8 @@ final class ComparisonResults {
     ComparisonResult outcome() {
         return new ComparisonResult(
                 "./kv compare",
-                new LoadSettings(List.of(workload), 1_000_000, 100, 1, 0, KeyChoice.USUAL, 7),
-                new MachineInfo("a processor", 2, 8L << 30, "Linux", "ext4", "Java 17", load),
+                new LoadSettings(List.of(workload), 1_000_000, 100, threads, 0, KeyChoice.USUAL, 7),
+                new MachineInfo("a processor", 2, 8L << 30, "Linux", fileSystem, "Java 17", load),
                 names.stream().map(this::entrant).toList(),
                 runs.stream().mapToInt(ComparisonResult.Run::run).max().orElse(0) + 1,
                 runs,

@@ -42,4 +42,15 @@ class ReliabilityWarningsTest {
                 .asString()
                 .startsWith("fillrandom took less than a twentieth of a second");
     }
+
+    @Test
+    void bothKindsOfReportWarnOfARamDisk() {
+        ComparisonResult outcome = new ComparisonResults()
+                .fileSystem("tmpfs")
+                .contender("map", 100, 100, 100)
+                .outcome();
+
+        assertThat(ReliabilityWarnings.of(outcome)).singleElement().asString().contains("RAM disk (tmpfs)", "--in DIR");
+        assertThat(outcome.machine().warning()).contains("RAM disk (tmpfs)");
+    }
 }

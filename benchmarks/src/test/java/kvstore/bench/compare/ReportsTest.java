@@ -18,6 +18,17 @@ class ReportsTest {
             .outcome();
 
     @Test
+    void tableAndSummaryAgreeOnEachCost() {
+        ComparisonResult outcome = new ComparisonResults().contender("map", 1).outcome();
+
+        assertThat(text(outcome)).containsPattern("map +3.0 +– +2.0 +0.0 +12 ");
+        assertThat(ComparisonText.summary(outcome, UnaryOperator.identity()))
+                .containsPattern("bytes written per byte +█ 3.0")
+                .containsPattern("disk bytes per byte +█ 2.0")
+                .containsPattern("recovery, ms +█ 12");
+    }
+
+    @Test
     void terminalOfEightyColumnsShowsAllOfIt() {
         String text = ComparisonText.of(TWO, UnaryOperator.identity());
 
@@ -35,9 +46,9 @@ class ReportsTest {
         assertThat(ComparisonText.of(outcome, UnaryOperator.identity())).contains("tenletters 1,200,000,000 ");
     }
 
-    /** With names of these lengths, a line containing ± is exactly at the width limit. */
+    /** The length of the name moves the line breaks of the verdict, which contains ×. */
     @ParameterizedTest
-    @ValueSource(ints = {6, 8})
+    @ValueSource(ints = {5, 6, 7, 8, 9, 10})
     void signsThatAreSpelledOutFitTheTerminalToo(int length) {
         ComparisonResult outcome = new ComparisonResults()
                 .contender("map", 300, 310, 320)
@@ -45,9 +56,10 @@ class ReportsTest {
                 .contender("l".repeat(length), 100, 100, 100)
                 .outcome();
 
-        String text = ComparisonText.of(outcome, signs -> signs.replace("±", "+-"));
+        String text =
+                ComparisonText.of(outcome, signs -> signs.replace("±", "+-").replace("×", "times"));
 
-        assertThat(text).contains(" +- ").doesNotContain("±");
+        assertThat(text).contains(" +- ", " times ").doesNotContain("±", "×");
         assertThat(text.lines()).allMatch(line -> line.length() <= 80);
     }
 
@@ -66,8 +78,7 @@ class ReportsTest {
     void markdownPageShowsTheResultsAndThePlot() {
         assertThat(ComparisonPage.markdown(TWO, "x.svg"))
                 .contains("Made by `./kv compare`", "1,000,000 keys", "](x.svg)", "| `map` | 210,000 | ")
-                .contains("- **fillrandom**: " + ComparisonResults.LONGEST_NAME
-                        + " writes 2.00 ± 0.00 × slower than map");
+                .contains("- **fillrandom**: " + ComparisonResults.LONGEST_NAME + " writes 2.00 × slower than map");
         assertThat(ComparisonPage.chart(TWO))
                 .contains(">" + ComparisonResults.LONGEST_NAME + "<", ">210k<", ">space amplification<");
     }
@@ -87,6 +98,7 @@ class ReportsTest {
                 .allSatisfy(output -> assertThat(output)
                         .contains(
                                 "durability os: writes do not wait for an fsync",
+                                "file system ext4",
                                 "memtable 4MB",
                                 "leveled: cache 8MB, compression lz4, filter 10 bits"));
     }

@@ -12,6 +12,15 @@ class TrendSummaryTest {
             ComparisonResults.growing(withTables(2), withTables(8), withTables(28));
 
     @Test
+    void timeOfSeveralThreadsIsTheirMeanLatency() {
+        assertThat(summary(new ComparisonResults()
+                        .threads(8)
+                        .contender("map", 16_000)
+                        .outcome()))
+                .containsPattern("put, µs +█ 50[01]");
+    }
+
+    @Test
     void barsOfARowShareOneScale() {
         assertThat(summary(GROWING)).containsPattern("tables per seek +2.0 ▂▃█ 28 +3.0 ▂▂▂ 3.0");
     }

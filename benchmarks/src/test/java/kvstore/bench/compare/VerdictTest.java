@@ -8,6 +8,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class VerdictTest {
+    @ParameterizedTest
+    @CsvSource({"map, lsm, faster", "lsm, map, slower"})
+    void engineThatWinsEveryRunIsNotTiedByAnOutlier(String slow, String fast, String direction) {
+        ComparisonResult outcome = new ComparisonResults()
+                .contender(slow, 100, 100, 100)
+                .contender(fast, 300, 1_700, 5_700)
+                .outcome();
+
+        assertThat(sentence(outcome)).isEqualTo("lsm writes 17.00 × " + direction + " than map (3.00 to 57.00).");
+    }
+
     @Test
     void ratioIsFormedRunByRun() {
         ComparisonResult outcome = new ComparisonResults()
@@ -15,7 +26,7 @@ class VerdictTest {
                 .contender("lsm", 100, 50, 150)
                 .outcome();
 
-        assertThat(sentence(outcome)).startsWith("lsm writes 2.00 ± 0.00 × slower than map");
+        assertThat(sentence(outcome)).startsWith("lsm writes 2.00 × slower than map (2.00 to 2.00)");
     }
 
     @Test
@@ -26,7 +37,7 @@ class VerdictTest {
                 .outcome();
 
         assertThat(sentence(outcome))
-                .isEqualTo("lsm and map cannot be told apart: the ratio, 1.10 ± 0.20 ×, is within" + " the spread.");
+                .isEqualTo("lsm and map cannot be told apart: the ratio ranges from 0.90 to 1.30.");
     }
 
     @Test
@@ -37,7 +48,7 @@ class VerdictTest {
                 .outcome();
 
         assertThat(sentence(outcome))
-                .contains("cannot be told apart", "2.56 ± 1.63 ×")
+                .contains("cannot be told apart", "from 0.90 to 4.16")
                 .doesNotContain("as fast as");
     }
 
@@ -49,7 +60,7 @@ class VerdictTest {
                 .outcome();
 
         assertThat(sentence(outcome))
-                .isEqualTo("lsm writes as fast as map: the difference, 1.03 ± 0.00 ×, is too small to count.");
+                .isEqualTo("lsm writes as fast as map: the difference, 1.03 × (1.03 to 1.03), is too small to count.");
     }
 
     @Test
@@ -81,14 +92,15 @@ class VerdictTest {
 
         assertThat(sentence(outcome))
                 .endsWith(
-                        "slower than map. Observed: leveled searches up to 3 tables, map only memory; 90 % of leveled's block reads missed the cache.");
+                        "slower than map (3.00 to 3.00). Observed: leveled searches up to 3 tables, map only memory; 90 % of leveled's block reads missed the cache.");
     }
 
     @Test
     void filtersAreMentionedForGetsButNotScans() {
         assertThat(sentence(filtered("lsm", 3, Workload.READRANDOM)))
-                .endsWith("faster than lsm. Observed: leveled's Bloom filters avoided 90 % of table lookups.");
-        assertThat(sentence(filtered("lsm", 3, Workload.READSEQ))).endsWith("faster than lsm.");
+                .endsWith(
+                        "faster than lsm (3.00 to 3.00). Observed: leveled's Bloom filters avoided 90 % of table lookups.");
+        assertThat(sentence(filtered("lsm", 3, Workload.READSEQ))).endsWith("faster than lsm (3.00 to 3.00).");
     }
 
     private static ComparisonResult filtered(String slow, int tables, Workload workload) {

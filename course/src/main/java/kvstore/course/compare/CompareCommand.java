@@ -11,6 +11,7 @@ import kvstore.Limits;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.bench.CommonOptions;
+import kvstore.bench.StoreLocation;
 import kvstore.bench.compare.Comparison;
 import kvstore.bench.compare.ComparisonPage;
 import kvstore.bench.compare.ComparisonResult;
@@ -84,6 +85,7 @@ public final class CompareCommand extends Subcommand {
             "--keys",
             "--compressible",
             "--seed",
+            "--in",
             "--report",
             "--md",
             "--json",
@@ -153,6 +155,10 @@ public final class CompareCommand extends Subcommand {
 
     @Option(names = "--seed", paramLabel = "N", description = "Seed of the keys and values. Default 20260101.")
     long seed = SEED;
+
+    @Option(names = "--in", paramLabel = "DIR", description = StoreLocation.HELP)
+    @Nullable
+    Path in;
 
     @Option(names = "--report", paramLabel = "FILE.html", description = "Write a self-contained page with plots.")
     @Nullable
@@ -363,9 +369,12 @@ public final class CompareCommand extends Subcommand {
     }
 
     private ComparisonResult run(LoadSettings load, List<Contender> compared) throws IOException {
-        try (WorkDirectory place = WorkDirectory.in(Path.of(System.getProperty("java.io.tmpdir")))) {
+        Path parent = StoreLocation.choose(in, context.environment().variable("TMPDIR"));
+        String variable = context.environment().variable("KV_JAVA_OPTS");
+        List<String> javaOptions = variable == null ? List.of() : List.of(variable.split("\\s+", -1));
+        try (WorkDirectory place = WorkDirectory.in(parent)) {
             place.removeLeftOvers(told -> context.note("kv: " + told));
-            return run(new Comparison(load, compared, runs, place.path()));
+            return run(new Comparison(load, compared, runs, place.path(), javaOptions));
         }
     }
 

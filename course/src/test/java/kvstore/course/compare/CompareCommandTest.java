@@ -56,6 +56,7 @@ class CompareCommandTest {
                 "--num=48,000|--num has a size of 0; commas separate sizes",
                 "--num=,|--num takes 1 to 8 sizes, not 0",
                 "--num=1,2,3,4,5,6,7,8,9|--num takes 1 to 8 sizes, not 9",
+                "--in=|--in needs the name of a directory",
                 "--runs=0|--runs is a number from 1 to 100, not 0",
                 "--runs=101|--runs is a number from 1 to 100, not 101",
                 "--threads=0|--threads is a number from 1 to 64, not 0",
@@ -190,5 +191,28 @@ class CompareCommandTest {
         assertThat(run.errors()).matches("(?s)\\p{ASCII}*");
         assertThat(run.errors().lines())
                 .allSatisfy(line -> assertThat(line).matches("(kv: warning: | {4}|kv: removed ).*"));
+    }
+
+    @Test
+    @LongTest
+    void enginesGetTheTuningOptionsButNoPasswords() {
+        Path json = temporary.resolve("out.json");
+
+        int status = run.variable("KV_JAVA_OPTS", " -Xmx99m  -Dpassword=secret")
+                .kv("compare", "--engines=map", "--workloads=fillrandom", "--num=10", "--runs=1", "--json=" + json);
+
+        assertThat(status).as(run.errors()).isZero();
+        assertThat(run.output()).contains("Java options", "-Xmx99m");
+        assertThat(json).content().contains("-Xmx99m").doesNotContain("secret");
+    }
+
+    @Test
+    @LongTest
+    void fullHeapIsReportedWithTheSettingThatRaisesIt() {
+        int status = run.variable("KV_JAVA_OPTS", "-Xmx32m")
+                .kv("compare", "--engines=map", "--num=10", "--value-size=1MB", "--runs=1");
+
+        assertThat(status).isEqualTo(4);
+        assertThat(run.errors()).contains("out of memory", "KV_JAVA_OPTS=-Xmx");
     }
 }
