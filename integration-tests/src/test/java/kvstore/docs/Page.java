@@ -79,7 +79,7 @@ record Page(Path file, List<Block> blocks, Map<Integer, String> prose) {
         return anchors;
     }
 
-    private static String anchorOf(String heading) {
+    static String anchorOf(String heading) {
         return heading.toLowerCase(Locale.ROOT)
                 .replaceAll("[^\\p{L}\\p{N} _-]", "")
                 .replace(' ', '-');
