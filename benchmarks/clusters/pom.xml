@@ -92,7 +92,7 @@
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
       <artifactId>zookeeper</artifactId>
-      <version>3.8.6</version>
+      <version>3.9.6</version>
       <exclusions>
         <exclusion>
           <groupId>ch.qos.logback</groupId>

@@ -53,7 +53,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <version>10.2.1</version>
+      <version>11.8.1</version>
     </dependency>
     <!-- The engines are already on the class path, as separate modules. -->
     <dependency>
@@ -109,12 +109,12 @@
     <dependency>
       <groupId>org.lmdbjava</groupId>
       <artifactId>lmdbjava</artifactId>
-      <version>0.9.1</version>
+      <version>0.9.3</version>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>
-      <version>2.3.232</version>
+      <version>2.5.252</version>
     </dependency>
     <dependency>
       <groupId>org.mapdb</groupId>
