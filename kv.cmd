@@ -1,5 +1,5 @@
 @echo off
-rem The key-value store's program on Windows: builds it when a source is newer than the last build, then runs it.
+rem The key-value store's program on Windows: builds it when a source has changed, then runs it. See docs\internals\build.md.
 rem
 rem   JAVA_HOME      which Java to use, 17 or later; otherwise the one on PATH
 rem   KV_JAVA_OPTS   further options for it, such as -Xmx2g
@@ -56,26 +56,19 @@ call :run
 if not "%kv_status%"=="%kv_outdated%" exit /b %kv_status%
 
 :build
+set "kv_previous=cli\target\windows\%kv_build%"
 set "kv_build=build-%RANDOM%%RANDOM%"
 set "kv_run=%kv_builds%\%kv_build%"
 set "kv_log=%kv_builds%\build.log"
 mkdir "%kv_run%" 2>nul
 if not exist "%kv_run%" goto read_only
 echo building>"%kv_run%\stamp"
-set "kv_maven="
-for %%m in (mvn.cmd) do set "kv_maven=%%~$PATH:m"
-set "kv_command=mvn.cmd"
-if not exist "%kv_maven%" set "kv_command=.\mvnw.cmd"
-if not exist "%kv_maven%" set "kv_maven=%kv_home%\mvnw.cmd"
-if not exist "%kv_maven%" goto no_maven
-echo kv: building... ^(cli\target\windows\build.log^) 1>&2
 pushd "%kv_home%"
-call %kv_command% -B -ntp -Dstyle.color=never -pl course -am -Dmaven.test.skip=true package >"%kv_log%" 2>&1 <nul
-set kv_status=%errorlevel%
+call :update
 popd
+if "%kv_status%"=="no_maven" goto no_maven
 if not "%kv_status%"=="0" goto build_failed
-copy "%kv_home%\cli\target\kv-course.jar" "%kv_run%\kv-course.jar" >nul
-copy "%kv_home%\cli\target\kv.jar" "%kv_run%\kv.jar" >nul
+for %%f in (kv-course.jar kv.jar build.properties) do copy "%kv_home%\cli\target\%%f" "%kv_run%\%%f" >nul 2>nul
 if not exist "%kv_run%\kv.jar" goto build_failed
 >"%kv_builds%\current" echo %kv_build%
 rem Windows does not rename a directory with an open file. So earlier builds stay as long as they run.
@@ -83,6 +76,39 @@ for /d %%d in ("%kv_builds%\build-*") do if not "%%~nxd"=="%kv_build%" move "%%d
 set "kv_stamp="
 call :run
 exit /b %kv_status%
+
+rem Patches the previous build if possible. A full build recreates all jars, because an interrupted one may have truncated any.
+:update
+set kv_incremental=-XX:TieredStopAtLevel=1 kvstore.cli.launch.IncrementalBuild
+"%kv_java%" -cp cli\target\kv.jar %kv_incremental% check >nul 2>nul <nul
+set kv_status=%errorlevel%
+if "%kv_status%"=="0" exit /b 0
+set kv_status=no_maven
+call :find_maven
+if not defined kv_command exit /b 0
+set kv_command=%kv_command% -B -ntp -Dstyle.color=never -am -Dmaven.test.skip=true package
+echo kv: building... ^(cli\target\windows\build.log^) 1>&2
+"%kv_java%" -cp %kv_previous%\kv.jar %kv_incremental% patch %kv_previous% cmd /c %kv_command% >"%kv_log%" 2>&1 <nul
+set kv_status=%errorlevel%
+if "%kv_status%"=="0" exit /b 0
+if "%kv_status%"=="70" exit /b 0
+call %kv_command% -pl course -Dmaven.jar.forceCreation >"%kv_log%" 2>&1 <nul
+set kv_status=%errorlevel%
+exit /b 0
+
+rem Selects the Maven on PATH if the root POM accepts its version, and otherwise the wrapper.
+:find_maven
+set "kv_command="
+if exist mvnw.cmd set "kv_command=.\mvnw.cmd"
+set "kv_maven="
+for %%m in (mvn.cmd) do set "kv_maven=%%~$PATH:m"
+if not exist "%kv_maven%" exit /b 0
+if not defined kv_command set kv_command=mvn.cmd
+call mvn.cmd -B -v >"%kv_log%" 2>nul <nul
+set kv_version=0
+for /f "tokens=2-5 delims=.- " %%a in (cli\target\windows\build.log) do if "%%a %%b"=="Maven 3" set /a kv_version=%%c*100+%%d
+if %kv_version% geq 807 set kv_command=mvn.cmd
+exit /b 0
 
 :run
 rem Windows Terminal and Visual Studio Code show emoji; the old console does not. All show UTF-8, with code page 65001.

@@ -63,6 +63,8 @@
     <tests.skip.long>true</tests.skip.long>
     <!-- Long tests start nodes from the jar, so their profiles make ./kv include a server's classes in its first archive. -->
     <tests.record>command</tests.record>
+    <!-- Set by the incremental build of ./kv, which writes kv.jar and kv-course.jar itself. -->
+    <kv.patch>false</kv.patch>
 
     <archunit.version>1.4.2</archunit.version>
     <asm.version>9.9.1</asm.version>
@@ -101,6 +103,7 @@
     <protoc.version>4.32.1</protoc.version>
     <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
+    <surefire.version>3.5.4</surefire.version>
     <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
@@ -488,7 +491,8 @@
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <!-- This version also recompiles a module whose dependency changed in an earlier build. ./kv relies on that. -->
+          <version>3.16.0</version>
           <configuration>
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
@@ -502,7 +506,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <configuration>
             <argLine>${test.jvm.args}</argLine>
             <environmentVariables>
@@ -518,7 +522,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>${surefire.version}</version>
           <configuration>
             <argLine>${test.jvm.args}</argLine>
             <environmentVariables>
@@ -601,6 +605,107 @@
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
           <version>3.6.1</version>
+          <configuration>
+            <!-- Libraries are relocated to avoid clashes with those of an application that has this jar on its class path. The
+                 exceptions have native code bound to class names: LZ4, Zstandard and part of JLine. The first matching rule
+                 applies. Avoid "excludes" and "rawString" here: they are evaluated for every name, which doubles the time. -->
+            <relocations>
+              <relocation>
+                <pattern>com.github.benmanes</pattern>
+                <shadedPattern>kvjar.com.github.benmanes</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>com.google</pattern>
+                <shadedPattern>kvjar.com.google</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>de.siegmar</pattern>
+                <shadedPattern>kvjar.de.siegmar</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.grpc</pattern>
+                <shadedPattern>kvjar.io.grpc</shadedPattern>
+              </relocation>
+              <!-- The Netty of netty.version takes the place of gRPC's own copy: see cli/pom.xml. -->
+              <relocation>
+                <pattern>io.netty</pattern>
+                <shadedPattern>kvjar.io.grpc.netty.shaded.io.netty</shadedPattern>
+              </relocation>
+              <relocation>
+                <!-- Matches io.netty.versions.properties; a pattern cannot contain a literal dot. -->
+                <pattern>META-INF/io</pattern>
+                <shadedPattern>META-INF/kvjar/io</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.perfmark</pattern>
+                <shadedPattern>kvjar.io.perfmark</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>io.prometheus</pattern>
+                <shadedPattern>kvjar.io.prometheus</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>me.tongfei</pattern>
+                <shadedPattern>kvjar.me.tongfei</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.HdrHistogram</pattern>
+                <shadedPattern>kvjar.org.HdrHistogram</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.apache.commons.rng</pattern>
+                <shadedPattern>kvjar.org.apache.commons.rng</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.apache.ratis.util.JmxRegister</pattern>
+                <shadedPattern>kvstore.cluster.ratis.NoJmx</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.apache.ratis</pattern>
+                <shadedPattern>kvjar.org.apache.ratis</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.bouncycastle</pattern>
+                <shadedPattern>kvjar.org.bouncycastle</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.commonmark</pattern>
+                <shadedPattern>kvjar.org.commonmark</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.eclipse.jgit</pattern>
+                <shadedPattern>kvjar.org.eclipse.jgit</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.jline.nativ</pattern>
+                <shadedPattern>org.jline.nativ</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.jline</pattern>
+                <shadedPattern>kvjar.org.jline</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.reactivestreams</pattern>
+                <shadedPattern>kvjar.org.reactivestreams</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.slf4j</pattern>
+                <shadedPattern>kvjar.org.slf4j</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>software.amazon</pattern>
+                <shadedPattern>kvjar.software.amazon</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>META-INF.jline</pattern>
+                <shadedPattern>META-INF.kvjar.jline</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>picocli</pattern>
+                <shadedPattern>kvjar.picocli</shadedPattern>
+              </relocation>
+            </relocations>
+          </configuration>
           <executions>
             <!-- Configuration shared by kv.jar and kv-course.jar. Their modules bind it to a phase. -->
             <execution>
@@ -610,105 +715,7 @@
               </goals>
               <phase>none</phase>
               <configuration>
-                <!-- Libraries are relocated to avoid clashes with those of an application that has this jar on its class path. The
-                     exceptions have native code bound to class names: LZ4, Zstandard and part of JLine. The first matching rule
-                     applies. Avoid "excludes" and "rawString" here: they are evaluated for every name, which doubles the time. -->
-                <relocations>
-                  <relocation>
-                    <pattern>com.github.benmanes</pattern>
-                    <shadedPattern>kvjar.com.github.benmanes</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>com.google</pattern>
-                    <shadedPattern>kvjar.com.google</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>de.siegmar</pattern>
-                    <shadedPattern>kvjar.de.siegmar</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>io.grpc</pattern>
-                    <shadedPattern>kvjar.io.grpc</shadedPattern>
-                  </relocation>
-                  <!-- The Netty of netty.version takes the place of gRPC's own copy: see cli/pom.xml. -->
-                  <relocation>
-                    <pattern>io.netty</pattern>
-                    <shadedPattern>kvjar.io.grpc.netty.shaded.io.netty</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <!-- Matches io.netty.versions.properties; a pattern cannot contain a literal dot. -->
-                    <pattern>META-INF/io</pattern>
-                    <shadedPattern>META-INF/kvjar/io</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>io.perfmark</pattern>
-                    <shadedPattern>kvjar.io.perfmark</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>io.prometheus</pattern>
-                    <shadedPattern>kvjar.io.prometheus</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>me.tongfei</pattern>
-                    <shadedPattern>kvjar.me.tongfei</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.HdrHistogram</pattern>
-                    <shadedPattern>kvjar.org.HdrHistogram</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.apache.commons.rng</pattern>
-                    <shadedPattern>kvjar.org.apache.commons.rng</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.apache.ratis.util.JmxRegister</pattern>
-                    <shadedPattern>kvstore.cluster.ratis.NoJmx</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.apache.ratis</pattern>
-                    <shadedPattern>kvjar.org.apache.ratis</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.bouncycastle</pattern>
-                    <shadedPattern>kvjar.org.bouncycastle</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.commonmark</pattern>
-                    <shadedPattern>kvjar.org.commonmark</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.eclipse.jgit</pattern>
-                    <shadedPattern>kvjar.org.eclipse.jgit</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.jline.nativ</pattern>
-                    <shadedPattern>org.jline.nativ</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.jline</pattern>
-                    <shadedPattern>kvjar.org.jline</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.reactivestreams</pattern>
-                    <shadedPattern>kvjar.org.reactivestreams</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>org.slf4j</pattern>
-                    <shadedPattern>kvjar.org.slf4j</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>software.amazon</pattern>
-                    <shadedPattern>kvjar.software.amazon</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>META-INF.jline</pattern>
-                    <shadedPattern>META-INF.kvjar.jline</shadedPattern>
-                  </relocation>
-                  <relocation>
-                    <pattern>picocli</pattern>
-                    <shadedPattern>kvjar.picocli</shadedPattern>
-                  </relocation>
-                </relocations>
+                <skip>${kv.patch}</skip>
                 <filters>
                   <filter>
                     <artifact>org.apache.ratis:ratis-common</artifact>
@@ -735,6 +742,7 @@
                       <exclude>META-INF/*.SF</exclude>
                       <exclude>META-INF/*.DSA</exclude>
                       <exclude>META-INF/*.RSA</exclude>
+                      <exclude>META-INF/**/MANIFEST.MF</exclude>
                       <exclude>META-INF/jline/**</exclude>
                       <exclude>META-INF/maven/**</exclude>
                       <exclude>META-INF/native-image/**</exclude>
@@ -842,7 +850,8 @@
                   <version>[17,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8.7,4)</version>
+                  <!-- Prereleases of Maven 4 sort below "4". .mvn/run and kv.cmd check the same range. -->
+                  <version>[3.8.7,3.999)</version>
                 </requireMavenVersion>
                 <dependencyConvergence />
               </rules>
@@ -854,6 +863,42 @@
   </build>
 
   <profiles>
+    <!-- Relocates the classes of one module, for the incremental build of ./kv. See docs/internals/build.md. -->
+    <profile>
+      <id>patch</id>
+      <activation>
+        <property>
+          <name>kv.patch</name>
+        </property>
+        <file>
+          <exists>${basedir}/target/patch</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-shade-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>patch</id>
+                <goals>
+                  <goal>shade</goal>
+                </goals>
+                <configuration>
+                  <outputFile>${project.build.directory}/patch/relocated.jar</outputFile>
+                  <createDependencyReducedPom>false</createDependencyReducedPom>
+                  <artifactSet>
+                    <includes>
+                      <include>kvstore:${project.artifactId}</include>
+                    </includes>
+                  </artifactSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Modules that only benchmarks/run needs, so that normal builds do not download third-party stores. -->
     <profile>
       <id>benchmarks</id>

@@ -171,6 +171,7 @@
             </goals>
             <phase>prepare-package</phase>
             <configuration>
+              <skip>${kv.patch}</skip>
               <mainClass>kvstore.cli.notices.ThirdPartyNotices</mainClass>
               <arguments>
                 <argument>${project.build.directory}/dependencies.txt</argument>
@@ -219,10 +220,13 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <!-- It would be mistaken for the version of the Netty that serves the ports. -->
                   <artifact>org.apache.ratis:ratis-thirdparty-misc</artifact>
                   <excludes>
+                    <!-- It would be mistaken for the version of the Netty that serves the ports. -->
                     <exclude>META-INF/*.versions.properties</exclude>
+                    <!-- Duplicates of files in grpc-netty-shaded and jspecify. -->
+                    <exclude>META-INF/license/**</exclude>
+                    <exclude>org/jspecify/**</exclude>
                   </excludes>
                 </filter>
                 <filter>
@@ -264,6 +268,9 @@
                 <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
                   <resource>META-INF/kvjar/jline/providers/jni</resource>
                   <file>${project.basedir}/src/main/shade/jline-providers/jni</file>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/kvjar/io.netty.versions.properties</resource>
                 </transformer>
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">

@@ -124,6 +124,9 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <forceCreation>true</forceCreation>
+          <archive>
+            <addMavenDescriptor>false</addMavenDescriptor>
+          </archive>
         </configuration>
       </plugin>
       <!-- The test program's class path has only these libraries and the jar. -->
@@ -160,11 +163,13 @@
                   <include>kvstore:*</include>
                 </includes>
               </artifactSet>
+              <relocations combine.self="override" />
               <createSourcesJar>true</createSourcesJar>
               <dependencyReducedPomLocation>${project.build.directory}/dependency-reduced-pom.xml</dependencyReducedPomLocation>
               <filters>
                 <filter>
-                  <artifact>*:*</artifact>
+                  <!-- A wider pattern would make the plugin download the sources of every library. -->
+                  <artifact>kvstore:week*</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
@@ -173,6 +178,8 @@
                 <filter>
                   <artifact>kvstore:common</artifact>
                   <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/maven/**</exclude>
                     <exclude>kvstore/io/sim/**</exclude>
                   </excludes>
                 </filter>

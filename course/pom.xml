@@ -153,8 +153,59 @@
                 </filter>
               </filters>
               <transformers>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/LICENSE.txt</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                  <resource>META-INF/NOTICE</resource>
+                </transformer>
+                <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer" />
                 <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer" />
               </transformers>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Records the inputs of the finished jars, so that ./kv uses them without another build. It must follow the shade plugin. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <id>build-record</id>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <phase>package</phase>
+            <configuration>
+              <skip>${kv.patch}</skip>
+              <mainClass>kvstore.cli.launch.BuildRecord</mainClass>
+              <arguments>
+                <argument>${project.basedir}/..</argument>
+                <!-- The sign makes Maven pass the number as a string. -->
+                <argument>+${session.request.startTime.time}</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- Surefire downloads its JUnit provider only to run tests. With this, the first ./kv suffices for testing a week offline. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <id>test-provider</id>
+            <goals>
+              <goal>get</goal>
+            </goals>
+            <phase>prepare-package</phase>
+            <configuration>
+              <artifact>org.apache.maven.surefire:surefire-junit-platform:${surefire.version}</artifact>
             </configuration>
           </execution>
         </executions>

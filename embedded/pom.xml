@@ -99,6 +99,9 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <forceCreation>true</forceCreation>
+          <archive>
+            <addMavenDescriptor>false</addMavenDescriptor>
+          </archive>
         </configuration>
       </plugin>
       <!-- The classes of our modules, with the engines' service files merged. Libraries stay dependencies. -->
@@ -117,16 +120,25 @@
                   <include>kvstore:*</include>
                 </includes>
               </artifactSet>
+              <relocations combine.self="override" />
               <createSourcesJar>true</createSourcesJar>
               <dependencyReducedPomLocation>${project.build.directory}/dependency-reduced-pom.xml</dependencyReducedPomLocation>
               <promoteTransitiveDependencies>true</promoteTransitiveDependencies>
               <filters>
                 <filter>
-                  <artifact>*:*</artifact>
+                  <!-- A wider pattern would make the plugin download the sources of every library. -->
+                  <artifact>kvstore:week*</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
                     <exclude>kvstore/simple/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>kvstore:common</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/maven/**</exclude>
                   </excludes>
                 </filter>
                 <filter>

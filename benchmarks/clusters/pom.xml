@@ -121,6 +121,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>lib</id>
             <goals>
               <goal>copy-dependencies</goal>

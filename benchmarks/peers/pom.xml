@@ -153,6 +153,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>jars</id>
             <goals>
               <goal>copy-dependencies</goal>

@@ -96,21 +96,44 @@
 
   <build>
     <plugins>
-      <!-- Shares one class with the stress tests, without building the program and all of its tests. -->
+      <!-- Shares one class with the stress tests, without building the program and all of its tests. It is copied, because IDEs ignore
+           a source directory outside the module. -->
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
+        <artifactId>maven-resources-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-compile</id>
+            <id>shared-source</id>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <phase>initialize</phase>
             <configuration>
-              <compileSourceRoots>
-                <root>${project.build.sourceDirectory}</root>
-                <root>${project.basedir}/../src/test/java</root>
-              </compileSourceRoots>
-              <includes>
-                <include>kvstore/schedules/*.java</include>
-                <include>kvstore/threads/PlantedRace.java</include>
-              </includes>
+              <outputDirectory>${project.build.directory}/generated-sources/shared</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${project.basedir}/../src/test/java</directory>
+                  <includes>
+                    <include>kvstore/threads/PlantedRace.java</include>
+                  </includes>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>shared-source</id>
+            <goals>
+              <goal>add-source</goal>
+            </goals>
+            <configuration>
+              <sources>
+                <source>${project.build.directory}/generated-sources/shared</source>
+              </sources>
             </configuration>
           </execution>
         </executions>

@@ -23,6 +23,7 @@ class LauncherIT {
     private static final String FAKE_JAVA = """
             #!/bin/sh
             for word in "$@"; do
+                case $word in *.IncrementalBuild) exit 1 ;; esac
                 case $previous in -jar) echo "runs $word" ;; esac
                 previous=$word
             done
@@ -30,8 +31,10 @@ class LauncherIT {
 
     private static final String FAKE_MAVEN = """
             #!/bin/sh
+            [ "$2" != -v ] || exec echo "Apache Maven 3.8.7"
             echo built >>"$BUILDS"
             mkdir -p cli/target && echo program | tee cli/target/kv-course.jar >cli/target/kv.jar
+            cp "$BUILDS" cli/target/build.properties
             """;
 
     @TempDir
@@ -75,7 +78,43 @@ class LauncherIT {
     }
 
     @Test
-    void prefersAnInstalledMavenToTheWrapper() throws Exception {
+    void emptyJarOfAnInterruptedBuildIsBuiltAgain() throws Exception {
+        Path repository = repository("repository");
+        program("repository/cli/target/kv.jar", "program");
+        program("repository/cli/target/kv-course.jar", "");
+
+        run(repository);
+
+        assertThat(repository.resolve("cli/target/run/kv-course.jar")).hasContent("program");
+    }
+
+    @Test
+    void editDuringABuildIsBuiltByTheNextRun() throws Exception {
+        Path repository = repository("repository");
+        program("bin/mvn", FAKE_MAVEN + "touch -t 209901010000 cli/src/main/Main.java cli/target/*.jar");
+
+        run(repository);
+        run(repository);
+
+        assertThat(builds).hasContent("built\nbuilt");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.6.3", "3.8.6", "4.0.0-rc-5"})
+    void unsupportedMavenIsReplacedByTheWrapperEvenIfThatIsNotExecutable(String version) throws Exception {
+        program("bin/mvn", FAKE_MAVEN.replace("3.8.7", version));
+        Path repository = repository("repository");
+        Files.writeString(repository.resolve("mvnw"), FAKE_MAVEN.replace("built", "wrapper"));
+
+        run(repository);
+
+        assertThat(builds).hasContent("wrapper");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3.8.7", "3.9.11", "3.10.0"})
+    void prefersAnInstalledMavenToTheWrapper(String version) throws Exception {
+        program("bin/mvn", FAKE_MAVEN.replace("3.8.7", version));
         Path repository = repository("repository");
         program("repository/mvnw", FAKE_MAVEN.replace("built", "wrapper"));
 
@@ -251,6 +290,7 @@ class LauncherIT {
         Path repository = Files.createDirectory(directory.resolve(name));
         Files.createDirectories(source(repository).getParent());
         Files.copy(KvProcess.launcher(), repository.resolve("kv"));
+        program(name + "/.mvn/run", Files.readString(KvProcess.launcher().resolveSibling(".mvn/run")));
         for (Path file :
                 new Path[] {repository.resolve("pom.xml"), repository.resolve("cli/pom.xml"), source(repository)}) {
             Files.writeString(file, "first");

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import kvstore.cli.launch.BuildRecord;
 import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,7 @@ class MacOsIT {
         run(
                 "chmod +x bin/readlink; mkdir -p cli/target; touch pom.xml; cp \"$ROOT/kv\" .; cp \"$ROOT\"/cli/target/kv*.jar cli/target");
         run("options=cli/src/main/resources/kvstore/jvm; mkdir -p $options; cp \"$ROOT/$options\"/* $options");
+        BuildRecord.main(new String[] {directory.toString(), Long.toString(Long.MAX_VALUE)});
         int port = FreePorts.firstOf(203);
 
         String said = run("""

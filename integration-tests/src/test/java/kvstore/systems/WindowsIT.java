@@ -124,13 +124,25 @@ class WindowsIT {
 
     @Test
     void aChangedSourceIsBuiltOnce() throws Exception {
-        int builds = wine.builds();
+        int builds = wine.builds().size();
         Path pom = wine.repository().resolve("pom.xml");
         Files.writeString(pom, Files.readString(pom));
 
         assertThat(wine.type("kv --version").success()).contains("building");
         assertThat(wine.type("kv --version").success()).doesNotContain("building");
-        assertThat(wine.builds()).isEqualTo(builds + 1);
+        assertThat(wine.builds()).hasSize(builds + 1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.8.6, wrapper", "3.8.7, built", "3.10.0, built", "4.0.0-rc-5, wrapper"})
+    void theWrapperReplacesAnUnsupportedMaven(String version, String expected) throws Exception {
+        Path pom = wine.repository().resolve("pom.xml");
+        Files.writeString(pom, Files.readString(pom));
+
+        ProcessResult.of(wine.line("kv --version", Map.of("STUB_VERSION", version)), "")
+                .success();
+
+        assertThat(wine.builds()).endsWith(expected);
     }
 
     @Test

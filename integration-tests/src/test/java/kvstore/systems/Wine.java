@@ -70,7 +70,10 @@ final class Wine {
             }
         }
         Files.createDirectories(drive().resolve("temp"));
-        Files.writeString(drive().resolve("temp/mvn.cmd"), "@echo built>>C:\\builds.txt\r\n");
+        Files.writeString(
+                drive().resolve("temp/mvn.cmd"),
+                "@if \"%2\"==\"-v\" (echo Apache Maven %STUB_VERSION%) else echo built>>C:\\builds.txt\r\n");
+        Files.writeString(repository().resolve("mvnw.cmd"), "@echo wrapper>>C:\\builds.txt\r\n");
     }
 
     private Path copy(Path file) throws IOException {
@@ -87,9 +90,9 @@ final class Wine {
         return drive().resolve("my repository");
     }
 
-    /** Returns the number of Maven runs so far. */
-    int builds() throws IOException {
-        return Files.readAllLines(drive().resolve("builds.txt")).size();
+    /** Returns a line for each build so far: "built" for Maven, or "wrapper". */
+    List<String> builds() throws IOException {
+        return Files.readAllLines(drive().resolve("builds.txt"));
     }
 
     private static String windows(Object path) {
@@ -146,6 +149,7 @@ final class Wine {
         variables.put("WINEDEBUG", "-all");
         variables.put("WINEDLLOVERRIDES", "mscoree,mshtml,winemenubuilder.exe="); // no download prompts
         variables.put("WINEPATH", "C:\\temp");
+        variables.put("STUB_VERSION", "3.8.7");
         variables.put("LC_ALL", "C.UTF-8");
         variables.put("JAVA_HOME", windows(JDK));
         variables.put("KV_JAVA_OPTS", String.join(" ", ShortLivedJvm.OPTIONS));

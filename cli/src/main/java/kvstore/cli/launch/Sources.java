@@ -2,52 +2,94 @@ package kvstore.cli.launch;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Detects changes to the program's source files, to decide whether a rebuild is needed. */
+/** Finds the inputs of the program's build: the POM and {@code src/main} of each module. */
 public final class Sources {
-    private static final Pattern NOT_IN_THE_PROGRAM = Pattern.compile("integration-tests(/.*)?|benchmarks/.*");
+    private static final Pattern NOT_IN_THE_PROGRAM =
+            Pattern.compile("integration-tests(/.*)?|benchmarks/.*|client|embedded|kafka-streams");
+
+    /** Matches the files that editors and file managers create. */
+    private static final Pattern NOT_AN_INPUT = Pattern.compile("[.#].*|.*~|Thumbs\\.db|desktop\\.ini");
 
     private Sources() {}
 
-    /**
-     * Returns whether a source file is newer than the build. Future timestamps are ignored, or every run would rebuild.
-     */
+    /** Returns whether an input or its directory is newer than the build. */
     public static boolean haveChanged(Path repository, FileTime built) throws IOException {
-        for (Path source : of(repository)) {
-            FileTime now = FileTime.from(Instant.now());
-            try (Stream<Path> changed = Files.find(
-                    source,
-                    Integer.MAX_VALUE,
-                    (path, file) -> file.lastModifiedTime().compareTo(built) > 0
-                            && file.lastModifiedTime().compareTo(now) <= 0)) {
-                if (changed.findAny().isPresent()) {
-                    return true;
-                }
-            }
-        }
-        return false;
+        return !modifiedSince(repository, built.toInstant()).isEmpty();
     }
 
-    private static List<Path> of(Path repository) throws IOException {
-        List<Path> modules = new ArrayList<>(List.of(repository));
+    /**
+     * Includes directories, whose times reveal deletions. Future timestamps are ignored, or every run would rebuild.
+     */
+    static List<String> modifiedSince(Path repository, Instant start) throws IOException {
+        Map<String, BasicFileAttributes> files = scan(repository);
+        Instant now = Instant.now();
+        files.values().removeIf(file -> {
+            Instant modified = file.lastModifiedTime().toInstant();
+            return !modified.isAfter(start) || modified.isAfter(now);
+        });
+        return List.copyOf(files.keySet());
+    }
+
+    /** Returns the inputs and their directories by relative path. The path of a directory ends in a slash. */
+    static Map<String, BasicFileAttributes> scan(Path repository) throws IOException {
+        Map<String, BasicFileAttributes> found = new HashMap<>();
+        SimpleFileVisitor<Path> collector = new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
+                found.put(name(repository, directory) + "/", attributes);
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (!NOT_AN_INPUT.matcher(String.valueOf(file.getFileName())).matches()) {
+                    found.put(name(repository, file), attributes);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            /** A module may have no sources, and an editor may delete a file during the scan. */
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
+                return failure instanceof NoSuchFileException
+                        ? FileVisitResult.CONTINUE
+                        : super.visitFileFailed(file, failure);
+            }
+        };
+        Files.walkFileTree(repository.resolve("pom.xml"), collector);
+        for (String module : modules(repository)) {
+            Files.walkFileTree(repository.resolve(module + "/pom.xml"), collector);
+            Files.walkFileTree(repository.resolve(module + "/src/main"), collector);
+        }
+        return found;
+    }
+
+    /** Returns the relative paths of the program's modules. */
+    static List<String> modules(Path repository) throws IOException {
+        List<Path> modules = new ArrayList<>();
         for (Path module : modulesIn(repository)) {
             modules.add(module);
             modules.addAll(modulesIn(module));
         }
         return modules.stream()
-                .filter(module -> !NOT_IN_THE_PROGRAM
-                        .matcher(repository.relativize(module).toString().replace(File.separatorChar, '/'))
-                        .matches())
-                .flatMap(module -> Stream.of(module.resolve("pom.xml"), module.resolve("src/main")))
-                .filter(Files::exists)
+                .map(module -> name(repository, module))
+                .filter(module -> !NOT_IN_THE_PROGRAM.matcher(module).matches())
+                .sorted()
                 .toList();
     }
 
@@ -56,5 +98,9 @@ public final class Sources {
             return children.filter(child -> Files.isDirectory(child.resolve("src")))
                     .toList();
         }
+    }
+
+    private static String name(Path repository, Path file) {
+        return repository.relativize(file).toString().replace(File.separatorChar, '/');
     }
 }
