@@ -899,6 +899,42 @@
         </plugins>
       </build>
     </profile>
+    <!-- Creates an empty class directory in a module that has only tests. The compiler and jar plugins warn about a missing one. -->
+    <profile>
+      <id>no-sources</id>
+      <activation>
+        <file>
+          <missing>${basedir}/src/main</missing>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-directory</id>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <phase>process-resources</phase>
+                <configuration>
+                  <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>src</directory>
+                      <excludes>
+                        <exclude>**</exclude>
+                      </excludes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- Modules that only benchmarks/run needs, so that normal builds do not download third-party stores. -->
     <profile>
       <id>benchmarks</id>

@@ -108,13 +108,6 @@
 
   <build>
     <plugins>
-      <!-- This module has only tests. The option suppresses the warning about its empty jar. -->
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <configuration>
-          <forceCreation>true</forceCreation>
-        </configuration>
-      </plugin>
       <!-- A small heap makes the fuzz tests fail if a length from a file is used unchecked; see docs/labs/damage.md. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -133,15 +133,6 @@
 
   <build>
     <plugins>
-      <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <configuration>
-          <compilerArgs combine.children="append">
-            <!-- Until it is packaged, kvstore-embedded is represented by a class directory that does not exist. -->
-            <arg>-Xlint:-path</arg>
-          </compilerArgs>
-        </configuration>
-      </plugin>
       <!-- All integration tests here are long, so other builds do not even start a JVM for them. -->
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
