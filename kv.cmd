@@ -106,7 +106,7 @@ if not exist "%kv_maven%" exit /b 0
 if not defined kv_command set kv_command=mvn.cmd
 call mvn.cmd -B -v >"%kv_log%" 2>nul <nul
 set kv_version=0
-for /f "tokens=2-5 delims=.- " %%a in (cli\target\windows\build.log) do if "%%a %%b"=="Maven 3" set /a kv_version=%%c*100+%%d
+for /f "tokens=2-5 delims=.- " %%a in (cli\target\windows\build.log) do if "%%a"=="Maven" if "%%b"=="3" set /a kv_version=%%c*100+%%d
 if %kv_version% geq 807 set kv_command=mvn.cmd
 exit /b 0
 
