@@ -42,14 +42,18 @@
     <!-- Test JVM options. A small heap exposes leaks. Using only the C1 compiler halves the time, because most tests finish before C2 would
          pay off, and skipping bytecode verification shortens the start of each JVM. -->
     <test.jvm.speed>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.speed>
-    <test.jvm.args>-Xms256m -Xmx768m -Dfile.encoding=UTF-8 ${test.jvm.speed} ${test.jvm.extra}</test.jvm.args>
+    <test.jvm.base>-Dfile.encoding=UTF-8</test.jvm.base>
+    <test.jvm.args>-Xms256m -Xmx768m ${test.jvm.base} ${test.jvm.speed} ${test.jvm.extra}</test.jvm.args>
     <!-- Modules whose large samples compute for minutes set the first property to the second, with which the laboratory enables C2. -->
     <test.jvm.extra />
     <test.jvm.sustained />
     <!-- Marks the processes that a test JVM starts; see kvstore.suite.OrphanReaper. -->
     <test.jvm.mark>${project.basedir} ${maven.build.timestamp} ${surefire.forkNumber}</test.jvm.mark>
     <!-- For race tests, which need the reorderings of the C2 compiler. -->
-    <races.jvm.args>-Xmx768m -Dfile.encoding=UTF-8</races.jvm.args>
+    <races.jvm.args>-Xmx768m ${test.jvm.base}</races.jvm.args>
+
+    <!-- Whether only failing tests show their output; see kvstore.suite.QuietOutput. -->
+    <kvstore.quiet>true</kvstore.quiet>
 
     <!-- How many JVMs run the unit tests of a module: most tests keep one processor busy. -->
     <tests.forks>2</tests.forks>
@@ -512,6 +516,9 @@
             <environmentVariables>
               <KVSTORE_TEST_JVM>${test.jvm.mark}</KVSTORE_TEST_JVM>
             </environmentVariables>
+            <systemPropertyVariables>
+              <kvstore.quiet>${kvstore.quiet}</kvstore.quiet>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <forkCount>${tests.forks}</forkCount>
             <!-- File system order might run one of the slowest classes last. -->
@@ -529,6 +536,9 @@
               <KVSTORE_TEST_JVM>${test.jvm.mark}</KVSTORE_TEST_JVM>
               <KVSTORE_RECORD>${tests.record}</KVSTORE_RECORD>
             </environmentVariables>
+            <systemPropertyVariables>
+              <kvstore.quiet>${kvstore.quiet}</kvstore.quiet>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <!-- Some of these tests keep one processor busy, and others wait for a disk, an election or a browser. -->
             <forkCount>3</forkCount>
@@ -834,6 +844,21 @@
               <failIfNoMatch>false</failIfNoMatch>
             </configuration>
           </execution>
+          <!-- Without -pl, most modules lack the test that -Dtest names. kvstore.suite.NamedTestExists then rejects a mistyped name. -->
+          <execution>
+            <id>require-named-test-in-selected-modules</id>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <phase>process-test-classes</phase>
+            <configuration>
+              <name>surefire.failIfNoSpecifiedTests</name>
+              <value>selected ${session.request.selectedProjects}</value>
+              <regex>^selected (?!\[\]).*</regex>
+              <replacement>true</replacement>
+              <failIfNoMatch>false</failIfNoMatch>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
@@ -955,6 +980,7 @@
     <profile>
       <id>soak</id>
       <properties>
+        <kvstore.quiet>false</kvstore.quiet>
         <tests.record>server</tests.record>
       </properties>
       <build>
@@ -979,7 +1005,17 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- A test that is selected by name runs whatever its tier. -->
+    <!-- These JDKs warn about the native code of LZ4 and Netty, and about protobuf's use of Unsafe. -->
+    <profile>
+      <id>tests-on-jdk-24</id>
+      <activation>
+        <jdk>[24,)</jdk>
+      </activation>
+      <properties>
+        <test.jvm.base>-Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.base>
+      </properties>
+    </profile>
+    <!-- A test that is selected by name runs whatever its tier, and shows its output. -->
     <profile>
       <id>named-test</id>
       <activation>
@@ -988,6 +1024,7 @@
         </property>
       </activation>
       <properties>
+        <kvstore.quiet>false</kvstore.quiet>
         <excludedGroups>nothing</excludedGroups>
         <tests.skip.long>false</tests.skip.long>
         <tests.record>server</tests.record>
@@ -1001,6 +1038,7 @@
         </property>
       </activation>
       <properties>
+        <kvstore.quiet>false</kvstore.quiet>
         <excludedGroups>nothing</excludedGroups>
         <tests.skip.long>false</tests.skip.long>
         <tests.record>server</tests.record>
@@ -1024,6 +1062,7 @@
     <profile>
       <id>laboratory</id>
       <properties>
+        <kvstore.quiet>false</kvstore.quiet>
         <excludedGroups>nothing</excludedGroups>
         <tests.skip.long>false</tests.skip.long>
         <tests.record>server</tests.record>

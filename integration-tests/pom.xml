@@ -112,7 +112,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>-Xmx192m -Dfile.encoding=UTF-8 ${test.jvm.speed}</argLine>
+          <argLine>-Xmx192m ${test.jvm.base} ${test.jvm.speed}</argLine>
           <!-- The fuzzer loads every class on the class path into that heap. No unit test needs these. -->
           <classpathDependencyExcludes>
             <classpathDependencyExclude>com.google.guava:guava</classpathDependencyExclude>
@@ -219,6 +219,7 @@
             <configuration>
               <test>NamedTestsRan</test>
               <systemPropertyVariables>
+                <kvstore.quiet>false</kvstore.quiet>
                 <kvstore.build.began>${maven.build.timestamp}</kvstore.build.began>
                 <kvstore.build.modules>selected ${session.request.selectedProjects}</kvstore.build.modules>
               </systemPropertyVariables>

@@ -33,7 +33,7 @@ final class IgnoredFlags {
             "compare",
             Map.of(
                     "--engine", "use --engines to select the engines, such as --engines lsm,leveled",
-                    "--data", "it creates and deletes temporary directories below java.io.tmpdir; leave it out"),
+                    "--data", "it creates and deletes temporary stores; --in sets their location"),
             "service",
             Stream.of(
                             "--data",

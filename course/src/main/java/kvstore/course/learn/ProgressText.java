@@ -151,8 +151,12 @@ final class ProgressText {
         }
         Task faulty = culprit.orElse(task);
         lines.addAll(attribution());
-        lines.addAll(item("hint", faulty.hintFor(test)));
-        if (!faulty.hintFor(test).equals(faulty.hint())) {
+        // In weeks with processes, an exercise's whole hint is its solution in prose, so it is shown only on request.
+        Optional<String> hint = faulty.equals(task) || !exercises.week().hasProcesses()
+                ? Optional.of(faulty.hintFor(test))
+                : Optional.of(task.hintFor(test)).filter(text -> text.contains("exercise " + faulty.name()));
+        hint.ifPresent(text -> lines.addAll(item("hint", text)));
+        if (!hint.equals(Optional.of(faulty.hint()))) {
             lines.add("  more   ./kv learn hint " + exercises.week() + " " + faulty.name());
         }
         raftRule(test).ifPresent(rule -> lines.addAll(item("rule", rule)));

@@ -138,6 +138,14 @@ class TaskFileTest {
         assertThat(task.hintFor("a.BTest#c")).isEqualTo("Flush first. Recover last.");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"WEEK4", "WEEK5", "WEEK6", "WEEK7", "WEEK8"})
+    void noFailedTestOfTheMainPathRevealsTheWholeHint(Week week) throws IOException {
+        assertThat(TaskFile.of(week))
+                .filteredOn(task -> task.track() == Track.MAIN)
+                .allSatisfy(task -> assertThat(task.testHints()).containsOnlyKeys(task.tests()));
+    }
+
     @Test
     void everyTestOfTheSimpleEnginesHasItsOwnHint() throws IOException {
         for (Week week : List.of(Week.WEEK1, Week.WEEK2, Week.WEEK3)) {

@@ -13,12 +13,12 @@ import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
 import kvstore.io.sim.SimulatedDisk;
-import kvstore.map.MapEngine;
 import kvstore.raft.Command;
 import kvstore.raft.Entry;
 import kvstore.raft.Request;
 import kvstore.raft.Rule;
 import kvstore.repeat.TestData;
+import kvstore.simple.map.SimpleMapEngine;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +31,7 @@ class StateMachineTest {
 
     private static KeyValueStore open() {
         try {
-            return new MapEngine()
+            return new SimpleMapEngine()
                     .open(
                             Path.of("/state"),
                             StoreOptions.defaults()

@@ -334,7 +334,9 @@ class LearnCommandTest {
 
         assertThat(learn("check", "week7", "lead")).isEqualTo(1);
 
-        assertThat(run.output()).contains("The mistake is in vote", "Next: vote, ");
+        assertThat(run.output())
+                .contains("The mistake is in vote", "Next: vote, ", "./kv learn hint week7 vote")
+                .doesNotContain("isLogOlder");
     }
 
     @Test
