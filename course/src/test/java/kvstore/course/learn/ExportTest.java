@@ -73,7 +73,7 @@ class ExportTest {
 
         assertThat(export()).isNotZero();
 
-        assertThat(run.output()).contains("WriteAheadLog.java:");
+        assertThat(run.errors()).contains("WriteAheadLog.java:");
         assertThat(project).doesNotExist();
     }
 

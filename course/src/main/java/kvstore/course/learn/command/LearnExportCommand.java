@@ -2,10 +2,11 @@ package kvstore.course.learn.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Version;
+import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.learn.DefaultLocation;
 import kvstore.course.learn.Export;
@@ -44,8 +45,8 @@ final class LearnExportCommand implements Callable<Integer> {
         }
         Path root = WeekArguments.root();
         Path copies = parent == null ? DefaultLocation.parent(Path.of(""), root) : parent;
-        LearnDisplay display = new LearnDisplay(context);
-        display.report(Export.write(root, copies, Path.of(directory), note -> display.report(List.of(note))));
+        Consumer<String> notes = note -> context.environment().err().println(Escaping.visible(note));
+        new LearnDisplay(context).report(Export.write(root, copies, Path.of(directory), notes));
         return ExitStatus.DONE;
     }
 }
