@@ -57,7 +57,7 @@ class ExportTest {
         assertThat(Exercises.sources(project, ""))
                 .contains("src/test/java/kvstore/io/sim/SimulatedDisk.java")
                 .noneMatch(file -> file.matches(".*/(wal|lsm|raft|server)/.*"));
-        assertThat(project.resolve("pom.xml")).content().doesNotContain("grpc", "<parent>", "<exclude>");
+        assertThat(project.resolve("pom.xml")).content().doesNotContain("grpc", "<parent>", "<exclude>", "${");
         assertThat(project.resolve("README.md"))
                 .content()
                 .containsPattern("simple-append.*\\*me\\*")
