@@ -187,8 +187,10 @@ final class ExportSources {
         if (errors.isEmpty()) {
             for (String compiled : Exercises.sources(classes, "")) {
                 String name = fileOf(compiled.replaceFirst("\\.class$", ""));
-                if (Files.exists(candidates.resolve(name)) && !selected.containsKey(MAIN + name)) {
-                    selected.put(sourceRoot + name, candidates.resolve(name));
+                for (String file : List.of(name, name.replaceFirst("[^/]+$", "package-info.java"))) {
+                    if (Files.exists(candidates.resolve(file)) && !selected.containsKey(MAIN + file)) {
+                        selected.put(sourceRoot + file, candidates.resolve(file));
+                    }
                 }
             }
         }
