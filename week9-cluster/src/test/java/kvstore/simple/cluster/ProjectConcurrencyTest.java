@@ -56,7 +56,7 @@ class ProjectConcurrencyTest {
         thread.setDaemon(true);
         thread.start();
         while (thread.getState() == Thread.State.RUNNABLE) {
-            Thread.yield();
+            Thread.onSpinWait();
         }
     }
 }

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import kvstore.Cursor;
 import kvstore.Durability;
 import kvstore.KeyRange;
@@ -48,13 +46,13 @@ final class SimulatedGroups {
 
     private record Message(int group, Command command) {}
 
-    private final Map<Integer, List<KeyValueStore>> replicas = new HashMap<>();
+    private final List<List<KeyValueStore>> replicas = new ArrayList<>();
     private final List<Message> delayed = new ArrayList<>();
     private final List<String> trace = new ArrayList<>();
 
     SimulatedGroups() throws IOException {
         for (int group = 1; group <= Groups.COUNT; group++) {
-            replicas.put(group, List.of(newStore(), newStore()));
+            replicas.add(List.of(newStore(), newStore()));
         }
     }
 
@@ -66,7 +64,7 @@ final class SimulatedGroups {
     }
 
     synchronized Reply send(int group, int node, Command command, Fate fate) throws IOException {
-        if (!replicas.containsKey(group) || node < 1 || node > Groups.NODES) {
+        if (group < 1 || group > Groups.COUNT || node < 1 || node > Groups.NODES) {
             throw new AssertionError("there is no such node: group=" + group + " node=" + node);
         }
         if (trace.size() > MAX_MESSAGES) {
@@ -95,9 +93,9 @@ final class SimulatedGroups {
 
     /** Executes a command directly on a group. */
     synchronized Reply execute(int group, Command command) throws IOException {
-        Reply reply = executeOn(replicas.get(group).get(0), command);
+        Reply reply = executeOn(replicas.get(group - 1).get(0), command);
         if (!command.isRead()) {
-            assertThat(executeOn(replicas.get(group).get(1), command))
+            assertThat(executeOn(replicas.get(group - 1).get(1), command))
                     .as("the second replica's reply to %s", command)
                     .isEqualTo(reply);
         }
@@ -116,8 +114,8 @@ final class SimulatedGroups {
 
     /** Returns all that a group stores, and asserts that its replicas are equal. */
     synchronized List<KeyValue> contents(int group) throws IOException {
-        List<KeyValue> contents = contentsOf(replicas.get(group).get(0));
-        assertThat(contentsOf(replicas.get(group).get(1)))
+        List<KeyValue> contents = contentsOf(replicas.get(group - 1).get(0));
+        assertThat(contentsOf(replicas.get(group - 1).get(1)))
                 .as("the second replica of group %d", group)
                 .isEqualTo(contents);
         return contents;
