@@ -72,6 +72,9 @@ record Checksums(Map<String, String> byFile) {
             // The README has no checksum. For a file from a week 7 that has since changed, ours is a common ancestor.
             found.putAll(released);
             found.keySet().removeIf(name -> week != Week.WEEK8 && !name.equals(Baseline.README));
+            if (copy.isSignaturesOnly()) {
+                found.computeIfPresent(Baseline.README, (name, text) -> Readme.withSignatures(week, text));
+            }
         }
         List<Path> directories = new ArrayList<>(List.of(copy.file("")));
         if (week == Week.WEEK8) {

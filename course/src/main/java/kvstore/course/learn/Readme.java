@@ -55,6 +55,11 @@ final class Readme {
         return String.join("\n", lines) + "\n";
     }
 
+    /** Converts the README of an ordinary copy to that of a copy made with {@code --signatures}. Both texts are raw. */
+    static String withSignatures(Week week, String readme) {
+        return readme.replace(Baseline.encode(introduction(week, false)), introduction(week, true));
+    }
+
     private static List<String> table(List<Task> tasks) {
         List<String> lines = new ArrayList<>(List.of("| | task | what | where to read |", "|---|---|---|---|"));
         int number = 1;

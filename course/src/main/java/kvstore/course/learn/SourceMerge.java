@@ -16,6 +16,9 @@ final class SourceMerge {
     private static final Pattern STUB =
             Pattern.compile("(?d)// .*\\.\n// Read .*\\.\nthrow new \\w+\\(\".*" + Task.NOT_DONE + "\"\\);");
 
+    /** A line that occurs in no text file. */
+    private static final String SEPARATOR = "\0\n";
+
     private final Exercises exercises;
     private final Set<String> extended = new LinkedHashSet<>();
 
@@ -42,7 +45,19 @@ final class SourceMerge {
         if (to.contains("// exercise ")) {
             exercises.tasks().forEach(task -> align(task, fromLines, Exercises.lines(mine), toLines));
         }
-        return layout.apply(Imports.merge(String.join("\n", fromLines), mine, String.join("\n", toLines), to));
+        String alignedFrom = String.join("\n", fromLines);
+        String alignedTo = String.join("\n", toLines);
+        String merged = Imports.merge(alignedFrom, mine, alignedTo, to);
+        if (merged.contains(LineMerge.CONFLICT) && Signatures.STUB.matcher(from).find()) {
+            merged = Imports.merge(separateBodies(alignedFrom), separateBodies(mine), separateBodies(alignedTo), to)
+                    .replace(SEPARATOR, "");
+        }
+        return layout.apply(merged);
+    }
+
+    /** Without markers, our signature and the student's body are adjacent lines, whose changes would conflict. */
+    private static String separateBodies(String source) {
+        return source.replace("{\n", "{\n" + SEPARATOR);
     }
 
     /** Rewrites a task's regions in the base and the newer version, so that they cannot conflict with the copy's. */
