@@ -105,6 +105,11 @@ final class ProgressText {
             lines.addAll(item("note", "A test that was not run says nothing about your code."));
             return lines;
         }
+        if (verdict.isDeadlock()) {
+            List<String> lines = testResult("Deadlock: ", verdict);
+            lines.addAll(item("note", "Look for a lock that is never released, or a thread that is never woken."));
+            return lines;
+        }
         List<String> lines = testResult("Timed out: ", verdict);
         lines.addAll(item(
                 "note",

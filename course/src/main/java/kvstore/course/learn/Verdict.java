@@ -31,6 +31,11 @@ public record Verdict(String test, Outcome outcome, String text, String output) 
         return outcome == Outcome.TIMED_OUT || outcome == Outcome.SKIPPED;
     }
 
+    /** Whether the test was stopped because all its threads were waiting, which a busy machine cannot cause. */
+    boolean isDeadlock() {
+        return outcome == Outcome.TIMED_OUT && text.startsWith("blocked: no thread has made progress");
+    }
+
     public boolean isGreen() {
         return outcome == Outcome.GREEN;
     }

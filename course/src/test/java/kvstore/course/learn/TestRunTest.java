@@ -240,6 +240,7 @@ class TestRunTest {
                 .extracting(Verdict::outcome)
                 .containsExactly(Verdict.Outcome.TIMED_OUT, Verdict.Outcome.SKIPPED);
         assertThat(verdicts.get(0).text()).contains("no thread has made progress", "Deadlocked.one(");
+        assertThat(verdicts.get(0).isDeadlock()).isTrue();
     }
 
     @Test
