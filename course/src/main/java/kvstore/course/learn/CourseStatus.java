@@ -98,6 +98,9 @@ public final class CourseStatus {
             row += "; ours: " + (hasOwn || open.isPresent() ? String.join(", ", ours) : "all");
         }
         addRow(week, row);
+        if (open.isEmpty() && passed) {
+            open = stubs.stream().filter(task -> task.track() == Track.PROJECT).findFirst();
+        }
         if (open.isEmpty()) {
             return passed ? List.of() : List.of("Next: " + command("check", week, ""));
         }

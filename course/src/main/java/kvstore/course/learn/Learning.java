@@ -57,6 +57,9 @@ public final class Learning {
                         + ", where README.md lists them.",
                 keepWithGit(directory),
                 ""));
+        for (Task project : exercises.tasks(Track.PROJECT)) {
+            lines.add(1, "The final project is independent of them: " + project.place() + ".");
+        }
         if (week == Week.WEEK8) {
             CopyUpdate.open(exercises, directory, lines::add);
             lines.add(1, EarlierWeek.beforeWeek8(exercises, copy, lines::add).note());

@@ -51,6 +51,21 @@ class CourseStatusTest {
     }
 
     @Test
+    @LongTest
+    void finalProjectFollowsTheExercisesOfWeek9() throws IOException {
+        Exercises exercises = Exercises.of(Week.WEEK9, StarterHarness.root());
+        assertThat(Learning.of(Week.WEEK9, exercises.root()).start(student.copy(Week.WEEK9)))
+                .anyMatch(line -> line.contains("docs/week9/project.md"));
+        WorkingCopy copy = WorkingCopy.in(student.copy(Week.WEEK9), Week.WEEK9, exercises.root());
+        for (Task task : exercises.required(Track.MAIN)) {
+            new SolutionInserter(exercises, copy).of(task);
+        }
+        copy.recordCheck(copy.fingerprint(), true);
+
+        assertThat(status()).contains("Next: project");
+    }
+
+    @Test
     void conflictIsTheNextStep() throws IOException {
         student.solve(Week.WEEK5);
         student.prepend(Week.WEEK5, "simple/sharding/Ring", "simple-ring", LineMerge.CONFLICT);
