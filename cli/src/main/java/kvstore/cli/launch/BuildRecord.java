@@ -36,7 +36,15 @@ public final class BuildRecord {
     public static void main(String[] args) throws IOException {
         Path repository = Path.of(args[0]).normalize();
         BuildRecord record = ofInputs(repository);
-        record.invalidate(Sources.modifiedSince(repository, Instant.ofEpochMilli(Long.parseLong(args[1]))));
+        List<String> edited = Sources.modifiedSince(repository, Instant.ofEpochMilli(Long.parseLong(args[1])));
+        StaleClasses.expire(repository, edited);
+        List<String> replaced = StaleClasses.replacedSources(repository, record.inputs());
+        if (!replaced.isEmpty()) {
+            StaleClasses.expire(repository, replaced);
+            throw new IOException("Maven did not compile " + String.join(", ", replaced)
+                    + ", which an older file has replaced; run the same command again");
+        }
+        record.invalidate(edited);
         record.publish(repository);
     }
 
@@ -50,11 +58,12 @@ public final class BuildRecord {
         return record;
     }
 
-    /** Returns whether the jars in {@link #OUTPUT} are complete and were built from the current inputs. */
+    /** Returns whether the jars in {@link #OUTPUT} are complete, and they and the classes were built from the current inputs. */
     static boolean isCurrent(Path repository) throws IOException {
         BuildRecord actual = ofInputs(repository);
         actual.addJars(repository);
-        return actual.versions.equals(read(repository.resolve(OUTPUT)).versions);
+        return actual.versions.equals(read(repository.resolve(OUTPUT)).versions)
+                && StaleClasses.replacedSources(repository, actual.inputs()).isEmpty();
     }
 
     static BuildRecord read(Path directory) throws IOException {

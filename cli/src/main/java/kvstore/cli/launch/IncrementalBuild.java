@@ -82,6 +82,7 @@ public final class IncrementalBuild {
         BuildRecord current = BuildRecord.ofInputs(repository);
         BuildRecord built = BuildRecord.read(previous);
         Set<String> changes = current.changesSince(built);
+        changes.addAll(StaleClasses.replacedSources(repository, current.inputs()));
         // If this build fails, restoring an input does not restore Maven's outputs.
         built.invalidate(changes);
         built.write(previous);

@@ -5,12 +5,14 @@ import static kvstore.cli.launch.IncrementalBuild.CURRENT;
 import static kvstore.cli.launch.IncrementalBuild.MAVEN_FAILED;
 import static kvstore.cli.launch.IncrementalBuild.NEEDS_BUILD;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +22,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Uses a repository with the module "engine" and its dependent "shell", and javac in the place of Maven. */
 class IncrementalBuildTest {
     private static final String ENGINE = "engine/src/main/java/kvstore/engine/Engine.java";
+    private static final String ENGINE_CLASS = "engine/target/classes/kvstore/engine/Engine.class";
     private static final String UNUSED = "engine/src/main/java/kvstore/engine/Unused.java";
 
     @TempDir
@@ -159,6 +164,45 @@ class IncrementalBuildTest {
         assertThat(BuildRecord.isCurrent(repository)).isTrue();
         BuildRecord.main(new String[] {repository.toString(), "20000"});
         assertThat(BuildRecord.isCurrent(repository)).isFalse();
+    }
+
+    @Test
+    void editDuringAFullBuildIsNewerThanItsClassForTheNextMavenRun() throws Exception {
+        BuildRecord.main(new String[] {repository.toString(), "0"});
+
+        assertThat(Files.getLastModifiedTime(path(ENGINE_CLASS))).isLessThan(Files.getLastModifiedTime(path(ENGINE)));
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void restoringABackupDiscardsTheClassesThatMavenCompiledMeanwhile() throws Exception {
+        compileAnEditAndRestoreTheBackup();
+
+        assertThat(BuildRecord.isCurrent(repository)).isFalse();
+        assertThat(build()).isEqualTo(CURRENT);
+
+        assertThat(path(ENGINE_CLASS)).content(ISO_8859_1).doesNotContain("edited");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void fullBuildThatMissedARestoredBackupFailsAndExpiresTheClass() throws Exception {
+        compileAnEditAndRestoreTheBackup();
+
+        assertThatThrownBy(() -> BuildRecord.main(new String[] {repository.toString(), "30000"}))
+                .hasMessageContainingAll(ENGINE, "run the same command again");
+        assertThat(Files.getLastModifiedTime(path(ENGINE_CLASS))).isLessThan(Files.getLastModifiedTime(path(ENGINE)));
+    }
+
+    private void compileAnEditAndRestoreTheBackup() throws IOException {
+        Files.setLastModifiedTime(path(ENGINE), FileTime.fromMillis(10_000));
+        BuildRecord.ofInputs(repository).publish(repository);
+        BuildRecord.ofInputs(repository).write(path("cli/target/run"));
+        Path backup = Files.copy(path(ENGINE), path("backup"), StandardCopyOption.COPY_ATTRIBUTES);
+        edit("body", "edited");
+        assertThat(compile("engine", "engine/target/engine.jar")).isTrue();
+        Files.setLastModifiedTime(path(ENGINE_CLASS), FileTime.fromMillis(20_000));
+        Files.move(backup, path(ENGINE), StandardCopyOption.REPLACE_EXISTING);
     }
 
     @Test
