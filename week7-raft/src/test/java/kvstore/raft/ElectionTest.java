@@ -8,6 +8,7 @@ import kvstore.raft.Message.Appended;
 import kvstore.raft.Message.Install;
 import kvstore.raft.Message.Vote;
 import kvstore.raft.Message.Voted;
+import kvstore.repeat.Ungraded;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -380,5 +381,9 @@ class ElectionTest {
                 .allMatch(send -> send.message() instanceof Append)
                 .extracting(Effect.Send::to)
                 .containsOnly("n2", "n3");
+        // A solution without pipelining also resends entries here.
+        Ungraded.check(() -> assertThat(leader.sent(Append.class))
+                .hasSize(2)
+                .allMatch(append -> append.entries().isEmpty()));
     }
 }

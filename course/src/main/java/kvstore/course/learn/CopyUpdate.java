@@ -1,6 +1,7 @@
 package kvstore.course.learn;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class CopyUpdate {
     private static final int MAX_ADDED = 3;
+
+    /** The file that stores {@link #inherited}. */
+    private static final String INHERITED_LIST = ".inherited";
 
     /** The files that week 8 may inherit, which excludes the temporary files of editors. */
     private static final Pattern INHERITED =
@@ -82,6 +86,9 @@ final class CopyUpdate {
         } else {
             updateWithoutBaseline(current);
         }
+        if (week == Week.WEEK8) {
+            write(INHERITED_LIST, String.join("\n", inherited).getBytes(UTF_8));
+        }
         write(Baseline.FILE, current.toBytes());
         write(Checksums.FILE, Checksums.of(current).toBytes());
         requireNoConflicts(current.files().keySet());
@@ -128,15 +135,33 @@ final class CopyUpdate {
         describe(added);
     }
 
-    /** Returns the reference files, with the sources and the own tests of the student's week 7 substituted. */
+    /** Returns whether a copy of week 8 contains code from the student's week 7. */
+    static boolean hasInherited(WorkingCopy copy) throws IOException {
+        return Files.exists(copy.file(Baseline.FILE))
+                && Files.exists(copy.file(INHERITED_LIST))
+                && Files.size(copy.file(INHERITED_LIST)) > 0;
+    }
+
+    /**
+     * Returns the reference files, with the sources and the own tests of the student's week 7 substituted. While that
+     * week is missing or has a stub, its last merged version stays, because week 8's code may depend on it.
+     */
     private Baseline inherit(Baseline reference) throws IOException {
         Optional<WorkingCopy> week7 = week == Week.WEEK8
                 ? EarlierWeek.beforeWeek8(exercises, copy, notes).own()
                 : Optional.empty();
-        if (week7.isEmpty()) {
-            return reference;
-        }
         Map<String, String> files = new TreeMap<>(reference.files());
+        if (week7.isEmpty()) {
+            if (hasInherited(copy)) {
+                inherited.addAll(Files.readAllLines(copy.file(INHERITED_LIST)));
+                Baseline.ofCopy(copy).files().forEach((name, text) -> {
+                    if (inherited.contains(name)) {
+                        files.put(name, text);
+                    }
+                });
+            }
+            return new Baseline(files);
+        }
         for (String file : Exercises.sources(week7.get().module(), "src")) {
             String name = inModule(file);
             boolean isGivenTest =

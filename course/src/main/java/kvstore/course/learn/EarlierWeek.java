@@ -13,6 +13,8 @@ import java.util.function.Consumer;
  * @param note describes the choice to the student
  */
 record EarlierWeek(Optional<WorkingCopy> own, String note) {
+    private static final String REFERENCE = ": our code";
+
     /**
      * Selects the copy next to {@code later}, if it exists and has no stub left in the track.
      *
@@ -33,6 +35,14 @@ record EarlierWeek(Optional<WorkingCopy> own, String note) {
 
     /** Selects week 7 for a copy of week 8. They share their files, so merging needs week 8's markers. */
     static EarlierWeek beforeWeek8(Exercises week8, WorkingCopy copy, Consumer<String> updates) throws IOException {
+        EarlierWeek week7 = mergeable(week8, copy, updates);
+        return week7.own.isEmpty() && CopyUpdate.hasInherited(copy)
+                ? new EarlierWeek(Optional.empty(), week7.note.replace(REFERENCE, ": your code as last merged"))
+                : week7;
+    }
+
+    private static EarlierWeek mergeable(Exercises week8, WorkingCopy copy, Consumer<String> updates)
+            throws IOException {
         if (copy.isSignaturesOnly()) {
             return reference(Week.WEEK7, "it cannot be merged into a copy made with --signatures");
         }
@@ -49,6 +59,6 @@ record EarlierWeek(Optional<WorkingCopy> own, String note) {
     }
 
     private static EarlierWeek reference(Week week, String reason) {
-        return new EarlierWeek(Optional.empty(), week + ": our code, because " + reason);
+        return new EarlierWeek(Optional.empty(), week + REFERENCE + ", because " + reason);
     }
 }

@@ -55,6 +55,16 @@ public final class Export {
             throw new IOException("there is no working copy of weeks 1 to 9 in " + parent
                     + "; begin with 'kv learn start week1', or name their directory with --from");
         }
+        for (ExportedWeek week : weeks) {
+            if (directory
+                    .toFile()
+                    .getCanonicalFile()
+                    .toPath()
+                    .startsWith(parent.resolve(week.week().toString()).toRealPath())) {
+                throw new IllegalArgumentException(
+                        directory + " is inside your copy of " + week.week() + "; name a directory outside it");
+            }
+        }
         Map<String, byte[]> files = new Export(root, weeks).files(notes);
         try {
             for (Map.Entry<String, byte[]> file : files.entrySet()) {

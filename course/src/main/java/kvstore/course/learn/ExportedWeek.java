@@ -42,7 +42,8 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, WorkingCopy
             } else {
                 weeks.remove(Week.WEEK8);
                 notes.accept(
-                        "Note: week8 is left out, since it does not contain your week7 (" + inherited.note() + ").");
+                        "Note: week8 is left out, because your current week7 cannot be merged into it; 'kv learn check week8' says why."
+                                + " To export week8 instead, move the copy of week7 away.");
             }
         }
         return List.copyOf(weeks.values());

@@ -46,6 +46,17 @@ class ExportTest {
 
     @Test
     @GateTest
+    void directoryInsideAWorkingCopyIsRefused() throws IOException {
+        student.solve(WEEK1);
+
+        assertThat(run.kv("learn", "export", student.copy(WEEK1) + "/store", "--from=" + student.directory()))
+                .isEqualTo(2);
+
+        assertThat(run.errors()).contains("inside your copy of week1");
+    }
+
+    @Test
+    @GateTest
     void projectHasOnlyTheNeededCodeAndNamesItsAuthors() throws IOException {
         student.solve(WEEK1);
         AtomicFile.write(

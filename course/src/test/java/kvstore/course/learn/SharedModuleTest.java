@@ -54,7 +54,7 @@ class SharedModuleTest {
     }
 
     @Test
-    void unfinishedWeek7IsReplacedByOurs() throws IOException {
+    void week8KeepsTheMergedCodeWhileWeek7HasAStub() throws IOException {
         student.solve(WEEK7);
         student.prepend(WEEK7, LEADER, "commit", "// my commit");
         student.solve(WEEK8);
@@ -62,7 +62,23 @@ class SharedModuleTest {
 
         update(WEEK8);
 
-        assertThat(student.source(WEEK8, LEADER)).content().doesNotContain("// my commit", Task.NOT_DONE);
+        assertThat(student.source(WEEK8, LEADER))
+                .content()
+                .contains("// my commit")
+                .doesNotContain(Task.NOT_DONE);
+    }
+
+    @Test
+    void week8KeepsTheMergedCodeIfWeek7IsMovedAway() throws IOException {
+        student.solve(WEEK7);
+        Files.writeString(student.source(WEEK7, "raft/Extra"), "package kvstore.raft; class Extra {}");
+        student.solve(WEEK8);
+        Files.move(student.copy(WEEK7), student.directory().resolve("elsewhere"));
+
+        update(WEEK8);
+        update(WEEK8);
+
+        assertThat(student.source(WEEK8, "raft/Extra")).exists();
     }
 
     @Test
