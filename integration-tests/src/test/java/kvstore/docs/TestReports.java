@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -97,8 +98,12 @@ record TestReports(List<Run> runs) {
                     .accept(run.seconds());
         }
         return tiers.entrySet().stream()
-                .map(tier -> "%7.1f s  %d %s tests"
-                        .formatted(tier.getValue().getSum(), tier.getValue().getCount(), tier.getKey()))
+                .map(tier -> String.format(
+                        Locale.ROOT,
+                        "%7.1f s  %d %s tests",
+                        tier.getValue().getSum(),
+                        tier.getValue().getCount(),
+                        tier.getKey()))
                 .collect(Collectors.joining(System.lineSeparator()));
     }
 
@@ -109,7 +114,7 @@ record TestReports(List<Run> runs) {
         return seconds.entrySet().stream()
                 .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
                 .limit(count)
-                .map(entry -> "%7.1f s  %s".formatted(entry.getValue(), entry.getKey()))
+                .map(entry -> String.format(Locale.ROOT, "%7.1f s  %s", entry.getValue(), entry.getKey()))
                 .collect(Collectors.joining(System.lineSeparator()));
     }
 

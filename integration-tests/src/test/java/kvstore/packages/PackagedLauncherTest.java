@@ -24,7 +24,7 @@ class PackagedLauncherTest {
         new Shell(directory)
                 .run(
                         "mkdir -p bin runtime/bin; printf '#!/bin/sh\\necho \"$@\"' > runtime/bin/java; chmod +x runtime/bin/java; cp "
-                                + Shell.quoted(Shell.REPOSITORY.resolve("packages/kv")) + " bin");
+                                + Shell.quoted(Shell.REPOSITORY.resolve("packages/kv")) + " bin; chmod +x bin/kv");
     }
 
     /**
