@@ -117,16 +117,18 @@ public final class Export {
             String code = files.values().stream()
                     .map(bytes -> new String(bytes, UTF_8))
                     .collect(Collectors.joining());
-            if (code.contains("io.grpc")) {
+
+            Set<String> blocked = new TreeSet<>();
+            weeks.forEach(week -> week.blockedTests(weeks).forEach(test -> blocked.add(ExportSources.fileOf(test))));
+            String pom = ExportProject.pom(root, code, main, blocked);
+            if (pom.contains("protobuf-maven-plugin")) {
                 files.put(
                         ExportProject.PROTO,
                         Files.readAllBytes(root.resolve(Week.WEEK4.module()).resolve(ExportProject.PROTO)));
             }
-            Set<String> blocked = new TreeSet<>();
-            weeks.forEach(week -> week.blockedTests(weeks).forEach(test -> blocked.add(ExportSources.fileOf(test))));
             Map.of(
                             "pom.xml",
-                            ExportProject.pom(root, code, main, blocked),
+                            pom,
                             "README.md",
                             ExportProject.readme(weeks, sources, main, !blocked.isEmpty()),
                             ".gitignore",
