@@ -176,7 +176,7 @@ final class WrongBodyHarness implements Closeable {
         asked.write(joined(version) + "\t" + String.join(" ", wanted) + "\t" + String.join(" ", properties) + "\n");
         asked.flush();
         String answer = String.valueOf(said.readLine());
-        assertThat(answer).as("the answer of the tests").startsWith("red");
+        assertThat(answer).as("the result of %s", wanted).startsWith("red");
         return Arrays.stream(answer.split(" ", -1)).skip(1).collect(Collectors.toCollection(TreeSet::new));
     }
 
