@@ -44,7 +44,13 @@ public final class ProcessState {
      * it, which never happens in a container whose init process does not reap.
      */
     public static boolean hasEnded(ProcessHandle process) {
-        return !process.isAlive() || of(process.pid()) == ZOMBIE;
+        return !process.isAlive() || (of(process.pid()) == ZOMBIE && !hasOtherThreads(process.pid()));
+    }
+
+    /** The first thread becomes a zombie while the others may still hold the process's locks and ports. */
+    private static boolean hasOtherThreads(long pid) {
+        String[] threads = PROCESSES.resolve(pid + "/task").toFile().list();
+        return threads != null && threads.length > 1;
     }
 
     /** Waits for a process to exit; returns false on timeout. */
