@@ -58,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Asynchronous calls.</b> Methods such as {@link #putAsync} return immediately. Hundreds of concurrent requests
  * are much faster than sequential ones. A single server applies successful writes in call order, also across retries. A
- * cluster does so for the unconditional writes of each key, which are therefore sent one at a time. Pending requests
+ * cluster does so for the unconditional writes of each key, and commits waiting ones together. Pending requests
  * stay in memory, so limit their number. A network thread completes the futures, so dependent actions must not block:
  * use {@code thenApplyAsync} for those that do. Of the methods that take a batch, only {@link #write} and {@link
  * #writeIf(ReadSet, WriteBatch)} accept range deletions. Reads, range deletions and {@link #sync} may overtake

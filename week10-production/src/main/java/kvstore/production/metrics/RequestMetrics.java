@@ -128,7 +128,11 @@ public final class RequestMetrics {
             return reply -> {
                 switch (reply.getResultCase()) {
                     case FOUND -> stats.gets.addSince(begun);
-                    case WRITTEN -> stats.writes.addSince(begun);
+                    case WRITTEN -> {
+                        for (int i = 0; i <= reply.getSuccessorVersionsCount(); i++) {
+                            stats.writes.addSince(begun);
+                        }
+                    }
                     default -> stats.other.addSince(begun);
                 }
                 if (reply.hasFailure()) {

@@ -7,8 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.LongFunction;
+import java.util.function.Consumer;
+import kvstore.net.link.Callbacks;
 import kvstore.net.link.SerialExecutor;
+import kvstore.net.link.Successors;
+import kvstore.net.v1.Change;
 import kvstore.net.v1.Written;
 import org.jspecify.annotations.Nullable;
 
@@ -16,42 +19,73 @@ import org.jspecify.annotations.Nullable;
  * Sends the writes of each key to a cluster in call order. Forwarding, elections and locks can reorder the writes that
  * are in flight, so a write starts only after the earlier writes of its keys have ended. Other keys do not wait.
  *
+ * <p>So that a hot key does not cost one commit per write, a request also carries the waiting writes of its key as
+ * {@link Successors}. A successor that is not acknowledged starts in its turn like any other write, so each failure
+ * belongs to one write, and a leader may ignore successors.
+ *
  * <p><b>Threads.</b> Any.
  */
 final class KeyOrder {
+    @FunctionalInterface
+    interface Sender {
+        /** Sends a write with its successors, and retries it until the deadline. */
+        CompletableFuture<Written> send(ClusterWrite write, List<ClusterWrite> successors, long deadlineNanos);
+    }
+
     private final class Pending extends QueuedWrite {
         private final List<ByteString> keys;
-        private final LongFunction<CompletableFuture<Written>> start;
-        private final List<Pending> successors = new ArrayList<>();
+        private final ClusterWrite outgoing;
+        private final List<Pending> dependents = new ArrayList<>();
         private int predecessors;
         private @Nullable Throwable earlierFailure;
+        private int maxSuccessors = Successors.MAX_COUNT;
 
-        Pending(List<ByteString> keys, LongFunction<CompletableFuture<Written>> start) {
+        Pending(ClusterWrite outgoing) {
             super(route);
-            this.keys = keys;
-            this.start = start;
+            this.keys = outgoing.message.getChangesList().stream()
+                    .map(Change::getKey)
+                    .toList();
+            this.outgoing = outgoing;
+            Callbacks.whenDone(result, (written, failure) -> outgoing.hasEnded = true);
+        }
+
+        void completeIfAcknowledged() {
+            Written written = outgoing.acknowledged;
+            if (written != null) {
+                result.complete(written);
+            }
+        }
+
+        void expireAfter(Throwable earlier) {
+            if (!outgoing.attempts.isInDoubt()) {
+                failIfOverdue(earlier);
+            } else if (isOverdue()) {
+                result.completeExceptionally(outgoing.attempts.outcome(rejection("this write " + OVERDUE, earlier)));
+            }
         }
     }
 
     private final Route route;
+    private final Sender sender;
+    private final Consumer<ClusterWrite> onEnded;
     private final Executor serial = new SerialExecutor();
 
     /** The last unfinished asynchronous write of each key. Confined to the serial executor, like the writes' fields. */
     private final Map<ByteString, Pending> last = new HashMap<>();
 
-    KeyOrder(Route route) {
+    KeyOrder(Route route, Sender sender, Consumer<ClusterWrite> onEnded) {
         this.route = route;
+        this.sender = sender;
+        this.onEnded = onEnded;
     }
 
-    /** @param start sends the write, and retries it until the given deadline */
-    CompletableFuture<Written> send(
-            List<ByteString> keys, CallStyle style, LongFunction<CompletableFuture<Written>> start) {
-        Pending write = new Pending(keys, start);
+    CompletableFuture<Written> send(ClusterWrite outgoing, CallStyle style) {
+        Pending write = new Pending(outgoing);
         serial.execute(() -> {
-            for (ByteString key : keys) {
+            for (ByteString key : write.keys) {
                 Pending earlier = style == CallStyle.BLOCKING ? last.get(key) : last.put(key, write);
                 if (earlier != null && earlier != write) {
-                    earlier.successors.add(write);
+                    earlier.dependents.add(write);
                     write.predecessors++;
                 }
             }
@@ -65,21 +99,49 @@ final class KeyOrder {
             return;
         }
         if (write.earlierFailure != null) {
-            write.failIfOverdue(write.earlierFailure);
+            write.expireAfter(write.earlierFailure);
         }
         if (write.result.isDone()) {
             serial.execute(() -> ended(write, write.earlierFailure));
             return;
         }
-        write.track(write.start.apply(write.deadlineNanos), (written, failure) -> {
-            serial.execute(() -> ended(write, failure));
+        List<Pending> successors = successorsOf(write);
+        if (!successors.isEmpty()) {
+            // That write starts only if this request applies no successor, as with an older leader. It then probes with
+            // a single one, so that not every request repeats the whole backlog.
+            successors.get(0).maxSuccessors = 1;
+        }
+        List<ClusterWrite> outgoing =
+                successors.stream().map(next -> next.outgoing).toList();
+        write.track(sender.send(write.outgoing, outgoing, write.deadlineNanos), (written, failure) -> {
             write.complete(written, failure);
+            successors.forEach(Pending::completeIfAcknowledged);
+            serial.execute(() -> ended(write, failure));
         });
     }
 
+    /** Returns the waiting writes that fit into the request of a write, in call order. */
+    private static List<Pending> successorsOf(Pending first) {
+        List<Pending> successors = new ArrayList<>();
+        long bytes = first.outgoing.message.getSerializedSize();
+        Pending next = first;
+        while (next.dependents.size() == 1 && successors.size() < first.maxSuccessors) {
+            next = next.dependents.get(0);
+            bytes += next.outgoing.message.getSerializedSize();
+            if (bytes > Successors.MAX_BYTES || !next.outgoing.mayFollow(first.outgoing)) {
+                break;
+            }
+            if (!next.result.isDone()) {
+                successors.add(next);
+            }
+        }
+        return successors;
+    }
+
     private void ended(Pending write, @Nullable Throwable failure) {
+        onEnded.accept(write.outgoing);
         write.keys.forEach(key -> last.remove(key, write));
-        for (Pending next : write.successors) {
+        for (Pending next : write.dependents) {
             // A queue that makes progress restarts the retry timeout of its writes, however long it is.
             long inherited = failure == null ? route.retryDeadlineNanos() : write.deadlineNanos;
             next.deadlineNanos += Math.max(0, inherited - next.deadlineNanos);

@@ -1,10 +1,11 @@
 package kvstore.net.client;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -17,7 +18,6 @@ import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.Reply;
-import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
 import kvstore.net.v1.Written;
 import org.jspecify.annotations.Nullable;
@@ -54,36 +54,57 @@ public final class NumberedWrites {
      * @param cluster the ID of the cluster to whose revisions the write refers; the write fails with {@code
      *     SNAPSHOT_GONE} instead of going to another one. Empty for a write that may go to any server
      */
-    @SuppressWarnings("FutureReturnValueIgnored") // chain() unwraps the nested future
     public CompletableFuture<Written> send(Write.Builder write, String cluster, long deadlineNanos) {
-        ClientId client = greeting.client();
+        return send(new ClusterWrite(write.build(), cluster), List.of(), deadlineNanos);
+    }
+
+    /** @param waiting the next writes of the key, to send as successors. The caller must {@link #release} each */
+    @SuppressWarnings("FutureReturnValueIgnored") // chain() unwraps the nested future
+    CompletableFuture<Written> send(ClusterWrite write, List<ClusterWrite> waiting, long deadlineNanos) {
+        ClientId current = greeting.client();
+        ClusterWrite.Id earlier = write.id;
+        ClientId client = earlier == null ? current : earlier.client();
+        String cluster = write.cluster;
         if (!cluster.isEmpty() && !cluster.equals(client.cluster())) {
             return CompletableFuture.failedFuture(
                     new RefusedException(Reason.SNAPSHOT_GONE, "its snapshot is from another cluster"));
         }
         if (client.value() == 0) {
-            return ask(write, false, connection -> true, route::follow, deadlineNanos);
+            return ask(write, write.message, List.of(), connection -> true, route::follow, deadlineNanos);
         }
-        long number = numbers.number(write, client.value()).getNumber();
-        Moment first = clock.get();
+        Moment now = clock.get();
+        ClusterWrite.Id id = identify(write, client, now);
+        List<ClusterWrite> successors = new ArrayList<>();
+        for (ClusterWrite next : waiting) {
+            if (!client.equals(current) || !identify(next, client, now).client().equals(client)) {
+                break;
+            }
+            successors.add(next);
+        }
+        Write numbered = write.message.toBuilder()
+                .setClient(client.value())
+                .setNumber(id.number())
+                .setWaitingFrom(numbers.waitingFrom())
+                .build();
 
         AtomicReference<Reply> last = new AtomicReference<>(Reply.getDefaultInstance());
         CompletableFuture<Written> written = ask(
                 write,
-                true,
+                numbered,
+                successors,
                 client::isKnownTo,
                 reply -> {
                     last.set(reply);
                     route.follow(reply);
                 },
                 deadlineNanos);
-        Callbacks.whenDone(written, (done, failure) -> numbers.answered(number));
+        Callbacks.whenDone(written, (done, failure) -> release(write));
         CompletableFuture<CompletableFuture<Written>> next = written.handle((done, failure) -> {
-            if (failure == null || !wasNotDone(failure, first)) {
+            if (failure == null || !wasNotDone(failure, id.assigned())) {
                 return written;
             }
             Write.Builder rest = WriteNumbers.rest(
-                    write.build(), Objects.requireNonNull(last.get()).getFailure());
+                    numbered, Objects.requireNonNull(last.get()).getFailure());
             CompletableFuture<?> renewed = renewed(client).copy(); // other writes share the renewal
             return ReplyDecoder.chain(
                     renewed, renewed.thenApply(ready -> send(rest, cluster, route.retryDeadlineNanos())));
@@ -91,29 +112,44 @@ public final class NumberedWrites {
         return ReplyDecoder.chain(written, next);
     }
 
+    private ClusterWrite.Id identify(ClusterWrite write, ClientId client, Moment now) {
+        ClusterWrite.Id id = write.id;
+        if (id == null) {
+            id = new ClusterWrite.Id(client, numbers.next(), now);
+            write.id = id;
+        }
+        return id;
+    }
+
+    /** Lets the cluster discard the outcome of a write that will not be retried. Idempotent. */
+    void release(ClusterWrite write) {
+        ClusterWrite.Id id = write.id;
+        if (id != null) {
+            numbers.answered(id.number());
+        }
+    }
+
     /** @param mayHave tests whether a write with this client ID may be sent to a server */
     private CompletableFuture<Written> ask(
-            Write.Builder write,
-            boolean repeatable,
+            ClusterWrite write,
+            Write message,
+            List<ClusterWrite> successors,
             Predicate<StoreConnection> mayHave,
             Consumer<Reply> look,
             long deadlineNanos) {
-        Request request = Request.newBuilder().setWrite(write).build();
-        AtomicBoolean sent = new AtomicBoolean();
-        WriteAttempts attempts = new WriteAttempts();
+        boolean repeatable = write.id != null;
         CompletableFuture<Written> last =
-                RetryLoop.until(deadlineNanos, route, firstKey(request.getWrite()), repeatable, connection -> {
+                RetryLoop.until(deadlineNanos, route, firstKey(message), repeatable, connection -> {
                     if (!mayHave.test(connection)) {
-                        return CompletableFuture.failedFuture(ofAnotherCluster(sent.get()));
+                        return CompletableFuture.failedFuture(ofAnotherCluster(write.isSent));
                     }
-                    sent.set(true);
-                    return ReplyDecoder.result(
-                            connection.ask(request).whenComplete(attempts::record), look, Reply::getWritten);
+                    return ReplyDecoder.result(write.attempt(connection, message, successors), look, Reply::getWritten);
                 });
         return repeatable
                 ? ReplyDecoder.abandonTogether(
                         last,
-                        last.exceptionallyCompose(failure -> CompletableFuture.failedFuture(attempts.outcome(failure))))
+                        last.exceptionallyCompose(
+                                failure -> CompletableFuture.failedFuture(write.attempts.outcome(failure))))
                 : last;
     }
 

@@ -1,11 +1,9 @@
 package kvstore.net.client;
 
-import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import kvstore.net.Moment;
 import kvstore.net.link.ReadConditions;
-import kvstore.net.v1.Change;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
@@ -27,14 +25,14 @@ public final class OrderedWrites {
         this.route = route;
         this.numbered = new NumberedWrites(greeting, route, Moment::now);
         this.pipeline = new WritePipeline(route);
-        this.keyOrder = new KeyOrder(route);
+        this.keyOrder = new KeyOrder(route, this::sendUntilDecided, numbered::release);
     }
 
     public CompletableFuture<Written> send(Write write, CallStyle style) {
         return send(write, "", style);
     }
 
-    /** @param cluster as for {@link NumberedWrites#send} */
+    /** @param cluster as for {@link NumberedWrites#send(Write.Builder, String, long)} */
     CompletableFuture<Written> send(Write write, String cluster, CallStyle style) {
         if (cluster.isEmpty() && greeting.client().value() == 0) {
             Request request = Request.newBuilder().setWrite(write).build();
@@ -44,11 +42,13 @@ public final class OrderedWrites {
         }
         if (write.getConditionsCount() > 0) {
             // The renewal of a lock, for example, must not wait for the attempts of other threads to take that lock.
-            return sendUntilDecided(write, cluster, route.retryDeadlineNanos());
+            return sendAlone(write, cluster);
         }
-        List<ByteString> keys =
-                write.getChangesList().stream().map(Change::getKey).toList();
-        return keyOrder.send(keys, style, deadlineNanos -> sendUntilDecided(write, cluster, deadlineNanos));
+        return keyOrder.send(new ClusterWrite(write, cluster), style);
+    }
+
+    private CompletableFuture<Written> sendAlone(Write write, String cluster) {
+        return sendUntilDecided(new ClusterWrite(write, cluster), List.of(), route.retryDeadlineNanos());
     }
 
     /**
@@ -56,13 +56,15 @@ public final class OrderedWrites {
      * it as a new write: it was not applied, and its conditions may hold now. That is not true of a transaction's reads.
      */
     @SuppressWarnings("FutureReturnValueIgnored") // chain() unwraps the nested future
-    private CompletableFuture<Written> sendUntilDecided(Write write, String cluster, long deadlineNanos) {
-        CompletableFuture<Written> sent = numbered.send(write.toBuilder(), cluster, deadlineNanos);
+    private CompletableFuture<Written> sendUntilDecided(
+            ClusterWrite write, List<ClusterWrite> successors, long deadlineNanos) {
+        CompletableFuture<Written> sent = numbered.send(write, successors, deadlineNanos);
         return ReplyDecoder.chain(
                 sent,
-                sent.thenApply(written ->
-                        written.getRefusedCondition() == 0 || written.hasCurrent() || ReadConditions.isCommit(write)
-                                ? sent
-                                : sendUntilDecided(write, cluster, route.retryDeadlineNanos())));
+                sent.thenApply(written -> written.getRefusedCondition() == 0
+                                || written.hasCurrent()
+                                || ReadConditions.isCommit(write.message)
+                        ? sent
+                        : sendAlone(write.message, write.cluster)));
     }
 }

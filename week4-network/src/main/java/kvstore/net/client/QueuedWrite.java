@@ -1,5 +1,6 @@
 package kvstore.net.client;
 
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import kvstore.net.ConnectionLostException;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  * backlog do not add up.
  */
 abstract class QueuedWrite {
+    static final String OVERDUE = "timed out while waiting for an earlier write, which failed";
+
     /** The caller abandons the write by completing this future. */
     final CompletableFuture<Written> result = new CompletableFuture<>();
 
@@ -31,17 +34,20 @@ abstract class QueuedWrite {
     /** Fails this unsent write if its retry timeout has passed while it waited for a write that failed. */
     final void failIfOverdue(Throwable earlier) {
         if (isOverdue()) {
-            failUnapplied("it timed out while waiting for an earlier write, which failed", earlier);
+            failUnapplied("it " + OVERDUE, earlier);
         }
     }
 
     /** Fails this write with an exception that proves that it was not applied. */
     final void failUnapplied(String reason, Throwable cause) {
-        String message = "this write was not applied: " + reason + " (" + cause.getMessage() + ")";
-        result.completeExceptionally(
-                cause instanceof ConnectionLostException
-                        ? new ConnectionLostException(message, false, cause)
-                        : new RefusedException(Reason.UNAVAILABLE, message));
+        result.completeExceptionally(rejection("this write was not applied: " + reason, cause));
+    }
+
+    static IOException rejection(String reason, Throwable cause) {
+        String message = reason + " (" + cause.getMessage() + ")";
+        return cause instanceof ConnectionLostException
+                ? new ConnectionLostException(message, false, cause)
+                : new RefusedException(Reason.UNAVAILABLE, message);
     }
 
     /** Passes the outcome of the attempts to the callback, and stops them if the caller abandons the write. */

@@ -1,5 +1,6 @@
 package kvstore.net.client;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.net.ConnectionLostException;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Failures;
@@ -15,7 +16,10 @@ import org.jspecify.annotations.Nullable;
 public final class WriteAttempts {
     private static final String IN_DOUBT = "; the write may have been applied, so read the key before you repeat it";
 
-    private volatile boolean isInDoubt;
+    private volatile boolean hasUnknownOutcome;
+
+    /** The attempts as a successor that are in flight or applied. They outlive a predecessor that is abandoned. */
+    private final AtomicInteger openAttempts = new AtomicInteger();
 
     /** Returns whether a retryable failure leaves the outcome of its attempt unknown. Older servers do not tell. */
     public static boolean leavesDoubt(Failure failure) {
@@ -28,8 +32,26 @@ public final class WriteAttempts {
                 || (failure != null
                         && Failures.unwrap(failure) instanceof ConnectionLostException lost
                         && lost.sent())) {
-            isInDoubt = true;
+            hasUnknownOutcome = true;
         }
+    }
+
+    /** Records that the write is being sent in the request of an earlier write. */
+    void beginAsSuccessor() {
+        openAttempts.incrementAndGet();
+    }
+
+    /** Records that such a request has ended without acknowledging this write. */
+    void recordAsSuccessor(@Nullable Reply reply, @Nullable Throwable failure) {
+        record(reply, failure);
+        if (reply != null && reply.hasFailure() && reply.getFailure().getReason() == Reason.FAILED) {
+            hasUnknownOutcome = true;
+        }
+        openAttempts.decrementAndGet();
+    }
+
+    boolean isInDoubt() {
+        return openAttempts.get() > 0 || hasUnknownOutcome;
     }
 
     /** Returns the reply for the caller, given that of the last attempt. */
@@ -44,7 +66,7 @@ public final class WriteAttempts {
     /** Returns the exception for the caller, given that of the last attempt. */
     Throwable outcome(Throwable last) {
         Throwable failure = Failures.unwrap(last);
-        if (isInDoubt && failure instanceof ConnectionLostException) {
+        if (isInDoubt() && failure instanceof ConnectionLostException) {
             return new ConnectionLostException(failure.getMessage() + IN_DOUBT, true, failure);
         }
         return isMisleading(Failures.of(failure))
@@ -54,7 +76,7 @@ public final class WriteAttempts {
 
     /** These rejections depend on the cluster's state, so an earlier attempt may have passed. */
     private boolean isMisleading(Failure last) {
-        return isInDoubt
+        return isInDoubt()
                 && switch (last.getReason()) {
                     case UNAVAILABLE, DENIED, DISK_FULL -> true;
                     default -> Failures.isCrossSlot(last);

@@ -100,6 +100,21 @@ public final class ShardReplica {
         return outcomes;
     }
 
+    /**
+     * As {@link GroupMember#writeTogether}. If the key is held or locked, only the first write waits and has an
+     * outcome. The client then resends the successors.
+     */
+    public CompletableFuture<List<Outcome>> writeTogether(Write first, List<Write> successors) {
+        if (keyHolds.defers(first)) {
+            return writeInTurn(first).thenApply(List::of);
+        }
+        long deadline = locks.deadline();
+        CompletableFuture<List<Outcome>> proposed = member.writeTogether(first, successors);
+        return keyHolds.track(first, locks.retryIfLocked(first, proposed.thenApply(all -> all.get(0)), deadline))
+                .thenCombine(
+                        proposed, (outcome, all) -> all.get(0).kind() == Outcome.Kind.LOCKED ? List.of(outcome) : all);
+    }
+
     private CompletableFuture<Outcome> writeInTurn(Write write) {
         return keyHolds.inTurn(write, () -> locks.retryIfLocked(write, member.write(write), locks.deadline()));
     }

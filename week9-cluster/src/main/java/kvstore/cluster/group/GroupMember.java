@@ -89,6 +89,11 @@ public final class GroupMember implements Closeable {
                         .toList();
     }
 
+    /** Proposes a write and its {@link kvstore.net.link.Successors} in one log entry, and returns their outcomes. */
+    public CompletableFuture<List<Outcome>> writeTogether(Write first, List<Write> successors) {
+        return leads() ? proposals.writeTogether(first, successors) : CompletableFuture.failedFuture(notLeading());
+    }
+
     /** Defers new writes, except for steps of two-phase commits, and the expiry of keys until {@link #resumeWrites}. */
     public void pauseWrites() {
         proposals.pause();

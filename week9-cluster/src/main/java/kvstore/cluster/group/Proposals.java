@@ -104,15 +104,41 @@ final class Proposals {
     /** Enqueues writes that arrived together, and returns their outcomes. They share a log entry if they fit. */
     List<CompletableFuture<Outcome>> write(List<Write> writes) {
         List<Waiting> added = writes.stream().map(Waiting::of).toList();
+        enqueue(added);
+        return added.stream().map(Waiting::outcome).toList();
+    }
+
+    /** Enqueues writes that must be adjacent in one log entry, and returns their outcomes. They must fit into one. */
+    CompletableFuture<List<Outcome>> writeTogether(Write first, List<Write> successors) {
+        List<Waiting> added = List.of(Waiting.of(first).followedBy(successors));
+        enqueue(added);
+        List<Waiting> all = withSuccessors(added);
+        // A full queue fails only the first write. Otherwise the outcomes complete in order.
+        return all.get(0)
+                .outcome()
+                .thenCompose(proposed -> all.get(all.size() - 1).outcome())
+                .thenApply(last ->
+                        all.stream().map(write -> write.outcome().join()).toList());
+    }
+
+    private static List<Waiting> withSuccessors(List<Waiting> writes) {
+        List<Waiting> all = new ArrayList<>(writes.size());
+        for (Waiting write : writes) {
+            all.add(write);
+            all.addAll(write.successors());
+        }
+        return all;
+    }
+
+    private void enqueue(List<Waiting> added) {
         List<Waiting> refused = new ArrayList<>();
         boolean send;
         synchronized (monitor) {
             added.forEach(write -> queueOf(write.write()).add(write, refused));
-            hasStep |= writes.stream().anyMatch(Steps::isUrgent);
+            hasStep |= added.stream().anyMatch(write -> Steps.isUrgent(write.write()));
             send = hasEnough() || takeTurn();
         }
         proposeAndReject(send, refused);
-        return added.stream().map(Waiting::outcome).toList();
     }
 
     private WaitingWrites queueOf(Write write) {
@@ -210,7 +236,7 @@ final class Proposals {
                 if (failure == null) {
                     committed(timer.nanoTime() - sent, taken.size());
                 }
-                completed(bytes, taken.size(), failure == null, () -> answer(taken, applied, failure));
+                completed(bytes, taken.size(), failure == null, () -> answer(withSuccessors(taken), applied, failure));
             });
         }
     }
@@ -274,7 +300,7 @@ final class Proposals {
     private CompletableFuture<GroupStore.Applied> send(List<Waiting> taken) {
         try {
             LogEntry.Builder entry = LogEntry.newBuilder().setClockMillis(clockMillis.getAsLong());
-            taken.forEach(next -> entry.addWrites(next.write()));
+            withSuccessors(taken).forEach(next -> entry.addWrites(next.write()));
             return log.apply(entry.build());
         } catch (RuntimeException | Error e) {
             return CompletableFuture.failedFuture(e);

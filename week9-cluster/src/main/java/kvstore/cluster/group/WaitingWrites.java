@@ -42,14 +42,24 @@ final class WaitingWrites {
      * A queued write and the future for its outcome.
      *
      * @param workBytes the size charged in addition, for the work of applying the write
+     * @param successors the writes that directly follow in the same log entry; {@code bytes} includes them
      */
-    record Waiting(Write write, int bytes, long workBytes, CompletableFuture<Outcome> outcome) {
+    record Waiting(
+            Write write, int bytes, long workBytes, CompletableFuture<Outcome> outcome, List<Waiting> successors) {
         static Waiting of(Write write) {
             long workBytes = (long) TouchCounter.in(write) * TOUCH_BYTES;
             for (int i = 0; i < write.getConditionsCount(); i++) {
                 workBytes += (long) write.getConditions(i).getUnchanged().getEntries() * READ_BYTES;
             }
-            return new Waiting(write, write.getSerializedSize(), workBytes, new CompletableFuture<>());
+            return new Waiting(write, write.getSerializedSize(), workBytes, new CompletableFuture<>(), List.of());
+        }
+
+        Waiting followedBy(List<Write> writes) {
+            List<Waiting> next = writes.stream().map(Waiting::of).toList();
+            int added = next.stream()
+                    .mapToInt(one -> one.bytes + WRITE_OVERHEAD_BYTES)
+                    .sum();
+            return new Waiting(write, bytes + added, workBytes, outcome, next);
         }
     }
 

@@ -1,5 +1,6 @@
 package kvstore.cluster.requests;
 
+import java.util.List;
 import kvstore.cluster.crossshard.ShardReplica;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
@@ -37,6 +38,16 @@ final class Acknowledgement {
             case LOCKED -> reply.setFailure(Failures.of(ShardReplica.locked())).build();
             case MOVED -> reply.setFailure(Failures.of(GroupStore.moved())).build();
         };
+    }
+
+    /** @param outcomes those of the request's write and of a prefix of its successors */
+    static Reply withSuccessors(Request request, List<Outcome> outcomes) {
+        Reply.Builder reply = of(request, outcomes.get(0)).toBuilder();
+        outcomes.stream()
+                .skip(1)
+                .takeWhile(outcome -> outcome.kind() == Outcome.Kind.DONE || outcome.kind() == Outcome.Kind.OUTDATED)
+                .forEach(outcome -> reply.addSuccessorVersions(outcome.version()));
+        return reply.build();
     }
 
     private static Written refused(Outcome outcome) {

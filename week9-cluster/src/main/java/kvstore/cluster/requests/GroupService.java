@@ -35,6 +35,7 @@ import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SoftwareVersion;
+import kvstore.net.link.Successors;
 import kvstore.net.store.LatencyAverage;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
@@ -45,6 +46,7 @@ import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Sync;
 import kvstore.net.v1.WatchRequest;
+import kvstore.net.v1.Write;
 import kvstore.net.watches.Watches;
 import org.jspecify.annotations.Nullable;
 
@@ -296,23 +298,50 @@ public final class GroupService implements Closeable {
 
     /** Validates a write. If it is too large, for example, sends the error reply and returns false. */
     private boolean isPossible(Request request, Consumer<Reply> answer) {
-        Failure noRoom = disks.refusalOf(request.getWrite());
+        Failure rejection = rejectionOf(request.getWrite());
+        if (rejection != null) {
+            answer.accept(Failures.reply(request.getId(), rejection));
+        }
+        return rejection == null;
+    }
+
+    private @Nullable Failure rejectionOf(Write write) {
+        Failure noRoom = disks.refusalOf(write);
         if (noRoom != null && member.leads()) {
-            answer.accept(Failures.reply(request.getId(), noRoom));
-            return false;
+            return noRoom;
         }
         try {
-            ClusterLimits.check(request.getWrite());
-            return true;
+            ClusterLimits.check(write);
+            return null;
         } catch (IllegalArgumentException | UnsupportedOperationException e) {
-            answer.accept(Failures.reply(request.getId(), Failures.of(e)));
-            return false;
+            return Failures.of(e);
         }
     }
 
     private void write(List<Request> requests, Consumer<Reply> answer) {
         if (!member.leads()) {
             requests.forEach(request -> passOn(request, answer));
+            return;
+        }
+        writeAlone(
+                requests.stream()
+                        .filter(request -> request.getSuccessorsCount() == 0)
+                        .toList(),
+                answer);
+        for (Request request : requests) {
+            if (request.getSuccessorsCount() > 0) {
+                List<Write> successors = Successors.of(request, write -> rejectionOf(write) == null);
+                answer(
+                        request,
+                        replica.writeTogether(request.getWrite(), successors),
+                        outcomes -> Acknowledgement.withSuccessors(request, outcomes),
+                        answer);
+            }
+        }
+    }
+
+    private void writeAlone(List<Request> requests, Consumer<Reply> answer) {
+        if (requests.isEmpty()) {
             return;
         }
         List<CompletableFuture<Outcome>> outcomes =

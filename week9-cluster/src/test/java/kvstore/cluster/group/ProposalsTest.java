@@ -58,6 +58,24 @@ class ProposalsTest {
     }
 
     @Test
+    void successorsStayInTheEntryOfTheirPredecessor() {
+        Write large = Write.newBuilder()
+                .addChanges(Change.newBuilder().setValue(ByteString.copyFrom(new byte[300 << 10])))
+                .build();
+        write(1);
+        var unused = proposals.write(Collections.nCopies(9, large));
+        var outcomes = proposals.writeTogether(large, List.of(large, large));
+
+        apply();
+        apply();
+        proposals.waitNoLonger();
+        apply();
+
+        assertThat(entries).containsExactly(1, 9, 3);
+        assertThat(outcomes).isCompletedWithValueMatching(all -> all.size() == 3);
+    }
+
+    @Test
     void pauseDefersWritesUntilItEnds() {
         proposals.pause();
         write(3);

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import kvstore.cluster.simulated.Coverage.Situation;
 import kvstore.cluster.simulated.Delivery.Call;
+import kvstore.cluster.state.Outcome;
 import kvstore.cluster.v1.Hold;
 import kvstore.cluster.v1.ShardCall;
 import kvstore.net.v1.Write;
@@ -91,6 +93,37 @@ class KeyHoldsTest {
         assertThat(cluster.shards().get(0).applied())
                 .map(change -> change.event().getValue().toStringUtf8())
                 .isEqualTo(values);
+    }
+
+    @Test
+    void successorsDoNotOvertakeAWriteThatWaitsForAHold() {
+        holdUntilExpiry();
+
+        assertOnlyTheFirstWriteIsApplied(0, "a");
+    }
+
+    @Test
+    void successorsDoNotOvertakeAWriteThatWaitsForALock() {
+        cluster.network().follow((call, shard) -> call == Call.RESOLVE ? Delivery.slowRequest(300) : Delivery.PROMPT);
+        run.at(0, client -> client.write(List.of(), run.puts("ab")));
+        simulation.runUntil(() -> !leader(1).member().locks().isEmpty());
+
+        assertOnlyTheFirstWriteIsApplied(1, "b");
+    }
+
+    private void assertOnlyTheFirstWriteIsApplied(int shard, String key) {
+        Function<String, Write> put = value -> Write.newBuilder()
+                .addChanges(Changes.put(run.keys(key).get(0), value, 0))
+                .build();
+
+        var outcomes = leader(shard).writeTogether(put.apply("first"), List.of(put.apply("next")));
+        simulation.runUntil(outcomes::isDone);
+
+        assertThat(outcomes.join()).map(Outcome::kind).containsExactly(Outcome.Kind.DONE);
+        assertThat(cluster.shards().get(shard).applied())
+                .map(change -> change.event().getValue().toStringUtf8())
+                .endsWith("first")
+                .doesNotContain("next");
     }
 
     @ParameterizedTest

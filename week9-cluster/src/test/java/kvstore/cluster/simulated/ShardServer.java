@@ -87,6 +87,10 @@ final class ShardServer {
                 : replica.write(List.of(write)).get(0);
     }
 
+    CompletableFuture<List<Outcome>> writeTogether(Write first, List<Write> successors) {
+        return replica.writeTogether(first, successors);
+    }
+
     /** Acts as a release that does not know {@code Hold.keys}. */
     void ignoreKeysOfHolds() {
         ignoresKeysOfHolds = true;

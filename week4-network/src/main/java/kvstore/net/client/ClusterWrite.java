@@ -1,0 +1,81 @@
+package kvstore.net.client;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import kvstore.net.Moment;
+import kvstore.net.StoreConnection;
+import kvstore.net.link.Successors;
+import kvstore.net.v1.Reply;
+import kvstore.net.v1.Request;
+import kvstore.net.v1.Successor;
+import kvstore.net.v1.Write;
+import kvstore.net.v1.Written;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A write to a cluster, with the state that all of its attempts share. It may be sent as the {@linkplain
+ * kvstore.net.link.Successors successor} of earlier writes before it gets a request of its own. Thread-safe.
+ */
+final class ClusterWrite {
+    /** The identity under which the cluster deduplicates a write. */
+    record Id(ClientId client, long number, Moment assigned) {}
+
+    final Write message;
+
+    /** As for {@link NumberedWrites#send(Write.Builder, String, long)}. */
+    final String cluster;
+
+    final WriteAttempts attempts = new WriteAttempts();
+
+    /** Assigned once, before the first attempt. */
+    volatile @Nullable Id id;
+
+    /** Set by the first attempt. */
+    volatile boolean isSent;
+
+    /** Set once the caller no longer waits, so that the retries of earlier writes omit this one. */
+    volatile boolean hasEnded;
+
+    /** Set by the network thread if the cluster has acknowledged this write as a successor. */
+    volatile @Nullable Written acknowledged;
+
+    ClusterWrite(Write message, String cluster) {
+        this.message = message;
+        this.cluster = cluster;
+    }
+
+    boolean mayFollow(ClusterWrite first) {
+        return cluster.equals(first.cluster) && Successors.mayFollow(first.message, message);
+    }
+
+    /** Makes one attempt of this write, together with those of its numbered successors that have not ended. */
+    CompletableFuture<Reply> attempt(StoreConnection connection, Write numbered, List<ClusterWrite> successors) {
+        Request.Builder request = Request.newBuilder().setWrite(numbered);
+        List<ClusterWrite> included = new ArrayList<>();
+        isSent = true;
+        for (ClusterWrite next : successors) {
+            if (!next.hasEnded) {
+                included.add(next);
+                next.isSent = true;
+                next.attempts.beginAsSuccessor();
+                request.addSuccessors(Successor.newBuilder()
+                        .setNumber(Objects.requireNonNull(next.id).number())
+                        .setChange(next.message.getChanges(0)));
+            }
+        }
+        return connection.ask(request.build()).whenComplete((reply, failure) -> {
+            attempts.record(reply, failure);
+            for (int i = 0; i < included.size(); i++) {
+                if (reply != null && i < reply.getSuccessorVersionsCount()) {
+                    included.get(i).acknowledged = Written.newBuilder()
+                            .setVersion(reply.getSuccessorVersions(i))
+                            .build();
+                } else {
+                    included.get(i).attempts.recordAsSuccessor(reply, failure);
+                }
+            }
+        });
+    }
+}

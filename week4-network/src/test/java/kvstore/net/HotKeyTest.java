@@ -1,0 +1,217 @@
+package kvstore.net;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import kvstore.Snapshot;
+import kvstore.WriteBatch;
+import kvstore.net.link.Failures;
+import kvstore.net.v1.Failure;
+import kvstore.net.v1.Failure.Reason;
+import kvstore.net.v1.HelloReply;
+import kvstore.net.v1.HelloRequest;
+import kvstore.net.v1.Reply;
+import kvstore.net.v1.Request;
+import kvstore.net.v1.Successor;
+import kvstore.net.v1.Written;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The requests in which a client sends the waiting writes of one key to a cluster. The test supplies each reply. */
+@Timeout(300)
+class HotKeyTest {
+    private static final byte[] KEY = {'k'};
+    private static final Failure LOST = Failure.newBuilder()
+            .setReason(Reason.UNAVAILABLE)
+            .setMaybeApplied(true)
+            .build();
+    private static final Failure FULL = Failures.of(Reason.DISK_FULL, "full");
+
+    private final BlockingQueue<Call> calls = new LinkedBlockingQueue<>();
+    private final KvServer server = KvServer.start(new Node(), "127.0.0.1", 0);
+    private final KvClient client = KvClient.connect(server.address(), Duration.ofMinutes(2));
+
+    HotKeyTest() throws IOException {}
+
+    @AfterEach
+    void close() throws IOException {
+        client.close();
+        server.close();
+    }
+
+    @Test
+    void waitingWritesShareARequestAndGetTheirOwnVersions() throws Exception {
+        var puts = backlog(3);
+
+        expect(2, 3, 4).acknowledge(20, 30L, 40L);
+
+        assertThat(puts).map(put -> put.join().version()).containsExactly(20L, 30L, 40L);
+        var unused = put(1);
+        assertThat(expect(5).request().getWrite().getWaitingFrom()).isEqualTo(5);
+    }
+
+    @Test
+    void olderLeaderGetsEachWriteUnderItsNumberAndNotTheWholeBacklog() throws Exception {
+        backlog(7);
+
+        expect(2, 3, 4, 5, 6, 7, 8).acknowledge(20);
+        expect(3, 4).acknowledge(30);
+        expect(4, 5).acknowledge(40, 50L); // the leader has been upgraded
+
+        expect(6, 7, 8);
+    }
+
+    @Test
+    void retryOmitsACanceledSuccessor() throws Exception {
+        var puts = backlog(3);
+        Call first = expect(2, 3, 4);
+
+        puts.get(1).cancel(false);
+        first.fail(LOST);
+
+        expect(2, 4).acknowledge(20, 40L);
+        assertThat(puts.get(2).join().version()).isEqualTo(40);
+    }
+
+    @Test
+    void rejectionFailsOnlyTheFirstWrite() throws Exception {
+        var puts = backlog(3);
+
+        expect(2, 3, 4).fail(FULL);
+        expect(3, 4).fail(FULL);
+        expect(4).acknowledge(40);
+
+        assertFails(puts.get(0), Reason.DISK_FULL);
+        assertFails(puts.get(1), Reason.DISK_FULL);
+        assertThat(puts.get(2).join().version()).isEqualTo(40);
+    }
+
+    @Test
+    void successorStaysInDoubtAfterALostReply() throws Exception {
+        var puts = backlog(2);
+
+        expect(2, 3).fail(LOST);
+        expect(2, 3).acknowledge(20);
+        expect(3).fail(FULL);
+
+        assertFails(puts.get(1), Reason.FAILED);
+    }
+
+    @Test
+    void successorOfACanceledWriteIsResentAndInDoubt() throws Exception {
+        var puts = backlog(2);
+        expect(2, 3);
+
+        puts.get(0).cancel(false);
+        expect(3).fail(FULL);
+
+        assertFails(puts.get(1), Reason.FAILED);
+    }
+
+    @Test
+    void writesOfAnExpiredSessionGetNewNumbersInOrder() throws Exception {
+        var puts = backlog(2);
+        Failure expired = Failures.of(Reason.CLIENT_FORGOTTEN, "expired");
+
+        expect(2, 3).fail(expired);
+        expect(4).acknowledge(20);
+        expect(3).fail(expired);
+        expect(5).acknowledge(30);
+
+        assertThat(puts).map(put -> put.join().version()).containsExactly(20L, 30L);
+    }
+
+    @Test
+    void largeWriteGetsItsOwnRequestAndIsNotOvertaken() throws Exception {
+        var unused = List.of(put(1), put(1), put(1), put(1 << 20), put(1));
+
+        expect(1).acknowledge(10);
+        expect(2, 3).acknowledge(20, 30L);
+
+        assertThat(expect(4).request().getSerializedSize()).isGreaterThan(1 << 20);
+    }
+
+    @Test
+    void batchGetsItsOwnRequestAndIsNotOvertaken() throws Exception {
+        WriteBatch batch = new WriteBatch().delete(KEY).delete(new byte[] {'x'});
+        var unused = List.of(put(1), put(1), client.deleteAsync(KEY), client.writeAsync(batch), put(1));
+
+        expect(1).acknowledge(10);
+        expect(2, 3).acknowledge(20, 30L);
+
+        assertThat(expect(4).request().getWrite().getChangesCount()).isEqualTo(2);
+    }
+
+    /** Returns writes that have waited for write number 1. */
+    private List<CompletableFuture<UpdateResult>> backlog(int size) throws InterruptedException {
+        var puts = Stream.generate(() -> put(1)).limit(size + 1L).toList();
+        expect(1).acknowledge(10);
+        return puts.subList(1, puts.size());
+    }
+
+    private CompletableFuture<UpdateResult> put(int valueBytes) {
+        return client.updateAsync(new Update().put(KEY, new byte[valueBytes]));
+    }
+
+    /** Returns the next request, which must have the writes with these numbers. */
+    private Call expect(long... numbers) throws InterruptedException {
+        Call call = calls.take();
+        LongStream first = LongStream.of(call.request().getWrite().getNumber());
+        LongStream successors = call.request().getSuccessorsList().stream().mapToLong(Successor::getNumber);
+        assertThat(LongStream.concat(first, successors).toArray()).containsExactly(numbers);
+        return call;
+    }
+
+    private static void assertFails(CompletableFuture<?> write, Reason reason) {
+        assertThatThrownBy(write::join)
+                .cause()
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.reason()).isEqualTo(reason));
+    }
+
+    private record Call(Request request, Consumer<Reply> answer) {
+        void acknowledge(long version, Long... successorVersions) {
+            answer.accept(Reply.newBuilder()
+                    .setId(request.getId())
+                    .setWritten(Written.newBuilder().setVersion(version))
+                    .addAllSuccessorVersions(List.of(successorVersions))
+                    .build());
+        }
+
+        void fail(Failure failure) {
+            answer.accept(Failures.reply(request.getId(), failure));
+        }
+    }
+
+    private final class Node implements StoreService {
+        private final AtomicInteger clients = new AtomicInteger();
+
+        @Override
+        public CompletableFuture<HelloReply> hello(HelloRequest request) {
+            long id = request.getClient() == 0 ? clients.incrementAndGet() : request.getClient();
+            return CompletableFuture.completedFuture(
+                    HelloReply.newBuilder().setClient(id).addFeatures("ttl").build());
+        }
+
+        @Override
+        public void ask(List<Request> requests, Consumer<Reply> answer) {
+            requests.forEach(request -> calls.add(new Call(request, answer)));
+        }
+
+        @Override
+        public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
+            throw new AssertionError("only writes are expected");
+        }
+    }
+}
