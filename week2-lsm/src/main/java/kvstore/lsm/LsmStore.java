@@ -138,6 +138,11 @@ public final class LsmStore implements LocalStore {
             }
 
             @Override
+            public void rotateLogEarly() throws IOException {
+                writes.rotateLogEarly();
+            }
+
+            @Override
             public ReadTime now() {
                 return expiry.now();
             }

@@ -88,6 +88,12 @@ public interface TableLayer extends Closeable {
          */
         void flushBeyond(long bytes) throws IOException;
 
+        /**
+         * Rotates the log and starts a flush if the active memtable is at least half full and no flush is pending. Writers
+         * wait for the fsyncs of a rotation, so the layer calls this before it occupies the disk.
+         */
+        void rotateLogEarly() throws IOException;
+
         /** Returns the time that compaction uses to drop expired entries. */
         ReadTime now();
     }

@@ -319,6 +319,16 @@ final class WritePath {
         }
     }
 
+    /** See {@link TableLayer.StoreCallbacks#rotateLogEarly}. */
+    void rotateLogEarly() throws IOException {
+        committer.exclusively(() -> {
+            ReadView current = view.peek();
+            if (current.frozen().isEmpty() && current.active().usedBytes() >= room.limitBytes() / 2) {
+                freezeIfOpen();
+            }
+        });
+    }
+
     private void freezeIfOpen() throws IOException {
         if (!closed && !latch.failed()) {
             freezeActive();
