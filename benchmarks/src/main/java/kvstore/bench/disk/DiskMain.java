@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import kvstore.Compression;
 import kvstore.bench.disk.DiskWorker.Part;
 import kvstore.bench.process.ChildJob;
@@ -27,7 +28,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code benchmarks/run disk}: compares two stores on more data than fit in memory, and prints a Markdown table. */
+/** {@code benchmarks/run disk}: compares two stores on more data than fit in memory, and prints Markdown tables. */
 @Command(
         name = "benchmarks/run disk",
         mixinStandardHelpOptions = true,
@@ -39,6 +40,9 @@ public final class DiskMain implements Callable<Integer> {
     private static final long CACHE_BYTES = 256 << 20;
     private static final long SECONDS = 6;
     private static final List<String> JAVA = List.of("-Xmx1g", ChildJob.EXIT_WITHOUT_MEMORY);
+    private static final int PACED_RUNS = 3;
+    private static final List<String> PUT_RESULTS =
+            List.of(DiskWorker.PUTS, DiskWorker.PUT_PERCENTILE, DiskWorker.SLOW_PUTS, DiskWorker.SLOWEST_PUT);
 
     @Option(names = "--store", paramLabel = "NAME", description = "Default ${DEFAULT-VALUE}.")
     String store = "leveled";
@@ -84,14 +88,7 @@ public final class DiskMain implements Callable<Integer> {
         Map<String, Double> ours = new LinkedHashMap<>();
         Map<String, Double> theirs = new LinkedHashMap<>();
         for (Part part : parts) {
-            if (part == Part.PACED) {
-                if (!theirs.containsKey(DiskWorker.PUTS)) {
-                    theirs.putAll(measure(Part.MIXED, providers.get(1), plan));
-                }
-                int rate = (int) Math.round(theirs.getOrDefault(DiskWorker.PUTS, 0.0));
-                theirs.put(DiskWorker.SLOWEST_PACED_PUT, theirs.getOrDefault(DiskWorker.SLOWEST_PUT, Double.NaN));
-                ours.putAll(measure(part, providers.get(0), plan.with(plan.compression(), 0, rate)));
-            } else {
+            if (part != Part.PACED) {
                 ours.putAll(measure(part, providers.get(0), plan));
                 theirs.putAll(measure(part, providers.get(1), plan));
             }
@@ -102,23 +99,66 @@ public final class DiskMain implements Callable<Integer> {
             table.row(
                     row,
                     List.of(
-                            Numbers.rate(OptionalDouble.of(our)),
-                            Numbers.rate(OptionalDouble.of(their)),
-                            Numbers.ratio(OptionalDouble.of(our / their))));
+                            cell(row, our),
+                            cell(row, their),
+                            their == 0 ? "" : Numbers.ratio(OptionalDouble.of(our / their))));
         });
         MarkdownPage page = new MarkdownPage();
-        page.table(table);
-        page.paragraph("One run with " + data + Provenance.of(machine, "benchmarks/run disk"));
+        if (!table.isEmpty()) {
+            page.table(table);
+        }
+        if (parts.contains(Part.PACED)) {
+            page.table(atPeersRate(plan, theirs));
+        }
+        page.paragraph("Each value is from one run with " + data + Provenance.of(machine, "benchmarks/run disk"));
         System.out.print(page.end());
         return 0;
     }
 
-    private Map<String, Double> measure(Part part, SubjectProvider provider, Plan plan) throws IOException {
+    /**
+     * Runs the peer at full speed, and then the store at the rate that the peer reached. The collector is explicit,
+     * because Java's choice depends on the memory limit.
+     *
+     * @param mixed the peer's results so far; its fill, if there was one, is the first run
+     */
+    private Table atPeersRate(Plan plan, Map<String, Double> mixed) throws IOException {
+        Table table = new Table("at the peer's rate", PUT_RESULTS);
+        for (int run = 1; run <= PACED_RUNS; run++) {
+            Map<String, Double> theirs = run == 1 && mixed.containsKey(DiskWorker.PUTS)
+                    ? mixed
+                    : measure(Part.PACED, Subjects.named(peer), plan);
+            table.row("run " + run + ", " + peer, putCells(theirs));
+            int rate = (int) Math.round(theirs.getOrDefault(DiskWorker.PUTS, 0.0));
+            Plan paced = plan.with(plan.compression(), 0, rate);
+            for (String collector : run == 1 ? List.of("G1", "Serial") : List.of("G1")) {
+                Map<String, Double> ours =
+                        measure(Part.PACED, Subjects.named(store), paced, "-XX:+Use" + collector + "GC");
+                table.row("run " + run + ", " + store + ", " + collector, putCells(ours));
+            }
+        }
+        return table;
+    }
+
+    private static List<String> putCells(Map<String, Double> results) {
+        return PUT_RESULTS.stream()
+                .map(name -> cell(name, results.getOrDefault(name, Double.NaN)))
+                .toList();
+    }
+
+    private static String cell(String name, double value) {
+        return name.equals(DiskWorker.SLOW_PUTS)
+                ? Long.toString(Math.round(value))
+                : Numbers.rate(OptionalDouble.of(value));
+    }
+
+    private Map<String, Double> measure(Part part, SubjectProvider provider, Plan plan, String... javaOptions)
+            throws IOException {
+        List<String> java = Stream.concat(JAVA.stream(), Stream.of(javaOptions)).toList();
         System.err.println(part + ": " + provider.name());
         Measurements measured = Measurements.empty();
         try (ScratchDirectory scratch = ScratchDirectory.in(directory, "disk")) {
             new ChildJob(part.name(), provider, plan, scratch.path())
-                    .run(DiskWorker.class, JAVA, measured, ChildJvm.NO_LIMIT);
+                    .run(DiskWorker.class, java, measured, ChildJvm.NO_LIMIT);
         }
         return measured.metrics();
     }

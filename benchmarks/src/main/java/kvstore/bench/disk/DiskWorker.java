@@ -15,6 +15,7 @@ import kvstore.bench.workload.Keys;
 import kvstore.bench.workload.MixedLoops;
 import kvstore.bench.workload.OperationTimer;
 import kvstore.bench.workload.Plan;
+import kvstore.bench.workload.TailLatency;
 import kvstore.bench.workload.Workload;
 import kvstore.bench.workload.WorkloadLoops;
 
@@ -22,7 +23,8 @@ import kvstore.bench.workload.WorkloadLoops;
 public final class DiskWorker {
     static final String PUTS = "random puts/s";
     static final String SLOWEST_PUT = "slowest of these puts, ms";
-    static final String SLOWEST_PACED_PUT = "slowest put at the peer's rate, ms";
+    static final String PUT_PERCENTILE = "p99.99 of these puts, ms";
+    static final String SLOW_PUTS = "puts over " + TailLatency.SLOW_MILLIS + " ms";
 
     private static final int MANY_THREADS = 16;
     private static final int LARGE_VALUE_BYTES = 32 << 10;
@@ -67,7 +69,7 @@ public final class DiskWorker {
     enum Part {
         /** Random puts, followed by gets, scans and YCSB. */
         MIXED,
-        /** Random puts at a limited rate. */
+        /** Random puts at the plan's rate limit, if it has one. */
         PACED,
         QUEUE,
         /** Random puts of large values. */
@@ -94,10 +96,7 @@ public final class DiskWorker {
 
     private void smallValues(Subject store) throws Exception {
         MixedLoops mixed = new MixedLoops(store, plan, keys);
-        long started = System.nanoTime();
-        long slowestNanos = mixed.fill();
-        measured.add(PUTS, plan.count() * 1e9 / (System.nanoTime() - started));
-        measured.add(SLOWEST_PUT, slowestNanos / 1e6);
+        add(mixed.fill());
         IDLE.await(directory());
         IdleWait.ofDisk();
         gets(store);
@@ -128,7 +127,14 @@ public final class DiskWorker {
     }
 
     private void paced(Subject store) throws Exception {
-        measured.add(SLOWEST_PACED_PUT, new MixedLoops(store, plan, keys).fill() / 1e6);
+        add(new MixedLoops(store, plan, keys).fill());
+    }
+
+    private void add(TailLatency puts) {
+        measured.add(PUTS, puts.perSecond());
+        measured.add(PUT_PERCENTILE, puts.millisAt(99.99));
+        measured.add(SLOW_PUTS, (double) puts.slowOperations());
+        measured.add(SLOWEST_PUT, puts.millisAt(100));
     }
 
     private void gets(Subject store) throws Exception {
@@ -173,9 +179,8 @@ public final class DiskWorker {
     private void largeValues(Subject store) throws Exception {
         Plan large = planOf(Math.max(1, plan.payloadBytes() / LARGE_VALUE_BYTES), LARGE_VALUE_BYTES, 1, plan.seed());
         long before = ioBytes(WRITTEN) - ioBytes(CANCELLED);
-        long started = System.nanoTime();
-        new MixedLoops(store, large, new Keys(large.count(), large.seed())).fill();
-        measured.add("puts/s of 32 KB values", large.count() * 1e9 / (System.nanoTime() - started));
+        TailLatency puts = new MixedLoops(store, large, new Keys(large.count(), large.seed())).fill();
+        measured.add("puts/s of 32 KB values", puts.perSecond());
         double written = ioBytes(WRITTEN) - ioBytes(CANCELLED) - before;
         measured.add("bytes written to disk per byte of these values", written / large.payloadBytes());
     }

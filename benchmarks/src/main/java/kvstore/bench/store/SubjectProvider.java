@@ -13,7 +13,7 @@ public interface SubjectProvider {
     /** Returns the name used on the command line, such as {@code rocksdb}. */
     String name();
 
-    /** Returns the version, such as {@code rocksdbjni 10.2.1}. */
+    /** Returns the version, such as {@code rocksdbjni 11.8.1}. */
     String version();
 
     /** Returns a caveat to show with the results, or an empty string. */

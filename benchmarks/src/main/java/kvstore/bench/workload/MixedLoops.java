@@ -83,20 +83,16 @@ public final class MixedLoops {
                 .outcome();
     }
 
-    /**
-     * Puts all keys of the plan in random order, at the plan's rate limit, and returns the duration of the slowest put
-     * in nanoseconds.
-     */
-    public long fill() throws Exception {
-        long slowest = 0;
+    /** Puts all keys of the plan in random order, at the plan's rate limit. */
+    public TailLatency fill() throws Exception {
+        TailLatency latency = new TailLatency(System.nanoTime());
         RateLimiter pace = new RateLimiter(plan.writesPerSecond());
         for (long i = 0; i < plan.count(); i++) {
             keys.shuffled(i, key);
             pace.await(i);
-            long before = System.nanoTime();
             store.put(key, values.get(i));
-            slowest = Math.max(slowest, System.nanoTime() - before);
+            latency.record(pace.dueNanos(i), System.nanoTime());
         }
-        return slowest;
+        return latency;
     }
 }

@@ -17,9 +17,14 @@ final class RateLimiter {
         if (nanosEach == 0) {
             return; // avoids reading the clock
         }
-        long due = started + (long) (operation * nanosEach);
+        long due = dueNanos(operation);
         for (long early = due - System.nanoTime(); early > 0; early = due - System.nanoTime()) {
             LockSupport.parkNanos(early);
         }
+    }
+
+    /** Returns the {@link System#nanoTime} at which an operation is due. Without a limit, all are due at the start. */
+    long dueNanos(long operation) {
+        return started + (long) (operation * nanosEach);
     }
 }
