@@ -13,6 +13,7 @@ import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.Sample;
+import org.apache.zookeeper.Version;
 
 /**
  * {@code benchmarks/run clusters [ROUNDS] [SECONDS] [PAGE]}: compares this project's cluster with etcd, ZooKeeper and
@@ -57,9 +58,11 @@ public final class ClustersMain {
     }
 
     private static String page(
-            Map<String, Map<String, List<Double>>> metrics, int rounds, long seconds, MachineInfo machine) {
-        StringBuilder page = new StringBuilder(
-                String.format(Locale.ROOT, """
+            Map<String, Map<String, List<Double>>> metrics, int rounds, long seconds, MachineInfo machine)
+            throws IOException {
+        StringBuilder page = new StringBuilder(String.format(
+                Locale.ROOT,
+                """
                 ## Our cluster beside etcd, ZooKeeper and Redis
 
                 Three nodes of each as processes of one machine, with their defaults. etcd, ZooKeeper and ours force every write to the disks of a majority before it is
@@ -71,9 +74,14 @@ public final class ClustersMain {
                 **The ratios are not like for like.** Our Java client pipelines its requests over one gRPC stream, while etcd gets one unary call per request.
                 That favours ours in every row with several requests in flight.
 
-                | | etcd | ZooKeeper | Redis | ours | ours ÷ etcd | with TLS |
+                | | etcd %s | ZooKeeper %s | Redis %s | ours | ours ÷ etcd | with TLS |
                 |---|---:|---:|---:|---:|---:|---:|
-                """, Measurement.warmUpSeconds(seconds), Measurement.SHORT_WARM_UP_SECONDS));
+                """,
+                Measurement.warmUpSeconds(seconds),
+                Measurement.SHORT_WARM_UP_SECONDS,
+                ProgramVersion.of("etcd"),
+                Version.getVersion().replaceFirst("-.*", ""),
+                ProgramVersion.of("redis-server")));
         metrics.forEach((name, both) -> {
             double etcd = median(both, "etcd");
             double ours = median(both, OurCluster.Kind.STANDARD.column());

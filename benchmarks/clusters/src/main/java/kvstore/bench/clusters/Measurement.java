@@ -72,6 +72,8 @@ final class Measurement {
             metrics.put(
                     "puts a second, " + inFlight + " in flight", perSecond(inFlight, key -> cluster.put(key, value)));
         }
+        byte[] hotKey = key();
+        metrics.put("puts of one key a second, 256 in flight", perSecond(256, key -> cluster.put(hotKey, value)));
         for (int inFlight : IN_FLIGHT_GETS) {
             metrics.put("linearizable gets a second, " + inFlight + " in flight", perSecond(inFlight, cluster::get));
         }

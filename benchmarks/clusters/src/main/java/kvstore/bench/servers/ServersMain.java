@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import kvstore.bench.clusters.ProgramVersion;
 import kvstore.bench.clusters.ResultsSection;
 import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.MachineInfo;
@@ -75,9 +76,9 @@ public final class ServersMain {
                 the first row a write is on the disk when it is answered (`--durability sync`, `appendfsync always`), in the others within a second (`interval`, `everysec`).
                 The servers take turns. Without pipelining, `redis-benchmark` itself is the limit on two processors, for either server.
 
-                | commands a second | `redis-server` | `kv serve` | ours ÷ Redis | µs of processor time each: Redis | ours |
+                | commands a second | `redis-server` %s | `kv serve` | ours ÷ Redis | µs of processor time each: Redis | ours |
                 |---|---:|---:|---:|---:|---:|
-                """);
+                """.formatted(ProgramVersion.of("redis-server")));
         besideRedis(true);
         besideRedis(false);
         page.append(String.format(
