@@ -25,6 +25,7 @@ import kvstore.net.v1.Request;
 import kvstore.net.v1.Successor;
 import kvstore.net.v1.Written;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -42,7 +43,21 @@ class HotKeyTest {
     private final KvServer server = KvServer.start(new Node(), "127.0.0.1", 0);
     private final KvClient client = KvClient.connect(server.address(), Duration.ofMinutes(2));
 
+    /** Subtracted from all write numbers, so that those of each test start at 1. */
+    private long earlierWrites;
+
     HotKeyTest() throws IOException {}
+
+    @BeforeEach
+    void passTheProbe() throws InterruptedException {
+        var puts = Stream.generate(() -> client.deleteAsync(new byte[] {'p'}))
+                .limit(3)
+                .toList();
+        expect(1).acknowledge(1);
+        expect(2, 3).acknowledge(2, 3L);
+        puts.get(2).join();
+        earlierWrites = 3;
+    }
 
     @AfterEach
     void close() throws IOException {
@@ -58,7 +73,7 @@ class HotKeyTest {
 
         assertThat(puts).map(put -> put.join().version()).containsExactly(20L, 30L, 40L);
         var unused = put(1);
-        assertThat(expect(5).request().getWrite().getWaitingFrom()).isEqualTo(5);
+        assertThat(expect(5).request().getWrite().getWaitingFrom()).isEqualTo(earlierWrites + 5);
     }
 
     @Test
@@ -73,15 +88,30 @@ class HotKeyTest {
     }
 
     @Test
-    void retryOmitsACanceledSuccessor() throws Exception {
+    void writeAfterACanceledSuccessorFencesItOff() throws Exception {
         var puts = backlog(3);
         Call first = expect(2, 3, 4);
 
         puts.get(1).cancel(false);
         first.fail(LOST);
 
-        expect(2, 4).acknowledge(20, 40L);
+        expect(2).acknowledge(20);
+        Call last = expect(4);
+        assertThat(last.request().getWrite().getWaitingFrom()).isEqualTo(earlierWrites + 4);
+        last.acknowledge(40);
         assertThat(puts.get(2).join().version()).isEqualTo(40);
+    }
+
+    @Test
+    void laterRequestAlsoStopsBeforeACanceledSuccessor() throws Exception {
+        var puts = backlog(4);
+        expect(2, 3, 4, 5);
+
+        puts.get(2).cancel(false);
+        puts.get(0).cancel(false);
+
+        expect(3).acknowledge(30);
+        assertThat(expect(5).request().getWrite().getWaitingFrom()).isEqualTo(earlierWrites + 5);
     }
 
     @Test
@@ -169,7 +199,10 @@ class HotKeyTest {
         Call call = calls.take();
         LongStream first = LongStream.of(call.request().getWrite().getNumber());
         LongStream successors = call.request().getSuccessorsList().stream().mapToLong(Successor::getNumber);
-        assertThat(LongStream.concat(first, successors).toArray()).containsExactly(numbers);
+        assertThat(LongStream.concat(first, successors)
+                        .map(number -> number - earlierWrites)
+                        .toArray())
+                .containsExactly(numbers);
         return call;
     }
 

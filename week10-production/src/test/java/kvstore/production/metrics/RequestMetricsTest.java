@@ -2,6 +2,8 @@ package kvstore.production.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -12,6 +14,7 @@ import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.net.v1.Successor;
 import kvstore.net.v1.Unchanged;
 import kvstore.net.v1.Write;
 import kvstore.net.v1.Written;
@@ -36,6 +39,20 @@ class RequestMetricsTest {
                 .hasEntrySatisfying("conflict", count -> assertThat(count).hasValue(1));
     }
 
+    @Test
+    void eachAppliedSuccessorCountsAsAWrite() {
+        Successor next = Successor.getDefaultInstance();
+        Request request = Request.newBuilder()
+                .setWrite(Write.getDefaultInstance())
+                .addAllSuccessors(List.of(next, next))
+                .build();
+        RequestMetrics metrics = new RequestMetrics();
+
+        metrics.around(new RefusingOddIds(), "grpc").ask(List.of(request), reply -> {});
+
+        assertThat(Arrays.stream(metrics.of("grpc").writes().counts()).sum()).isEqualTo(3);
+    }
+
     private static Request write(long id, Condition condition) {
         return Request.newBuilder()
                 .setId(id)
@@ -50,6 +67,7 @@ class RequestMetricsTest {
                 answer.accept(Reply.newBuilder()
                         .setId(request.getId())
                         .setWritten(Written.newBuilder().setRefusedCondition((int) (request.getId() % 2)))
+                        .addAllSuccessorVersions(Collections.nCopies(request.getSuccessorsCount(), 1L))
                         .build());
             }
         }

@@ -35,8 +35,8 @@ final class ClusterWrite {
     /** Set by the first attempt. */
     volatile boolean isSent;
 
-    /** Set once the caller no longer waits, so that the retries of earlier writes omit this one. */
-    volatile boolean hasEnded;
+    /** Guarded by this. */
+    private boolean hasEnded;
 
     /** Set by the network thread if the cluster has acknowledged this write as a successor. */
     volatile @Nullable Written acknowledged;
@@ -50,20 +50,37 @@ final class ClusterWrite {
         return cluster.equals(first.cluster) && Successors.mayFollow(first.message, message);
     }
 
-    /** Makes one attempt of this write, together with those of its numbered successors that have not ended. */
+    /** Excludes this write from all further attempts of earlier writes. */
+    synchronized void end() {
+        hasEnded = true;
+    }
+
+    /** Begins an attempt as a successor, or returns false if this write has ended. */
+    private synchronized boolean tryFollow() {
+        if (hasEnded) {
+            return false;
+        }
+        isSent = true;
+        attempts.beginAsSuccessor();
+        return true;
+    }
+
+    /**
+     * Makes one attempt of this write, with its numbered successors up to the first that has ended. A delayed attempt
+     * may still carry that one, so later writes need a request whose {@code waiting_from} can fence it off.
+     */
     CompletableFuture<Reply> attempt(StoreConnection connection, Write numbered, List<ClusterWrite> successors) {
         Request.Builder request = Request.newBuilder().setWrite(numbered);
         List<ClusterWrite> included = new ArrayList<>();
         isSent = true;
         for (ClusterWrite next : successors) {
-            if (!next.hasEnded) {
-                included.add(next);
-                next.isSent = true;
-                next.attempts.beginAsSuccessor();
-                request.addSuccessors(Successor.newBuilder()
-                        .setNumber(Objects.requireNonNull(next.id).number())
-                        .setChange(next.message.getChanges(0)));
+            if (!next.tryFollow()) {
+                break;
             }
+            included.add(next);
+            request.addSuccessors(Successor.newBuilder()
+                    .setNumber(Objects.requireNonNull(next.id).number())
+                    .setChange(next.message.getChanges(0)));
         }
         return connection.ask(request.build()).whenComplete((reply, failure) -> {
             attempts.record(reply, failure);

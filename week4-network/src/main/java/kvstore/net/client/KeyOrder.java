@@ -46,7 +46,7 @@ final class KeyOrder {
                     .map(Change::getKey)
                     .toList();
             this.outgoing = outgoing;
-            Callbacks.whenDone(result, (written, failure) -> outgoing.hasEnded = true);
+            Callbacks.whenDone(result, (written, failure) -> outgoing.end());
         }
 
         void completeIfAcknowledged() {
@@ -57,9 +57,13 @@ final class KeyOrder {
         }
 
         void expireAfter(Throwable earlier) {
+            if (!isOverdue()) {
+                return;
+            }
+            outgoing.end(); // first, because a canceled predecessor may just be starting its last attempt
             if (!outgoing.attempts.isInDoubt()) {
                 failIfOverdue(earlier);
-            } else if (isOverdue()) {
+            } else {
                 result.completeExceptionally(outgoing.attempts.outcome(rejection("this write " + OVERDUE, earlier)));
             }
         }
@@ -72,6 +76,12 @@ final class KeyOrder {
 
     /** The last unfinished asynchronous write of each key. Confined to the serial executor, like the writes' fields. */
     private final Map<ByteString, Pending> last = new HashMap<>();
+
+    /**
+     * Whether the last successful request with successors applied any. If not, requests probe with one. Ignored
+     * successors keep their numbers, so the leader must store all later outcomes until each has had its own commit.
+     */
+    private volatile boolean appliesSuccessors;
 
     KeyOrder(Route route, Sender sender, Consumer<ClusterWrite> onEnded) {
         this.route = route;
@@ -114,6 +124,9 @@ final class KeyOrder {
         List<ClusterWrite> outgoing =
                 successors.stream().map(next -> next.outgoing).toList();
         write.track(sender.send(write.outgoing, outgoing, write.deadlineNanos), (written, failure) -> {
+            if (failure == null && !outgoing.isEmpty()) {
+                appliesSuccessors = outgoing.get(0).acknowledged != null;
+            }
             write.complete(written, failure);
             successors.forEach(Pending::completeIfAcknowledged);
             serial.execute(() -> ended(write, failure));
@@ -121,11 +134,12 @@ final class KeyOrder {
     }
 
     /** Returns the waiting writes that fit into the request of a write, in call order. */
-    private static List<Pending> successorsOf(Pending first) {
+    private List<Pending> successorsOf(Pending first) {
+        int limit = appliesSuccessors ? first.maxSuccessors : 1;
         List<Pending> successors = new ArrayList<>();
         long bytes = first.outgoing.message.getSerializedSize();
         Pending next = first;
-        while (next.dependents.size() == 1 && successors.size() < first.maxSuccessors) {
+        while (next.dependents.size() == 1 && successors.size() < limit) {
             next = next.dependents.get(0);
             bytes += next.outgoing.message.getSerializedSize();
             if (bytes > Successors.MAX_BYTES || !next.outgoing.mayFollow(first.outgoing)) {
@@ -133,6 +147,8 @@ final class KeyOrder {
             }
             if (!next.result.isDone()) {
                 successors.add(next);
+            } else if (next.outgoing.id != null) {
+                break; // may be in flight; see ClusterWrite.attempt
             }
         }
         return successors;

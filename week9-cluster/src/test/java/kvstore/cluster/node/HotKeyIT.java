@@ -45,6 +45,10 @@ import org.junit.jupiter.api.io.TempDir;
 @ExtendWith(SharedCluster.class)
 class HotKeyIT {
     private static final int WRITES = 20;
+    private static final Failure LOST = Failure.newBuilder()
+            .setReason(Reason.UNAVAILABLE)
+            .setMaybeApplied(true)
+            .build();
 
     @Test
     void backlogNeedsOneRequestThroughAFollower(TestCluster cluster) throws Exception {
@@ -66,6 +70,22 @@ class HotKeyIT {
             }
 
             backlog.assertAppliedOnceInOrder();
+        }
+    }
+
+    @Test
+    void delayedAttemptDoesNotApplyACanceledWriteAfterLaterOnes(TestCluster cluster) throws Exception {
+        try (Backlog backlog = new Backlog(cluster, "hot/delayed")) {
+            Call delayed = backlog.calls.take();
+            backlog.puts.get(2).cancel(false);
+            delayed.answer().accept(Failures.reply(delayed.request().getId(), LOST));
+            for (int left = WRITES - 2; left > 0; ) {
+                left -= 1 + backlog.relay(request -> request).getSuccessorVersionsCount();
+            }
+
+            backlog.deliver(delayed.request());
+
+            assertThat(backlog.direct.get(backlog.key)).containsExactly(WRITES - 1);
         }
     }
 
@@ -138,10 +158,20 @@ class HotKeyIT {
             watch = direct.watch(WatchQuery.key(key).onlyNew());
             proxy = KvServer.start(this, "127.0.0.1", 0);
             client = KvClient.connect(proxy.address(), Duration.ofMinutes(10));
+            passTheProbe();
             for (byte i = 0; i < WRITES; i++) {
                 puts.add(client.updateAsync(new Update().put(key, new byte[] {i})));
             }
             relay(request -> request);
+        }
+
+        /** A client sends a whole backlog only after a single successor has been applied. */
+        private void passTheProbe() throws Exception {
+            byte[] other = "hot/probe".getBytes(UTF_8);
+            var deletes = List.of(client.deleteAsync(other), client.deleteAsync(other), client.deleteAsync(other));
+            relay(request -> request);
+            relay(request -> request);
+            deletes.forEach(CompletableFuture::join);
         }
 
         Reply relay(Function<Request, Request> change) throws Exception {
@@ -155,11 +185,7 @@ class HotKeyIT {
             Call call = calls.take();
             Reply reply = deliver(call.request());
             assertThat(reply.getSuccessorVersionsCount()).isEqualTo(WRITES - 2);
-            Failure lost = Failure.newBuilder()
-                    .setReason(Reason.UNAVAILABLE)
-                    .setMaybeApplied(true)
-                    .build();
-            call.answer().accept(Failures.reply(reply.getId(), lost));
+            call.answer().accept(Failures.reply(reply.getId(), LOST));
             return reply;
         }
 
