@@ -72,7 +72,7 @@ public final class ClustersMain {
                 Ours has the JVM options of `kv cluster start`. The last column has the same [with certificates](../security.md).
 
                 **The ratios are not like for like.** Our Java client pipelines its requests over one gRPC stream, while etcd gets one unary call per request.
-                That favours ours in every row with several requests in flight.
+                That favours ours in every row with several requests in flight. ZooKeeper needs two requests for the first put of each key.
 
                 | | etcd %s | ZooKeeper %s | Redis %s | ours | ours ÷ etcd | with TLS |
                 |---|---:|---:|---:|---:|---:|---:|

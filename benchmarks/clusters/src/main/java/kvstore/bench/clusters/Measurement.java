@@ -98,6 +98,7 @@ final class Measurement {
     private void warmUp() throws IOException, InterruptedException {
         long seconds = cluster.warmsUpSlowly() ? warmUpSeconds(secondsEach) : SHORT_WARM_UP_SECONDS;
         long started = System.nanoTime();
+        perSecond(256, key -> cluster.put(key, value)); // Redis's client opens a connection for each request in flight
         while (System.nanoTime() - started < TimeUnit.SECONDS.toNanos(seconds)) {
             perSecond(1, key -> cluster.put(key, value));
             perSecond(64, key -> cluster.put(key, value));

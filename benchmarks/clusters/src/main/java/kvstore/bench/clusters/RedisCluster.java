@@ -93,10 +93,8 @@ final class RedisCluster implements Cluster {
 
     @Override
     public CompletableFuture<?> put(byte[] key, byte[] value) {
-        return ask(commands -> {
-            var unused = commands.set(key, value);
-            return commands.waitForReplication(1, 0);
-        });
+        return ask(commands ->
+                commands.set(key, value).thenCombine(commands.waitForReplication(1, 0), (ok, replicas) -> replicas));
     }
 
     @Override

@@ -157,14 +157,15 @@ final class ZooKeeperCluster implements Cluster {
     public CompletableFuture<?> get(byte[] key) {
         CompletableFuture<@Nullable Void> done = new CompletableFuture<>();
         String path = path(key);
-        client().sync(path, (code, where, context) -> {}, null);
+        CompletableFuture<@Nullable Void> synced = new CompletableFuture<>();
+        client().sync(path, (code, where, context) -> complete(code, synced), null);
         client().getData(
                         path,
                         false,
                         (code, where, context, data, stat) ->
                                 complete(code == Code.NONODE.intValue() ? Code.OK.intValue() : code, done),
                         null);
-        return done;
+        return CompletableFuture.allOf(synced, done);
     }
 
     @Override
