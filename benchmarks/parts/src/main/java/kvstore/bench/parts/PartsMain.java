@@ -47,6 +47,9 @@ public final class PartsMain implements Callable<Integer> {
 
     private static final long PUBLISHED_MILLIS = 200;
 
+    /** With five iterations, the confidence interval is 3.5 times as wide, and many rows are too imprecise to publish. */
+    private static final int PUBLISHED_ITERATIONS = 15;
+
     @Parameters(paramLabel = "PATTERN", description = "Which benchmarks, by a part of their names; default all.")
     List<String> patterns = new ArrayList<>();
 
@@ -64,7 +67,7 @@ public final class PartsMain implements Callable<Integer> {
             names = "--section",
             paramLabel = "FILE",
             description =
-                    "Measures the parts that the documentation shows, for a second each, and writes a section for its page"
+                    "Measures the parts that the documentation shows, for three seconds each, and writes a section for its page"
                             + " of results. Refuses to on a busy machine.")
     @Nullable
     Path section;
@@ -130,7 +133,7 @@ public final class PartsMain implements Callable<Integer> {
         options.forks(1)
                 .warmupIterations(3)
                 .warmupTime(TimeValue.milliseconds(millis))
-                .measurementIterations(5)
+                .measurementIterations(section == null ? 5 : PUBLISHED_ITERATIONS)
                 .measurementTime(TimeValue.milliseconds(millis))
                 .jvmArgsPrepend(java.toArray(String[]::new)) // a second jvmArgsAppend would replace the first
                 .jvmArgsAppend("-Dkvstore.bench.directory=" + System.getProperty("kvstore.bench.directory", "."))
