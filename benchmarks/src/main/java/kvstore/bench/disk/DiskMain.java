@@ -81,6 +81,9 @@ public final class DiskMain implements Callable<Integer> {
         List<SubjectProvider> providers = List.of(Subjects.named(store), Subjects.named(peer));
         MachineInfo machine = MachineInfo.look(directory);
         long count = (long) (size * machine.memoryBytes() / (Keys.BYTES + VALUE_BYTES));
+        if (count < 1) {
+            throw new IllegalArgumentException("--size " + size + " gives no keys; choose a larger factor, such as 2");
+        }
         Plan plan = new Plan(List.of(), count, VALUE_BYTES, 1, MEMTABLE_BYTES, CACHE_BYTES, SECONDS, 1)
                 .with(Compression.LZ4, 0, 0);
         String data = String.format(Locale.ROOT, "%,d keys, %.1f GB. ", count, plan.payloadBytes() / 1e9);
