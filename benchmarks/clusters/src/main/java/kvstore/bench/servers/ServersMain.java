@@ -69,7 +69,7 @@ public final class ServersMain {
 
     private String measure() throws IOException, InterruptedException {
         MachineInfo machine = MachineInfo.look(scratch);
-        page.append("""
+        page.append(String.format(Locale.ROOT, """
                 ## Our server beside Redis
 
                 `kv serve` and `redis-server` on the same machine, each with its data on disk. `redis-benchmark` has 50 clients, values of 100 bytes and 100,000 random keys. In
@@ -78,7 +78,7 @@ public final class ServersMain {
 
                 | commands a second | `redis-server` %s | `kv serve` | ours ÷ Redis | µs of processor time each: Redis | ours |
                 |---|---:|---:|---:|---:|---:|
-                """.formatted(ProgramVersion.of("redis-server")));
+                """, ProgramVersion.of("redis-server")));
         besideRedis(true);
         besideRedis(false);
         page.append(String.format(
