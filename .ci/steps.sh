@@ -39,6 +39,7 @@ record() {
 
 # finish COMMAND: prints the summary and exits. COMMAND repeats the run.
 finish() {
+    grep -rahoE 'FORBIDDEN: .*' "$logs" | sort | uniq -c || true # tests that this machine forbids; see Privileges.java
     if [ ${#failed[@]} -eq 0 ]; then
         echo "Passed in $SECONDS s ($times): $1"
         exit 0

@@ -53,11 +53,16 @@ public final class PrivateNetwork implements Closeable {
     private final Process holder;
 
     /**
-     * Creates hosts that are numbered from 1.
+     * Creates hosts that are numbered from 1. Skips the calling test if this machine forbids namespaces.
      *
-     * @throws IOException if this machine forbids namespaces, or lacks {@code unshare} or {@code ip}
+     * @throws IOException if this machine lacks {@code unshare} or {@code ip}
      */
     public PrivateNetwork(int hosts) throws IOException {
+        Privileges.require(
+                "a test in a private network",
+                "sh",
+                "-c",
+                "unshare --net --pid --fork --mount-proc ip link add type bridge");
         List<String> command = new ArrayList<>(List.of("unshare", "--net", "--pid", "--kill-child", "--mount-proc"));
         command.addAll(List.of("sh", "-ec", SETUP, SWITCH_ADDRESS, Integer.toString(hosts)));
         holder = new ProcessBuilder(command).redirectErrorStream(true).start();

@@ -21,7 +21,7 @@ final class OutputLog extends OutputStream {
     static final int MAX_PRINTED_BYTES = 256 << 10;
 
     /** Lines that report an omitted or repeated check. They always reach the console, where the CI scripts read them. */
-    private static final Pattern NOTICE = Pattern.compile("(?m)^(SKIPPED|OVERLOADED): .*");
+    private static final Pattern NOTICE = Pattern.compile("(?m)^(SKIPPED|FORBIDDEN|OVERLOADED): .*");
 
     private final Path path;
     private final PrintStream console;
