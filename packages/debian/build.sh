@@ -18,6 +18,7 @@ make_deb() { # file
     ln -s ../lib/kvstore/bin/kv "$root/usr/bin/kv"
     install -D -m 644 -t "$root/lib/systemd/system" "$here"/systemd/*.service
     install -D -m 644 -t "$root/etc/kvstore" "$here/systemd/serve.conf"
+    install -D -m 644 "$here/debian/needrestart.conf" "$root/etc/needrestart/conf.d/kvstore.conf"
     install -D -m 644 -t "$root/usr/share/doc/kvstore" "$here/debian/copyright"
     fill_in "$here/debian/changelog" | gzip -9n > "$root/usr/share/doc/kvstore/changelog.gz"
     install -D -m 644 "$here/debian/lintian-overrides" "$root/usr/share/lintian/overrides/kvstore"
@@ -28,7 +29,7 @@ make_deb() { # file
         -e "s/@KILOBYTES@/$(find "$root" -type f -printf '%s\n' | awk '{ bytes += $1 } END { print int(bytes / 1024) }')/" \
         > "$root/DEBIAN/control"
     install -m 755 -t "$root/DEBIAN" "$here"/debian/{postinst,prerm,postrm}
-    echo /etc/kvstore/serve.conf > "$root/DEBIAN/conffiles"
+    find "$root/etc" -type f -printf '/etc/%P\n' | sort > "$root/DEBIAN/conffiles"
     (cd "$root" && find lib usr -type f | sort | xargs md5sum) > "$root/DEBIAN/md5sums"
 
     find "$root" -exec touch --no-dereference --date "@$SOURCE_DATE_EPOCH" {} +
