@@ -120,6 +120,7 @@ class ServeIT {
                         .asString(UTF_8)
                         .isEqualTo("$1\r\nv\r\n+OK\r\n");
             }
+            Eventually.isTrue(() -> directory.resolve("told").toFile().length() > 0);
             assertThat(directory.resolve("told")).hasContent("--ready");
         } finally {
             server.destroyForcibly().waitFor();

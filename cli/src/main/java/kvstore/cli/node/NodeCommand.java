@@ -22,6 +22,7 @@ import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.launch.Launcher;
 import kvstore.cli.server.HangupHandler;
 import kvstore.cli.server.ServerFlags;
 import kvstore.cli.server.Systemd;
@@ -307,14 +308,21 @@ public final class NodeCommand extends Subcommand {
         if (begin) {
             ClusterBootstrap.in(directory, Optional.ofNullable(name), place);
         } else if (!isNode) {
-            throw new IllegalArgumentException(
-                    "there is no node in " + directory + "; create a cluster with --new, or join one with"
-                            + " --join ADDRESS, the address of any of its nodes");
+            throw new IllegalArgumentException("there is no node in " + directory + "; " + adviceForEmptyDirectory());
         }
         if (!without.isEmpty()) {
             SoleVoterRecovery.goOnWithout(without, directory, store, protection.encryption());
         }
         return ClusterNode.start(directory, options);
+    }
+
+    /** A packaged service has had a node before, so {@code --new} would bootstrap a second cluster. */
+    private String adviceForEmptyDirectory() {
+        return Launcher.isPackaged() && Systemd.isService(context)
+                ? "check that its disk is mounted. If the data are lost, rejoin the cluster with"
+                        + " 'kv service join ADDRESS --replaces NODE', or restore a backup if no other node is left"
+                : "create a cluster with --new, or join one with --join ADDRESS, the address of any of its nodes."
+                        + " A node that has lost its data needs --join and --replaces NODE";
     }
 
     /**

@@ -1,12 +1,14 @@
 package kvstore.cli.server;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import kvstore.cli.command.CommandContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Readiness and status notifications for a systemd service of type {@code notify}. Systemd starts dependent units only
@@ -18,10 +20,25 @@ public final class Systemd {
      */
     private static final String SOCKET = "NOTIFY_SOCKET";
 
-    private static final String PROGRAM = "systemd-notify";
-    private static final int MAX_SECONDS = 10;
+    /**
+     * Sends one notification per input line, and exits with this JVM. The shell is started only once, because a JVM
+     * cannot start processes after an upgrade has replaced its runtime with another version.
+     */
+    private static final String RELAY = """
+            while IFS= read -r argument; do
+                systemd-notify "$argument" < /dev/null ||
+                    echo "kv: systemd-notify $argument failed; is NotifyAccess=all in the unit?" >&2
+            done
+            """;
+
+    private static @Nullable Process relay;
 
     private Systemd() {}
+
+    /** Returns whether systemd has started this process and expects notifications. */
+    public static boolean isService(CommandContext context) {
+        return context.environment().variable(SOCKET) != null;
+    }
 
     /** Reports that the server accepts requests. A failed notification does not stop the server. */
     public static void notifyReady(CommandContext context) {
@@ -42,20 +59,21 @@ public final class Systemd {
         notifySystemd(context, "--status=" + line);
     }
 
-    private static void notifySystemd(CommandContext context, String what) {
-        if (context.environment().variable(SOCKET) == null) {
+    private static synchronized void notifySystemd(CommandContext context, String argument) {
+        if (!isService(context)) {
             return;
         }
         try {
-            Process process = new ProcessBuilder(PROGRAM, what).inheritIO().start();
-            if (!process.waitFor(MAX_SECONDS, TimeUnit.SECONDS) || process.exitValue() != 0) {
-                context.note("kv: " + PROGRAM
-                        + " could not report that the server is ready; is NotifyAccess=all in the unit?");
+            if (relay == null || !relay.isAlive()) {
+                relay = new ProcessBuilder("/bin/sh", "-c", RELAY)
+                        .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                        .redirectError(ProcessBuilder.Redirect.INHERIT)
+                        .start();
             }
+            relay.getOutputStream().write((argument.replace('\n', ' ') + "\n").getBytes(StandardCharsets.UTF_8));
+            relay.getOutputStream().flush();
         } catch (IOException e) {
-            context.note("kv: cannot notify systemd that the server is ready: " + e.getMessage());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
+            context.note("kv: cannot notify systemd: " + e.getMessage());
         }
     }
 }
