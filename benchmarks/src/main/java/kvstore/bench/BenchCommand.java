@@ -49,7 +49,7 @@ import picocli.CommandLine.Parameters;
                     + " compared with those of a sorted map. The reading workloads use the store that fillrandom wrote. With"
                     + " --report DIR, DIR/notes.md becomes part of the page."
         })
-public final class BenchCommand implements Callable<Integer> {
+public class BenchCommand implements Callable<Integer> {
     @Parameters(paramLabel = "WORKLOAD", description = "Which workloads; default all.")
     List<String> workloads = new ArrayList<>();
 

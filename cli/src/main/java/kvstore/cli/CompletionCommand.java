@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.AutoComplete;
 import picocli.CommandLine;
@@ -15,6 +17,9 @@ import picocli.CommandLine.Parameters;
         name = "completion",
         description = "Prints a script that completes commands in bash or zsh.",
         footer = {"", "Example: source <(kv completion bash)"})
+@Uses(
+        value = {},
+        connect = Connect.NEVER)
 final class CompletionCommand extends Subcommand {
     @Parameters(paramLabel = "bash|zsh", description = "Which shell.")
     String shell = "";

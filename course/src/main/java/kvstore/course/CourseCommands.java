@@ -2,9 +2,7 @@ package kvstore.course;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
-import kvstore.bench.BenchCommand;
 import kvstore.cli.CommandSet;
 import kvstore.cli.command.CommandContext;
 import kvstore.course.compare.CompareCommand;
@@ -24,7 +22,7 @@ public final class CourseCommands implements CommandSet {
     public Map<String, Supplier<Object>> commands(CommandContext context) {
         Map<String, Supplier<Object>> commands = new HashMap<>();
         commands.put("compare", () -> new CompareCommand(context));
-        commands.put("bench", () -> new BenchCommand(() -> Optional.ofNullable(context.flags().compression)));
+        commands.put("bench", () -> new KvBenchCommand(context));
         commands.put("view", () -> new ViewCommand(context));
         commands.put("watch", () -> new WatchCommand(context));
         commands.put("crash-lab", () -> CrashLabCommand.with(context));

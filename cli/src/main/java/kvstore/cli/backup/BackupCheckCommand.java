@@ -1,9 +1,12 @@
 package kvstore.cli.backup;
 
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cli.terminal.ExitStatus;
@@ -16,6 +19,7 @@ import picocli.CommandLine.Parameters;
         name = "check",
         description = "Reads a whole backup and verifies that it can be restored.",
         footer = {"", "Example: kv backup check /backups/shop"})
+@Uses(TUNING)
 final class BackupCheckCommand extends Subcommand {
     @Parameters(
             paramLabel = "DIR",

@@ -1,5 +1,8 @@
 package kvstore.cli.backup;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.ConnectedNodes;
@@ -7,6 +10,7 @@ import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cli.terminal.ExitStatus;
@@ -40,6 +44,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv backup /backups/shop --keep 14 --connect 10.0.0.1:7401"
         })
+@Uses({CLUSTER, TUNING})
 public final class BackupCommand extends Subcommand {
     @Parameters(
             arity = "0..1",

@@ -1,5 +1,8 @@
 package kvstore.cli.backup;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,6 +15,7 @@ import kvstore.cli.cluster.admin.FirstNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.ContinuedCluster;
@@ -40,6 +44,7 @@ import picocli.CommandLine.Parameters;
             "  kv restore /backups/shop --data new",
             "  kv restore /backups/shop --prefix shop: --connect 10.0.0.1:7401"
         })
+@Uses({CLUSTER, TUNING})
 public final class RestoreCommand extends Subcommand {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(30);
 

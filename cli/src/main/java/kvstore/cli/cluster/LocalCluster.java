@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import kvstore.cli.command.TuningFlags;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.Checksum;
@@ -20,12 +22,9 @@ import org.jspecify.annotations.Nullable;
 /** Manages a cluster on this machine, whose node directories share one parent directory. */
 public final class LocalCluster implements ClusterNodes {
     /** The options that the cluster's directory remembers for all nodes, including those that are added later. */
-    public static final List<PersistentOption> SHARED_OPTIONS = List.of(
-            PersistentOption.ELECTION_TIMEOUT,
-            PersistentOption.MEMTABLE_SIZE,
-            PersistentOption.CACHE_SIZE,
-            PersistentOption.COMPRESSION,
-            PersistentOption.COMPACTION);
+    public static final List<PersistentOption> SHARED_OPTIONS = Stream.of(PersistentOption.values())
+            .filter(option -> option == PersistentOption.ELECTION_TIMEOUT || TuningFlags.declares(option.flag()))
+            .toList();
 
     /** Offset of a node's Raft port from its client port. */
     static final int LOG_PORT_DISTANCE = 200;

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
-import kvstore.cli.command.StoreFlags;
+import kvstore.cli.command.TuningFlags;
 import kvstore.cli.server.ServeCommand;
 import kvstore.cli.server.ServerFlags;
 import kvstore.cli.terminal.ByteSize;
@@ -76,10 +76,10 @@ public enum PersistentOption {
             case REDIS_PORT, HTTP_PORT, ETCD_PORT -> ServeCommand.checkPort(flag(), Integer.parseInt(value));
             case ELECTION_TIMEOUT -> ElectionTimeout.parse(value);
             case LOG -> ServerFlags.checkLog(value);
-            case MEMTABLE_SIZE -> StoreFlags.memtableBytes(value);
+            case MEMTABLE_SIZE -> TuningFlags.memtableBytes(value);
             case CACHE_SIZE -> ByteSize.parse(value);
-            case COMPRESSION -> StoreFlags.compressionNamed(value);
-            case COMPACTION -> StoreFlags.compactionNamed(value);
+            case COMPRESSION -> TuningFlags.compressionNamed(value);
+            case COMPACTION -> TuningFlags.compactionNamed(value);
         }
     }
 

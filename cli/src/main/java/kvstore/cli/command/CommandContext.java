@@ -97,7 +97,7 @@ public final class CommandContext {
             throw new IOException(directory + " holds files, but no store; give --data a store,"
                     + " or a directory that is new or empty; --create creates one there anyway");
         }
-        flags.requireSettingsOf(engine());
+        flags.tuning.requireSettingsOf(engine());
         KeyValueStore store = engine().open(directory, flags.storeOptions());
         long cutOff = store.stats().value("torn_tail").orElse(0);
         if (cutOff > 0) {
@@ -160,7 +160,7 @@ public final class CommandContext {
         if (place() == StoreLocation.STORE) {
             return openCopyToRead();
         }
-        flags.requireSettingsOf(engine());
+        flags.tuning.requireSettingsOf(engine());
         KeyValueStore absent = AbsentStore.in(flags.directoryPath(), engine(), flags.storeOptions());
         note("kv: there is no store in " + flags.directoryPath());
         return absent;

@@ -1,18 +1,16 @@
 package kvstore.cli.command;
 
-import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 
 /** Validates that an engine supports a setting. */
 public final class EngineSettings {
-    /**
-     * The first week whose engines support each setting; earlier and simple engines ignore it (see {@link StoreOptions}). All
-     * engines support the settings not listed.
-     */
-    private static final Map<String, Integer> SINCE_WEEK =
-            Map.of("filter", 3, "compression", 3, "compaction", 3, "cache", 3);
+    /** The settings that earlier and simple engines ignore (see {@link StoreOptions}). */
+    private static final Set<String> LEVELED_SETTINGS = Set.of("filter", "compression", "compaction", "cache");
+
+    private static final int LEVELED_WEEK = 3;
 
     private EngineSettings() {}
 
@@ -22,10 +20,16 @@ public final class EngineSettings {
      * @throws IllegalArgumentException if the engine would ignore it
      */
     public static void require(StorageEngine engine, String name) {
-        int since = SINCE_WEEK.getOrDefault(name, 1);
-        if (engine.week() < since || (Engines.isSimple(engine) && SINCE_WEEK.containsKey(name))) {
+        if (LEVELED_SETTINGS.contains(name)) {
+            requireLeveled(engine, name);
+        }
+    }
+
+    /** Like {@link #require}, for a setting that is known to need the tuned engine of week 3 or a later one. */
+    static void requireLeveled(StorageEngine engine, String name) {
+        if (engine.week() < LEVELED_WEEK || Engines.isSimple(engine)) {
             String others = StorageEngine.all().stream()
-                    .filter(other -> other.week() >= since)
+                    .filter(other -> other.week() >= LEVELED_WEEK)
                     .map(StorageEngine::name)
                     .collect(Collectors.joining(" and "));
             throw new IllegalArgumentException(

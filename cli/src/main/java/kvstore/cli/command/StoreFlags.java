@@ -8,14 +8,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import kvstore.CompactionStrategy;
-import kvstore.Compression;
 import kvstore.Durability;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.TableOptions;
-import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Style;
@@ -24,12 +19,13 @@ import kvstore.net.Login;
 import kvstore.net.link.Certificates;
 import kvstore.production.node.SecurityWarnings;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /**
  * The global options, accepted before or after the command name. A flag overrides its environment variable, which
- * overrides the default.
+ * overrides the default. Each option belongs to a {@link FlagGroup}.
  */
 public final class StoreFlags {
     private static final List<Durability> DURABILITIES = List.of(
@@ -116,39 +112,8 @@ public final class StoreFlags {
     @Nullable
     String durability;
 
-    @Option(
-            names = "--memtable-size",
-            scope = ScopeType.INHERIT,
-            paramLabel = "SIZE",
-            description = "Size at which a memtable is flushed to a table. Default 64MB, or KV_MEMTABLE_SIZE.")
-    @Nullable
-    public String memtableSize;
-
-    @Option(
-            names = "--cache-size",
-            scope = ScopeType.INHERIT,
-            paramLabel = "SIZE",
-            description = "leveled: size of the block cache. Default 256MB, or KV_CACHE_SIZE.")
-    @Nullable
-    String cacheSize;
-
-    @Option(
-            names = "--compression",
-            scope = ScopeType.INHERIT,
-            paramLabel = "NAME",
-            completionCandidates = CompressionNames.class,
-            description = "leveled: compression of new tables: none, lz4 or zstd. Default lz4, or KV_COMPRESSION.")
-    @Nullable
-    public String compression;
-
-    @Option(
-            names = "--compaction",
-            scope = ScopeType.INHERIT,
-            paramLabel = "NAME",
-            completionCandidates = CompactionNames.class,
-            description = "leveled: compaction strategy: leveled or tiered. Default leveled, or KV_COMPACTION.")
-    @Nullable
-    public String compaction;
+    @Mixin
+    public final TuningFlags tuning;
 
     @Option(names = "--plain", scope = ScopeType.INHERIT, description = "Print words instead of emoji.")
     boolean plain;
@@ -163,6 +128,7 @@ public final class StoreFlags {
 
     public StoreFlags(Environment environment) {
         this.environment = environment;
+        this.tuning = new TuningFlags(environment);
     }
 
     /** The engine of a new store. */
@@ -173,24 +139,6 @@ public final class StoreFlags {
     /** Returns the engine that {@code --engine} names. KV_ENGINE applies only to new stores. */
     public Optional<StorageEngine> requiredEngine() {
         return Optional.ofNullable(engine).map(Engines::named);
-    }
-
-    /**
-     * Validates the engine-specific flags. Environment variables are not checked, because they may be meant for other
-     * engines.
-     *
-     * @throws IllegalArgumentException for an option that the engine would ignore
-     */
-    void requireSettingsOf(StorageEngine opened) {
-        requireSetting(opened, "cache", cacheSize);
-        requireSetting(opened, "compression", compression);
-        requireSetting(opened, "compaction", compaction);
-    }
-
-    private static void requireSetting(StorageEngine engine, String name, @Nullable String given) {
-        if (given != null) {
-            EngineSettings.require(engine, name);
-        }
     }
 
     /** Returns the engine selected by flag or environment variable. */
@@ -209,7 +157,9 @@ public final class StoreFlags {
 
     /** The directory as it was given. */
     public String directory() {
-        return mine && data == null ? studentEngine().directory().toString() : chosen(data, "KV_DATA", "./data");
+        return mine && data == null
+                ? studentEngine().directory().toString()
+                : environment.setting(data, "KV_DATA", "./data");
     }
 
     /**
@@ -239,7 +189,7 @@ public final class StoreFlags {
 
     /** Returns the directory of the client's certificates, if any. */
     Optional<Path> certificates() {
-        return Optional.of(chosen(certs, "KV_CERTS", ""))
+        return Optional.of(environment.setting(certs, "KV_CERTS", ""))
                 .filter(path -> !path.isEmpty())
                 .map(Path::of);
     }
@@ -250,8 +200,8 @@ public final class StoreFlags {
     public Login login() throws IOException {
         Optional<Path> certificates = certificates();
         Login login = certificates.isPresent() ? Login.certificates(certificates.get()) : Login.NONE;
-        String name = chosen(user, "KV_USER", "");
-        String password = chosen(null, "KV_PASSWORD", "");
+        String name = environment.setting(user, "KV_USER", "");
+        String password = environment.setting(null, "KV_PASSWORD", "");
         if (name.isEmpty() != password.isEmpty()) {
             throw new IllegalArgumentException(
                     name.isEmpty()
@@ -291,101 +241,22 @@ public final class StoreFlags {
     }
 
     public StoreOptions storeOptions() {
-        return StoreOptions.defaults()
-                .withDurability(durabilityOr("sync"))
-                .withMemtableBytes(memtableBytes())
-                .withBlockCacheBytes(
-                        cacheBytesOr(String.valueOf(StoreOptions.defaults().blockCacheBytes())))
-                .withTables(TableOptions.DEFAULTS.withCompression(
-                        compressionNamed(chosen(compression, "KV_COMPRESSION", "lz4"))))
-                .withCompaction(compactionNamed(chosen(compaction, "KV_COMPACTION", "leveled")));
-    }
-
-    public static Compression compressionNamed(String name) {
-        return named("compression", Compression.values(), name);
-    }
-
-    public static CompactionStrategy compactionNamed(String name) {
-        return named("compaction", CompactionStrategy.values(), name);
-    }
-
-    private static <E extends Enum<E>> E named(String what, E[] values, String name) {
-        List<String> names = Stream.of(values).map(StoreFlags::lowerCase).toList();
-        int index = names.indexOf(name.toLowerCase(Locale.ROOT));
-        if (index < 0) {
-            throw new IllegalArgumentException("there is no " + what + " '" + name + "', only "
-                    + String.join(", ", names) + Suggestion.phrase(name, names));
-        }
-        return values[index];
+        return tuning.applyTo(StoreOptions.defaults().withDurability(durabilityOr("sync")));
     }
 
     /** Returns the durability mode from the flag, the environment, or the given default. */
     public Durability durabilityOr(String fallback) {
-        String name = chosen(durability, "KV_DURABILITY", fallback);
+        String name = environment.setting(durability, "KV_DURABILITY", fallback);
         return DURABILITIES.stream()
-                .filter(mode -> lowerCase(mode).equals(name.toLowerCase(Locale.ROOT)))
+                .filter(mode -> TuningFlags.lowerCase(mode).equals(name.toLowerCase(Locale.ROOT)))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no durability '" + name
                         + "', only sync, interval and os"
                         + Suggestion.phrase(name, List.of("sync", "interval", "os"))));
     }
 
-    public long memtableBytes() {
-        return memtableBytesOr(String.valueOf(StoreOptions.defaults().memtableBytes()));
-    }
-
-    /** Returns the memtable size from the flag, the environment, or the given default. */
-    public long memtableBytesOr(String fallback) {
-        return memtableBytes(chosen(memtableSize, "KV_MEMTABLE_SIZE", fallback));
-    }
-
-    /** Returns the block cache size from the flag, the environment, or the given default. */
-    public long cacheBytesOr(String fallback) {
-        return ByteSize.parse(chosen(cacheSize, "KV_CACHE_SIZE", fallback));
-    }
-
-    /** Parses and validates a memtable size. */
-    public static long memtableBytes(String text) {
-        long bytes = ByteSize.parse(text);
-        if (bytes < StoreOptions.MIN_MEMTABLE_BYTES || bytes > StoreOptions.MAX_MEMTABLE_BYTES) {
-            throw new IllegalArgumentException("a memtable has " + ByteSize.exact(StoreOptions.MIN_MEMTABLE_BYTES)
-                    + " to " + ByteSize.exact(StoreOptions.MAX_MEMTABLE_BYTES) + ", not " + ByteSize.exact(bytes));
-        }
-        return bytes;
-    }
-
     public Style style() {
         return Style.of(plain, environment.terminals());
-    }
-
-    private String chosen(@Nullable String flag, String variable, String fallback) {
-        if (flag != null) {
-            return flag;
-        }
-        String set = environment.variable(variable);
-        return set == null ? fallback : set;
-    }
-
-    private static String lowerCase(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
-    }
-
-    /** For help and completion. */
-    static final class CompressionNames implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return Stream.of(Compression.values()).map(StoreFlags::lowerCase).iterator();
-        }
-    }
-
-    /** For help and completion. */
-    static final class CompactionNames implements Iterable<String> {
-        @Override
-        public Iterator<String> iterator() {
-            return Stream.of(CompactionStrategy.values())
-                    .map(StoreFlags::lowerCase)
-                    .iterator();
-        }
     }
 
     /** For help and completion. */
@@ -401,7 +272,7 @@ public final class StoreFlags {
         @Override
         public Iterator<String> iterator() {
             return DURABILITIES.stream()
-                    .map(StoreFlags::lowerCase)
+                    .map(TuningFlags::lowerCase)
                     .collect(Collectors.toList())
                     .iterator();
         }

@@ -1,5 +1,8 @@
 package kvstore.cli.coordination;
 
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.LOGIN;
+
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -7,6 +10,7 @@ import java.util.Optional;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Failures;
 import kvstore.cli.terminal.TimeSpan;
@@ -26,6 +30,7 @@ import picocli.CommandLine.Parameters;
             "Prints a line when it gains leadership, and another when it loses it. Any client can look up"
                     + " the leader with 'kv get NAME'."
         })
+@Uses({LOCATION, LOGIN})
 public final class ElectCommand extends Subcommand {
     @Parameters(paramLabel = "NAME", description = "The key that identifies the current leader.")
     String name = "";

@@ -1,11 +1,15 @@
 package kvstore.cli.coordination;
 
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.LOGIN;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.process.PathLookup;
 import kvstore.cli.process.ProcessTree;
 import kvstore.cli.terminal.ExitStatus;
@@ -29,6 +33,7 @@ import picocli.CommandLine.Parameters;
                     + " lock is acquired. If the lock is lost or kv is terminated, the command and its child"
                     + " processes are terminated. The exit status is that of the command."
         })
+@Uses({LOCATION, LOGIN})
 public final class LockCommand extends Subcommand {
     @Option(
             names = "--ttl",

@@ -1,11 +1,14 @@
 package kvstore.cli.data;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Suggestion;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +18,7 @@ import picocli.CommandLine.Parameters;
 
 /** {@code kv count}. */
 @Command(name = "count", description = "Prints the number of keys.")
+@Uses(STORE)
 public final class CountCommand extends Subcommand {
     @Parameters(arity = "0..1", paramLabel = "PREFIX", description = "Same as --prefix.")
     @Nullable

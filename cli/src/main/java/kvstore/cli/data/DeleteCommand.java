@@ -1,5 +1,7 @@
 package kvstore.cli.data;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -7,6 +9,7 @@ import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
+import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.store.PrefixDeletion;
 import kvstore.cli.terminal.ExitStatus;
@@ -32,6 +35,7 @@ import picocli.CommandLine.Spec;
             "",
             "Put -- before a key that is also an option name: kv delete -- --plain"
         })
+@Uses(STORE)
 public final class DeleteCommand implements Callable<Integer> {
     private static final String PREFIX = "--prefix";
 

@@ -1,5 +1,7 @@
 package kvstore.cli.data;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.OptionalLong;
@@ -9,6 +11,7 @@ import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.AtomicFile;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Output;
@@ -31,6 +34,7 @@ import picocli.CommandLine.Parameters;
                     + "permissions. If FILE is a symbolic link, its target is replaced. Pipes and devices are written to "
                     + "directly."
         })
+@Uses(STORE)
 public final class ExportCommand extends Subcommand {
     private static final int REPORT_EVERY = 1000;
 

@@ -1,5 +1,7 @@
 package kvstore.cli.data;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import java.util.Iterator;
 import java.util.List;
@@ -8,6 +10,7 @@ import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.net.ClusterEntry;
@@ -28,6 +31,7 @@ import picocli.CommandLine.Parameters;
                     + " exist.",
             "Put -- before a key that is also an option name: kv get -- --plain"
         })
+@Uses(STORE)
 public final class GetCommand extends Subcommand {
     private static final String VALUE = "value";
 

@@ -1,5 +1,7 @@
 package kvstore.cli.data;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
@@ -10,6 +12,7 @@ import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.transfer.EntrySource;
 import kvstore.cli.transfer.Importer;
@@ -36,6 +39,7 @@ import picocli.CommandLine.Parameters;
             "A gzip file is decompressed automatically. An invalid line or row stops the import with exit"
                     + " status 2; the entries before it remain in the store."
         })
+@Uses(STORE)
 public final class ImportCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "The file; - reads standard input.")
     String file = "";

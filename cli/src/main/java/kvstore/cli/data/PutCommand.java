@@ -1,5 +1,7 @@
 package kvstore.cli.data;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -7,6 +9,7 @@ import java.util.Optional;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.net.ClusterStore;
 import picocli.CommandLine.Command;
@@ -24,6 +27,7 @@ import picocli.CommandLine.Parameters;
             "The word after the key is the value, even one like -h: kv put mode -h",
             "Put -- before a key that is also an option name: kv put -- --plain 1"
         })
+@Uses(STORE)
 public final class PutCommand extends Subcommand {
     @Parameters(
             arity = "0..*",

@@ -1,11 +1,14 @@
 package kvstore.cli.data;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.cli.transfer.TabLine;
@@ -24,6 +27,7 @@ import picocli.CommandLine.Mixin;
                     + " terminal shows control characters and invalid UTF-8 as \\xNN. 'kv import' reads these lines."
                     + " They omit TTLs; 'kv export' includes them."
         })
+@Uses(STORE)
 public final class ScanCommand extends Subcommand {
     @Mixin
     ScanFlags flags = new ScanFlags();

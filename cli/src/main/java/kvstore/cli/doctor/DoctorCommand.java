@@ -1,5 +1,11 @@
 package kvstore.cli.doctor;
 
+import static kvstore.cli.command.FlagGroup.CACHE_SIZE;
+import static kvstore.cli.command.FlagGroup.COMPRESSION;
+import static kvstore.cli.command.FlagGroup.ENGINE;
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.MEMTABLE_SIZE;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -8,6 +14,7 @@ import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Engines;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.Style;
 import kvstore.directory.ClockReset;
 import kvstore.directory.DataDirectory;
@@ -28,6 +35,7 @@ import picocli.CommandLine.Parameters;
             "Exit status: 0 no problems, or only notes; 1 warnings; 3 the store is corrupt; 4 a store"
                     + " cannot currently run here."
         })
+@Uses({LOCATION, ENGINE, MEMTABLE_SIZE, CACHE_SIZE, COMPRESSION})
 public final class DoctorCommand extends Subcommand {
     @Parameters(
             arity = "0..1",

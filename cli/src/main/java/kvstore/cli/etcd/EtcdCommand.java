@@ -1,5 +1,9 @@
 package kvstore.cli.etcd;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -14,6 +18,7 @@ import kvstore.cli.command.CommandGroup;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.v1.NodeStatus;
@@ -40,6 +45,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster start --etcd-port 2379"
         })
+@Uses(CLUSTER)
 public final class EtcdCommand extends CommandGroup {
     private EtcdCommand() {
         super("etcd needs a subcommand: kv etcd enable, or kv etcd import FILE|URL --data DIR");
@@ -62,6 +68,7 @@ public final class EtcdCommand extends CommandGroup {
                 "",
                 "Example: kv etcd enable --connect 10.0.0.1:7401"
             })
+    @Uses(CLUSTER)
     static final class Enable extends Subcommand {
         @Mixin
         Confirmation confirmation = new Confirmation();
@@ -103,6 +110,7 @@ public final class EtcdCommand extends CommandGroup {
                 "",
                 "Example: kv etcd import etcd.db --data n1 --address 10.0.0.1:7401"
             })
+    @Uses({LOCATION, TUNING})
     static final class Import extends Subcommand {
         private static final Pattern ENDPOINT = Pattern.compile("https?://.*|[^/]+:\\d+/?");
 

@@ -1,10 +1,13 @@
 package kvstore.cli.etcd;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+
 import java.io.IOException;
 import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.production.settings.SettingsClient;
 import picocli.CommandLine.Command;
@@ -21,6 +24,7 @@ import picocli.CommandLine.Mixin;
             "",
             "Example: kv etcd upgrade --connect 10.0.0.1:7401"
         })
+@Uses(CLUSTER)
 final class EtcdUpgradeCommand extends Subcommand {
     @Mixin
     Confirmation confirmation = new Confirmation();

@@ -1,5 +1,7 @@
 package kvstore.cli.explain;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import java.util.List;
 import kvstore.KeyRange;
@@ -8,6 +10,7 @@ import kvstore.Limits;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.CommandGroup;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.data.KeyAndValue;
 import kvstore.cli.data.KeyValueSplitter;
 import kvstore.cli.data.ScanFlags;
@@ -29,6 +32,7 @@ import picocli.CommandLine.Parameters;
                     + " process is slow; use EXPLAIN in the shell to see later ones. The exit status is 0 even for a"
                     + " missing key. If there is no store, put creates one; the other operations exit with status 4."
         })
+@Uses(STORE)
 public final class ExplainCommand extends CommandGroup {
     private ExplainCommand() {
         super("explain needs an operation: kv explain get KEY, scan, put KEY VALUE or delete KEY");
@@ -61,6 +65,7 @@ public final class ExplainCommand extends CommandGroup {
     }
 
     @Command(name = "get", description = "Reads a key, and shows where its value came from.")
+    @Uses(STORE)
     static final class Get extends Operation {
         @Parameters(arity = "0..*", paramLabel = "KEY", description = "The key.")
         List<String> words = List.of();
@@ -80,6 +85,7 @@ public final class ExplainCommand extends CommandGroup {
     }
 
     @Command(name = "scan", description = "Reads a range of keys, and shows where the entries came from.")
+    @Uses(STORE)
     static final class Scan extends Operation {
         @Mixin
         ScanFlags flags = new ScanFlags();
@@ -98,6 +104,7 @@ public final class ExplainCommand extends CommandGroup {
     }
 
     @Command(name = "put", description = "Sets the value of a key, and shows the steps.")
+    @Uses(STORE)
     static final class Put extends Operation {
         @Parameters(
                 arity = "0..*",
@@ -119,6 +126,7 @@ public final class ExplainCommand extends CommandGroup {
     }
 
     @Command(name = "delete", description = "Deletes a key, and shows the steps.")
+    @Uses(STORE)
     static final class Delete extends Operation {
         @Parameters(arity = "0..*", paramLabel = "KEY", description = "The key.")
         List<String> words = List.of();

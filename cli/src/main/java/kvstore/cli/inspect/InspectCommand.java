@@ -1,5 +1,7 @@
 package kvstore.cli.inspect;
 
+import static kvstore.cli.command.FlagGroup.MINE;
+
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +12,7 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
@@ -39,6 +42,7 @@ import picocli.CommandLine.Parameters;
                     + " --hex shows the first 64 bytes of a field. --html shows the first 500 parts, unless --limit"
                     + " is given. Offsets are decimal, or hexadecimal with 0x."
         })
+@Uses(MINE)
 public final class InspectCommand extends Subcommand {
     /** Default limit for {@code --html}; the page for a whole large table would overwhelm a browser. */
     private static final long PARTS_OF_A_PAGE = 500;

@@ -1,5 +1,7 @@
 package kvstore.cli.maintenance;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -9,6 +11,7 @@ import kvstore.KeyValueStore;
 import kvstore.StoreStats;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -19,6 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "checkpoint",
         description = "Makes a consistent copy of the store in another directory.",
         footer = {"", "To restore a copy, replace the store's whole directory. Never mix the files of two stores."})
+@Uses(STORE)
 public final class CheckpointCommand extends Subcommand {
     private static final int PERCENT = 100;
 

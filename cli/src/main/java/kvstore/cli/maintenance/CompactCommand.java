@@ -1,11 +1,14 @@
 package kvstore.cli.maintenance;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Engines;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.data.RangeFlags;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
@@ -22,6 +25,7 @@ import picocli.CommandLine.Mixin;
             "The engine leveled merges tables in the background. This command merges all of them now, or those "
                     + "with keys in a range. It needs as much free disk space as the merged tables take."
         })
+@Uses(STORE)
 public final class CompactCommand extends Subcommand {
     @Mixin
     RangeFlags keys = new RangeFlags();

@@ -1,10 +1,14 @@
 package kvstore.cli.maintenance;
 
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import kvstore.WrongEngineException;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.leveled.LeveledEngine;
 import picocli.CommandLine.Command;
@@ -18,6 +22,7 @@ import picocli.CommandLine.Command;
             "This cannot be undone; make a copy first with 'kv checkpoint DIR'. Existing tables are"
                     + " converted gradually as they are compacted, or all at once by 'kv compact'."
         })
+@Uses({LOCATION, TUNING})
 public final class UpgradeCommand extends Subcommand {
     public UpgradeCommand(CommandContext context) {
         super(context);

@@ -1,11 +1,16 @@
 package kvstore.cli.maintenance;
 
+import static kvstore.cli.command.FlagGroup.ENGINE;
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.MINE;
+
 import java.io.IOException;
 import kvstore.VerifyReport;
 import kvstore.VerifyReport.FileReport;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
@@ -20,6 +25,7 @@ import picocli.CommandLine.Command;
             "Exit status 3 if a file is corrupt: the output names the file and the position.",
             "Exit status 4 if a file cannot be read, or has a newer format."
         })
+@Uses({LOCATION, ENGINE, MINE})
 public final class VerifyCommand extends Subcommand {
     public VerifyCommand(CommandContext context) {
         super(context);

@@ -1,5 +1,9 @@
 package kvstore.cli.node;
 
+import static kvstore.cli.command.FlagGroup.LISTENER;
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,6 +26,7 @@ import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.launch.Launcher;
 import kvstore.cli.server.HangupHandler;
 import kvstore.cli.server.ServerFlags;
@@ -68,6 +73,7 @@ import picocli.CommandLine.Spec;
             "In a container whose ports are published at 10.0.0.1:",
             "  kv node --data n1 --new --address 10.0.0.1:7401 --listen 0.0.0.0"
         })
+@Uses({LOCATION, TUNING, LISTENER})
 public final class NodeCommand extends Subcommand {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]*");
     private static final long LOOK_MILLIS = 1_000;
@@ -260,8 +266,8 @@ public final class NodeCommand extends Subcommand {
     /** Returns the store options. A node defaults to a smaller memtable and cache than a standalone store. */
     private StoreOptions options() {
         StoreOptions options = context.flags().storeOptions();
-        return options.withMemtableBytes(context.flags().memtableBytesOr("16MB"))
-                .withBlockCacheBytes(context.flags().cacheBytesOr("32MB"));
+        return options.withMemtableBytes(context.flags().tuning.memtableBytesOr("16MB"))
+                .withBlockCacheBytes(context.flags().tuning.cacheBytesOr("32MB"));
     }
 
     private ClusterTiming timing() {

@@ -1,5 +1,10 @@
 package kvstore.cli.replication;
 
+import static kvstore.cli.command.FlagGroup.LISTENER;
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.LOGIN;
+import static kvstore.cli.command.FlagGroup.SETTINGS;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
@@ -8,6 +13,8 @@ import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.server.HangupHandler;
 import kvstore.cli.server.PlaintextGuard;
 import kvstore.cli.server.ServeCommand;
@@ -44,6 +51,9 @@ import picocli.CommandLine.Parameters;
                     + " 'kv promote --data copy', which makes the replica an independent store.",
             "A failover can lose the most recent writes; 'kv serve --sync-standbys 1' prevents this."
         })
+@Uses(
+        value = {LOCATION, SETTINGS, LISTENER, LOGIN},
+        connect = Connect.NEVER)
 public final class FollowCommand extends Subcommand {
     @Parameters(paramLabel = "ADDRESS", description = "The server to follow, such as 127.0.0.1:7401.")
     String leader = "";

@@ -1,10 +1,15 @@
 package kvstore.cli.replication;
 
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.SETTINGS;
+
 import java.io.IOException;
 import java.util.UUID;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.replication.Standbys;
@@ -20,6 +25,9 @@ import picocli.CommandLine.Command;
                     + " would be missing from this store.",
             "If there are several standbys, promote the one with the highest position, and make the others follow it."
         })
+@Uses(
+        value = {LOCATION, SETTINGS},
+        connect = Connect.NEVER)
 public final class PromoteCommand extends Subcommand {
     public PromoteCommand(CommandContext context) {
         super(context);

@@ -9,6 +9,7 @@ import java.util.Locale;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.CommandGroup;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.io.RealDisk;
@@ -34,6 +35,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv certs create 10.0.0.1 10.0.0.2 10.0.0.3"
         })
+@Uses({})
 public final class CertsCommand extends CommandGroup {
     private CertsCommand() {
         super("certs needs a subcommand: kv certs create HOST..., user NAME, or renew NAME");
@@ -80,6 +82,7 @@ public final class CertsCommand extends CommandGroup {
             description = "Creates a certificate for each machine. The first run also creates the certificate"
                     + " authority (CA) and the admin certificate.",
             footer = {"", "Example: kv certs create kv1.example.org,10.0.0.1 kv2.example.org,10.0.0.2"})
+    @Uses({})
     static final class Create extends Subcommand {
         @Parameters(
                 arity = "1..*",
@@ -123,6 +126,7 @@ public final class CertsCommand extends CommandGroup {
             name = "user",
             description = "Creates a client certificate, with which a user logs in instead of a password.",
             footer = {"", "Example: kv certs user shop"})
+    @Uses({})
     static final class ForUser extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The user name, as in 'kv users add'.")
         String name = "";
@@ -150,6 +154,7 @@ public final class CertsCommand extends CommandGroup {
             name = "renew",
             description = "Renews a certificate. The old one stays valid until it expires.",
             footer = {"", "Example: kv certs renew 10.0.0.2"})
+    @Uses({})
     static final class Renew extends Subcommand {
         @Parameters(
                 paramLabel = "NAME",

@@ -1,5 +1,7 @@
 package kvstore.cli.security;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+
 import java.io.IOException;
 import java.time.Duration;
 import kvstore.cli.cluster.admin.ClusterCommand;
@@ -7,6 +9,7 @@ import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.CommandGroup;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.production.settings.SettingsClient;
@@ -30,6 +33,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv users add shop --write shop: --read price:"
         })
+@Uses(CLUSTER)
 public final class UsersCommand extends CommandGroup {
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
@@ -65,6 +69,7 @@ public final class UsersCommand extends CommandGroup {
             name = "add",
             description = "Adds a user, and generates a password.",
             footer = {"", "Example: kv users add shop --write shop: --read price:"})
+    @Uses(CLUSTER)
     static final class Add extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The user name.")
         String name = "";
@@ -104,6 +109,7 @@ public final class UsersCommand extends CommandGroup {
             name = "list",
             description = "Lists all users and their permissions.",
             footer = {"", "Example: kv users list"})
+    @Uses(CLUSTER)
     static final class ListAll extends Subcommand {
         ListAll(CommandContext context) {
             super(context);
@@ -126,6 +132,7 @@ public final class UsersCommand extends CommandGroup {
             name = "set",
             description = "Replaces all permissions of a user.",
             footer = {"", "Example: kv users set shop --write shop: --read-all"})
+    @Uses(CLUSTER)
     static final class SetRights extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The user name.")
         String name = "";
@@ -152,6 +159,7 @@ public final class UsersCommand extends CommandGroup {
             description = "Rotates a password by generating a second one. When all clients use it, revoke the old"
                     + " one with --drop-old.",
             footer = {"", "Example: kv users password shop"})
+    @Uses(CLUSTER)
     static final class Password extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The user name.")
         String name = "";
@@ -184,6 +192,7 @@ public final class UsersCommand extends CommandGroup {
             name = "remove",
             description = "Removes a user. The user's keys are kept.",
             footer = {"", "Example: kv users remove shop"})
+    @Uses(CLUSTER)
     static final class Remove extends Subcommand {
         @Parameters(paramLabel = "NAME", description = "The user name.")
         String name = "";

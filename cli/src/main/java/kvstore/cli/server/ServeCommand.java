@@ -1,5 +1,10 @@
 package kvstore.cli.server;
 
+import static kvstore.cli.command.FlagGroup.LISTENER;
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.MINE;
+import static kvstore.cli.command.FlagGroup.SETTINGS;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.Optional;
@@ -9,6 +14,8 @@ import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
@@ -44,6 +51,9 @@ import picocli.CommandLine.Option;
                     + " access. Without --certs, any client that reaches the port has full access, so the server"
                     + " listens only on loopback unless --host is given."
         })
+@Uses(
+        value = {LOCATION, SETTINGS, LISTENER, MINE},
+        connect = Connect.NEVER)
 public final class ServeCommand extends Subcommand {
     private static final int LARGEST_PORT = 65_535;
 

@@ -1,10 +1,13 @@
 package kvstore.cli.service;
 
+import static kvstore.cli.command.FlagGroup.LISTENER;
+
 import java.io.IOException;
 import java.util.Optional;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.DefaultPort;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.NodeStatus;
@@ -19,6 +22,7 @@ import picocli.CommandLine.Parameters;
         name = "join",
         description = "Adds this machine to a cluster, and returns when its node has caught up.",
         footer = {"", "Example: kv service join 10.0.0.1 --address 10.0.0.2 --certs certs/10.0.0.2"})
+@Uses(LISTENER)
 final class ServiceJoinCommand extends Subcommand {
     @Parameters(
             paramLabel = "ADDRESS",

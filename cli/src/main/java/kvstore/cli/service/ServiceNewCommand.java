@@ -1,8 +1,11 @@
 package kvstore.cli.service;
 
+import static kvstore.cli.command.FlagGroup.LISTENER;
+
 import java.io.IOException;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.NodeStatus;
@@ -19,6 +22,7 @@ import picocli.CommandLine.Mixin;
             "",
             "Example: kv service new --address 10.0.0.1 --certs certs/10.0.0.1"
         })
+@Uses(LISTENER)
 final class ServiceNewCommand extends Subcommand {
     @Mixin
     ServiceFlags node = new ServiceFlags();

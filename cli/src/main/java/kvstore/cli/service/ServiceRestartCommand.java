@@ -3,6 +3,7 @@ package kvstore.cli.service;
 import java.io.IOException;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.NodeStatus;
@@ -19,6 +20,7 @@ import picocli.CommandLine.Option;
             "rolling restart). It refuses if the other nodes would have no quorum. It also",
             "enables the unit, so that the node starts at boot."
         })
+@Uses({})
 final class ServiceRestartCommand extends Subcommand {
     @Option(names = "--force", description = "Restart even if requests will block until the node is back.")
     boolean force;

@@ -1,7 +1,11 @@
 package kvstore.cli.shards;
 
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.LOGIN;
+
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.CommandGroup;
+import kvstore.cli.command.Uses;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -14,6 +18,7 @@ import picocli.CommandLine.Command;
             "For example, to add a third server:",
             "  kv --connect 10.0.0.1:7401,10.0.0.2:7401,10.0.0.3:7401 shards move"
         })
+@Uses({LOCATION, LOGIN})
 public final class ShardsCommand extends CommandGroup {
     private ShardsCommand() {
         super("shards needs a subcommand: kv shards move, or status");

@@ -1,9 +1,13 @@
 package kvstore.cli.shards;
 
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.LOGIN;
+
 import java.io.IOException;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.sharded.ShardMove;
 import picocli.CommandLine.Command;
@@ -17,6 +21,7 @@ import picocli.CommandLine.Command;
             "Clients can keep using the store meanwhile. If the move is interrupted, run it again. To"
                     + " roll it back, run it with the old servers."
         })
+@Uses({LOCATION, LOGIN})
 final class ShardsMoveCommand extends Subcommand {
     ShardsMoveCommand(CommandContext context) {
         super(context);

@@ -1,10 +1,14 @@
 package kvstore.cli.shards;
 
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.LOGIN;
+
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Optional;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.sharded.Server;
 import kvstore.sharded.ServerList;
@@ -15,6 +19,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "status",
         description = "Shows each server's share of the keys, and whether a rebalance is in progress.")
+@Uses({LOCATION, LOGIN})
 final class ShardsStatusCommand extends Subcommand {
     ShardsStatusCommand(CommandContext context) {
         super(context);

@@ -1,8 +1,11 @@
 package kvstore.cli.shell;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import picocli.CommandLine.Command;
 
@@ -12,6 +15,7 @@ import picocli.CommandLine.Command;
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
         description = "Opens the interactive shell, like kv without a command.")
+@Uses(STORE)
 public final class OpenShellCommand implements Callable<Integer> {
     private final CommandContext context;
 

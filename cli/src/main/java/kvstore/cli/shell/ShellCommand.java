@@ -1,5 +1,7 @@
 package kvstore.cli.shell;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -7,6 +9,7 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.StoreFlags;
+import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.store.StopRequest;
 import kvstore.cli.store.StoppableStore;
@@ -33,6 +36,7 @@ import picocli.CommandLine.Mixin;
             "NO_COLOR is respected. KV_JAVA_OPTS holds options for Java, such as -Xmx2g.",
             "'kv COMMAND --help' describes a command."
         })
+@Uses(STORE)
 public final class ShellCommand implements Callable<Integer> {
     private final CommandContext context;
 
@@ -87,7 +91,7 @@ public final class ShellCommand implements Callable<Integer> {
         } else {
             out.println(style.started(kindOf(context.engine())))
                     .println(style.directory(Escaping.visible(flags.directory())))
-                    .println(style.memtableThreshold(ByteSize.exact(flags.memtableBytes())));
+                    .println(style.memtableThreshold(ByteSize.exact(flags.tuning.memtableBytes())));
         }
         out.println(style.commands("PUT <key> <value>, GET <key>, DELETE <key>, STATS, QUIT, HELP"));
         out.flush();

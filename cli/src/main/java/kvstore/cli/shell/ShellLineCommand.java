@@ -1,11 +1,14 @@
 package kvstore.cli.shell;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -13,6 +16,7 @@ import picocli.CommandLine.Parameters;
 
 /** Runs one line of the shell, for verbs that are no command of their own, such as {@code kv :read FILE}. */
 @Command(hidden = true)
+@Uses(STORE)
 public final class ShellLineCommand implements Callable<Integer> {
     private static final String HELP = "--help";
 

@@ -1,10 +1,13 @@
 package kvstore.cli.stats;
 
+import static kvstore.cli.command.FlagGroup.STORE;
+
 import java.io.IOException;
 import kvstore.KeyValueStore;
 import kvstore.StoreStats;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
@@ -20,6 +23,7 @@ import picocli.CommandLine.Option;
             "Counters start at 0 when the store is opened, which this command does. To see the counters"
                     + " of a store in use, run STATS ALL or STATS JSON in its shell."
         })
+@Uses(STORE)
 public final class StatsCommand extends Subcommand {
     /** The mutually exclusive output formats. */
     static final class Form {

@@ -58,6 +58,12 @@ public record Environment(
         return value == null || value.isEmpty() ? null : value;
     }
 
+    /** Returns a flag's value if it was given, otherwise the variable's value, otherwise the default. */
+    public String setting(@Nullable String flag, String variable, String fallback) {
+        String value = flag == null ? variable(variable) : flag;
+        return value == null ? fallback : value;
+    }
+
     /** Returns whether standard output is a colour terminal and {@code NO_COLOR} is not set. */
     public boolean showsColours() {
         return terminals.out() && variable("NO_COLOR") == null && !"dumb".equals(variables.get("TERM"));

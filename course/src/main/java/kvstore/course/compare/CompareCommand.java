@@ -1,5 +1,13 @@
 package kvstore.course.compare;
 
+import static kvstore.cli.command.FlagGroup.CONNECT;
+import static kvstore.cli.command.FlagGroup.DATA;
+import static kvstore.cli.command.FlagGroup.DURABILITY;
+import static kvstore.cli.command.FlagGroup.ENGINE;
+import static kvstore.cli.command.FlagGroup.LOGIN;
+import static kvstore.cli.command.FlagGroup.MINE;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +35,9 @@ import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Engines;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
+import kvstore.cli.command.Uses.Rejected;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
@@ -63,6 +74,14 @@ import picocli.CommandLine.Spec;
             "Unless options or variables say otherwise, writes have durability os, because sync would measure "
                     + "the disk, and a memtable holds at most a sixteenth of the data (256KB to 4MB), so that few keys "
                     + "fill many tables."
+        })
+@Uses(
+        value = {CONNECT, DURABILITY, TUNING, MINE},
+        connected = LOGIN,
+        connect = Connect.BESIDE_LOCAL_STORES,
+        rejects = {
+            @Rejected(flags = ENGINE, advice = "use --engines to select the engines, such as --engines lsm,leveled"),
+            @Rejected(flags = DATA, advice = "it creates and deletes temporary stores; --in sets their location")
         })
 public final class CompareCommand extends Subcommand {
     private static final long SEED = 20_260_101;
@@ -195,7 +214,7 @@ public final class CompareCommand extends Subcommand {
         StoreOptions options = context.flags()
                 .storeOptions()
                 .withDurability(context.flags().durabilityOr("os"))
-                .withMemtableBytes(context.flags().memtableBytesOr(String.valueOf(load.defaultMemtableBytes())));
+                .withMemtableBytes(context.flags().tuning.memtableBytesOr(String.valueOf(load.defaultMemtableBytes())));
         List<Contender> compared = contenders(options);
         checkReports();
         String address = context.flags().connect;

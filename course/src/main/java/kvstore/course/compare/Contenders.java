@@ -12,7 +12,7 @@ import kvstore.StoreOptions;
 import kvstore.bench.compare.Contender;
 import kvstore.cli.command.EngineSettings;
 import kvstore.cli.command.Engines;
-import kvstore.cli.command.StoreFlags;
+import kvstore.cli.command.TuningFlags;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.course.learn.StudentCode;
@@ -93,10 +93,10 @@ final class Contenders {
         return switch (name) {
             case "filter" -> options.withTables(options.tables().withFilterBitsPerKey(bits(value)));
             case "compression" ->
-                options.withTables(options.tables().withCompression(StoreFlags.compressionNamed(value)));
-            case "compaction" -> options.withCompaction(StoreFlags.compactionNamed(value));
+                options.withTables(options.tables().withCompression(TuningFlags.compressionNamed(value)));
+            case "compaction" -> options.withCompaction(TuningFlags.compactionNamed(value));
             case "cache" -> options.withBlockCacheBytes(ByteSize.parse(value));
-            default -> options.withMemtableBytes(StoreFlags.memtableBytes(value));
+            default -> options.withMemtableBytes(TuningFlags.memtableBytes(value));
         };
     }
 

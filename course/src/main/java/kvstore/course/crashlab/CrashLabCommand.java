@@ -1,5 +1,14 @@
 package kvstore.course.crashlab;
 
+import static kvstore.cli.command.FlagGroup.CACHE_SIZE;
+import static kvstore.cli.command.FlagGroup.COMPACTION;
+import static kvstore.cli.command.FlagGroup.COMPRESSION;
+import static kvstore.cli.command.FlagGroup.DATA;
+import static kvstore.cli.command.FlagGroup.DURABILITY;
+import static kvstore.cli.command.FlagGroup.ENGINE;
+import static kvstore.cli.command.FlagGroup.MEMTABLE_SIZE;
+import static kvstore.cli.command.FlagGroup.MINE;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -15,6 +24,9 @@ import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Engines;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
+import kvstore.cli.command.Uses.Rejected;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
@@ -47,6 +59,23 @@ import picocli.CommandLine.Spec;
                     + " may leave on the disk, and the result is compared with the committed writes. Exit status 3"
                     + " if a guarantee is violated. With --bug alone, exit status 1 if the bug is not found in each"
                     + " of its engines."
+        })
+@Uses(
+        value = {ENGINE, MINE},
+        connect = Connect.NEVER,
+        rejects = {
+            @Rejected(flags = DATA, advice = "its disk is in memory, and your store is not touched; leave it out"),
+            @Rejected(
+                    flags = DURABILITY,
+                    advice = "each scenario has its own; --scenario unforced is the one for mode os"),
+            @Rejected(
+                    flags = MEMTABLE_SIZE,
+                    advice = "memtables are as small as they can be; --scenario memtable fills one after the other"),
+            @Rejected(flags = CACHE_SIZE, advice = "caches do not survive a power cut; leave it out"),
+            @Rejected(flags = COMPRESSION, advice = "leveled uses its default, lz4; leave it out"),
+            @Rejected(
+                    flags = COMPACTION,
+                    advice = "leveled uses its default strategy; --scenario compactions compacts frequently")
         })
 public final class CrashLabCommand extends Subcommand {
     /** Silenced during a run: engine messages about the simulated disk would look like real disk errors. */

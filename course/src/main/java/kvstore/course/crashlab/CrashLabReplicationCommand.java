@@ -9,6 +9,7 @@ import java.util.Optional;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.lab.replication.ReplicationLaboratory;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Option;
                     + " fails, the shortest failing history is printed.",
             "Exit status 3 if a mode that should be safe fails the check."
         })
+@Uses({})
 final class CrashLabReplicationCommand extends Subcommand {
     private static final int MAX_RUNS = 10_000_000;
 

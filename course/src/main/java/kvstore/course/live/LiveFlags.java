@@ -66,7 +66,7 @@ final class LiveFlags {
                 Controls.traffic(workload), Controls.pace(pace), keys, (int) valueBytes, SEED, ByteSize.parse(maxSize));
         StoreOptions options = flags.storeOptions()
                 .withDurability(flags.durabilityOr("interval"))
-                .withMemtableBytes(flags.memtableBytesOr("256KB"));
+                .withMemtableBytes(flags.tuning.memtableBytesOr("256KB"));
         return flags.data == null
                 ? new LivePlan(flags.engineOfNewStore(), options, null, write, playing)
                 : new LivePlan(context.engine(), options, flags.directoryPath(), write, playing);

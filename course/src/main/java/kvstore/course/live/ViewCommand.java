@@ -1,10 +1,19 @@
 package kvstore.course.live;
 
+import static kvstore.cli.command.FlagGroup.CONNECT;
+import static kvstore.cli.command.FlagGroup.DATA;
+import static kvstore.cli.command.FlagGroup.DURABILITY;
+import static kvstore.cli.command.FlagGroup.ENGINE;
+import static kvstore.cli.command.FlagGroup.LOGIN;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,6 +41,11 @@ import picocli.CommandLine.Spec;
             "The page is available on this machine only, at a secret address, which is printed to standard "
                     + "output. Ctrl-C ends it."
         })
+@Uses(
+        value = {DATA, CONNECT},
+        local = {ENGINE, DURABILITY, TUNING},
+        connected = LOGIN,
+        connect = Connect.BY_FLAG)
 public final class ViewCommand extends Subcommand {
     private static final int LARGEST_PORT = 65_535;
 

@@ -1,9 +1,16 @@
 package kvstore.course.live;
 
+import static kvstore.cli.command.FlagGroup.DURABILITY;
+import static kvstore.cli.command.FlagGroup.ENGINE;
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.LOGIN;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.data.WatchPrinter;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.ExitStatus;
@@ -34,6 +41,10 @@ import picocli.CommandLine.Parameters;
                     + "the workload, e the engine, f flushes, c compacts, k selects a key and shows how it is read, Esc "
                     + "deselects it, q quits."
         })
+@Uses(
+        value = LOCATION,
+        local = {ENGINE, DURABILITY, TUNING},
+        connected = LOGIN)
 public final class WatchCommand extends Subcommand {
     private static final int MAX_SECONDS = 3600;
     private static final int COLUMNS = 80;

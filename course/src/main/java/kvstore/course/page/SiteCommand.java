@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.site.Site;
@@ -20,6 +22,9 @@ import picocli.CommandLine.Option;
             "The pages are those of the repository that kv was built from. An earlier website in the directory "
                     + "is replaced; a directory with other files is refused. Exit status 3 if a link is broken."
         })
+@Uses(
+        value = {},
+        connect = Connect.NEVER)
 public final class SiteCommand extends Subcommand {
     @Option(
             names = "--into",

@@ -7,6 +7,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.command.Version;
 import kvstore.cli.shell.LineEditor;
 import kvstore.cli.shell.LineSource;
@@ -30,6 +32,9 @@ import picocli.CommandLine.Parameters;
             "The stores are in memory; --data is not used. Answers are read line by line, from the terminal or a "
                     + "pipe. A wrong answer does not change the exit status."
         })
+@Uses(
+        value = {},
+        connect = Connect.NEVER)
 public final class QuizCommand implements Callable<Integer> {
     private static final int SEEDS = 1_000_000;
 

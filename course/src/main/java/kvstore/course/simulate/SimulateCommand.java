@@ -1,5 +1,8 @@
 package kvstore.course.simulate;
 
+import static kvstore.cli.command.FlagGroup.COMPACTION;
+import static kvstore.cli.command.FlagGroup.MEMTABLE_SIZE;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,8 +14,10 @@ import java.util.stream.Stream;
 import kvstore.CompactionStrategy;
 import kvstore.Limits;
 import kvstore.cli.command.CommandContext;
-import kvstore.cli.command.StoreFlags;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.TuningFlags;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.terminal.AtomicFile;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
@@ -41,6 +46,9 @@ import picocli.CommandLine.Option;
             "Only keys are simulated, in memory; --data is not used. The code that chooses the tables to merge "
                     + "is that of the real engine. Each compaction ends before the next memtable is flushed."
         })
+@Uses(
+        value = {MEMTABLE_SIZE, COMPACTION},
+        connect = Connect.NEVER)
 public final class SimulateCommand extends Subcommand {
     private static final int STEPS_KEPT = 2000;
     private static final int MOMENTS = 4;
@@ -131,16 +139,16 @@ public final class SimulateCommand extends Subcommand {
 
     /** Accepts the store option {@code --compaction} as an alias of {@code --strategy}. */
     private String strategy() {
-        String ofStores = context.flags().compaction;
+        String ofStores = context.flags().tuning.compaction;
         return strategy != null ? strategy : ofStores != null ? ofStores : "leveled";
     }
 
     /** Accepts the store option {@code --memtable-size} as an alias of {@code --memtable}. */
     private long memtableBytes() {
-        if (memtable == null && context.flags().memtableSize == null) {
+        if (memtable == null && context.flags().tuning.memtableSize == null) {
             return 256L << 10;
         }
-        return memtable == null ? context.flags().memtableBytes() : StoreFlags.memtableBytes(memtable);
+        return memtable == null ? context.flags().tuning.memtableBytes() : TuningFlags.memtableBytes(memtable);
     }
 
     private static void requireWithin(String option, long number, long most) {

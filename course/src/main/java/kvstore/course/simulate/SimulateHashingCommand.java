@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.terminal.Suggestion;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Option;
         name = "hashing",
         description = "Simulates sharding: which node stores which keys, and which keys move when a node is added.",
         footer = {"", "Nothing is stored. The methods are those of the module week5-hashing."})
+@Uses({})
 final class SimulateHashingCommand extends Subcommand {
     private static final int MAX_NODES = 1_000;
     private static final int MAX_KEYS = 10_000_000;

@@ -1,11 +1,15 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CONNECT;
+import static kvstore.cli.command.FlagGroup.DATA;
+
 import java.io.IOException;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 
@@ -23,6 +27,7 @@ import picocli.CommandLine.Command;
             "",
             "Example: kv cluster add"
         })
+@Uses({DATA, CONNECT})
 final class ClusterAddCommand extends Subcommand {
     ClusterAddCommand(CommandContext context) {
         super(context);

@@ -1,5 +1,7 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.Map;
@@ -12,6 +14,7 @@ import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.placement.NewGroups;
 import kvstore.cluster.placement.PlacementSettings;
@@ -40,6 +43,7 @@ import picocli.CommandLine.Option;
             "",
             "Example: kv cluster start 5 && kv cluster balance"
         })
+@Uses(CLUSTER)
 final class ClusterBalanceCommand extends Subcommand {
     @Option(
             names = "--shards",

@@ -1,10 +1,13 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+
 import java.io.IOException;
 import java.util.List;
 import kvstore.cli.cluster.DataCheck;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.v1.Checksum;
 import picocli.CommandLine.Command;
@@ -21,6 +24,7 @@ import picocli.CommandLine.Command;
             "",
             "Example: kv cluster check"
         })
+@Uses(CLUSTER)
 final class ClusterCheckCommand extends Subcommand {
     ClusterCheckCommand(CommandContext context) {
         super(context);

@@ -1,5 +1,8 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CONNECT;
+import static kvstore.cli.command.FlagGroup.DATA;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -9,6 +12,7 @@ import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.CommandGroup;
+import kvstore.cli.command.Uses;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -25,6 +29,7 @@ import picocli.CommandLine.Command;
             "",
             "Example: kv cluster start"
         })
+@Uses({DATA, CONNECT})
 public final class ClusterCommand extends CommandGroup {
     private ClusterCommand() {
         super("cluster needs a subcommand: kv cluster start, status,"

@@ -1,5 +1,7 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.ClusterReport;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
 import kvstore.net.link.Certificates;
@@ -31,6 +34,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster monitoring ./monitoring"
         })
+@Uses(CLUSTER)
 final class ClusterMonitoringCommand extends Subcommand {
     @Parameters(paramLabel = "DIR", description = "The output directory.")
     Path directory = Path.of("");

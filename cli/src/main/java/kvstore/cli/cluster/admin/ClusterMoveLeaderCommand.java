@@ -1,10 +1,13 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+
 import java.io.IOException;
 import java.util.Optional;
 import kvstore.cli.cluster.ConnectedNodes;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.MoveLeaderReply;
@@ -24,6 +27,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster move-leader n2"
         })
+@Uses(CLUSTER)
 final class ClusterMoveLeaderCommand extends Subcommand {
     @Parameters(
             arity = "0..1",

@@ -1,5 +1,8 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.LOCATION;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +17,7 @@ import kvstore.StoreOptions;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.ContinuedCluster;
@@ -37,6 +41,7 @@ import picocli.CommandLine.Option;
             "  kv cluster recover --from /var/lib/kvstore",
             "  kv cluster recover --from /var/lib/kvstore --data new"
         })
+@Uses({LOCATION, TUNING})
 final class ClusterRecoverCommand extends Subcommand {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss", Locale.ROOT).withZone(ZoneId.systemDefault());

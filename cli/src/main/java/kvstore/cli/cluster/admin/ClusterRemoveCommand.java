@@ -1,5 +1,7 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+
 import java.io.IOException;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -12,6 +14,7 @@ import kvstore.cli.cluster.LocalMembers;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.Member;
@@ -31,6 +34,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster remove n4"
         })
+@Uses(CLUSTER)
 final class ClusterRemoveCommand extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "The node's name or number, such as n4 or 4; or leader.")
     @SuppressWarnings("NullAway.Init")

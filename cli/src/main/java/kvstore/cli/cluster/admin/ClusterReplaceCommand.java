@@ -1,5 +1,8 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CONNECT;
+import static kvstore.cli.command.FlagGroup.DATA;
+
 import java.io.IOException;
 import kvstore.cli.cluster.LocalMembers;
 import kvstore.cli.cluster.LocalNode;
@@ -7,6 +10,7 @@ import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -24,6 +28,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster replace n2"
         })
+@Uses({DATA, CONNECT})
 final class ClusterReplaceCommand extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "The node's name or number, such as n2 or 2; or leader.")
     @SuppressWarnings("NullAway.Init")

@@ -1,5 +1,8 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CONNECT;
+import static kvstore.cli.command.FlagGroup.DATA;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -7,6 +10,7 @@ import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,6 +27,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster restart n1"
         })
+@Uses({DATA, CONNECT})
 final class ClusterRestartCommand extends Subcommand {
     @Parameters(
             arity = "0..1",

@@ -1,5 +1,7 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.time.Duration;
@@ -13,6 +15,7 @@ import kvstore.cli.cluster.ClusterReport;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
@@ -50,6 +53,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Example: kv cluster set disk-refuse 3%%"
         })
+@Uses(CLUSTER)
 final class ClusterSetCommand extends Subcommand {
     private static final String FORMAT = "format";
     private static final String REPLICAS = "replicas";

@@ -1,5 +1,9 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CONNECT;
+import static kvstore.cli.command.FlagGroup.DATA;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -16,6 +20,7 @@ import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.launch.Launcher;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
@@ -41,6 +46,7 @@ import picocli.CommandLine.Spec;
             "",
             "Example: kv cluster start 5 --data shop"
         })
+@Uses({DATA, CONNECT, TUNING})
 final class ClusterStartCommand extends Subcommand {
     private static final int DEFAULT_SIZE = 3;
     private static final int MAX_NODES = 7;

@@ -1,10 +1,13 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CLUSTER;
+
 import java.io.IOException;
 import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.ClusterReport;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -22,6 +25,7 @@ import picocli.CommandLine.Option;
             "",
             "Example: kv cluster status --connect 10.0.0.1:7401"
         })
+@Uses(CLUSTER)
 final class ClusterStatusCommand extends Subcommand {
     @Option(names = "--json", description = "Print a JSON array with an object for each node.")
     boolean json;

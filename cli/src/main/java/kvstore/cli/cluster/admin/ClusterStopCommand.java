@@ -1,9 +1,13 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CONNECT;
+import static kvstore.cli.command.FlagGroup.DATA;
+
 import java.io.IOException;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 
@@ -12,6 +16,7 @@ import picocli.CommandLine.Command;
         name = "stop",
         description = "Stops all nodes of a cluster on this machine, and keeps their data.",
         footer = {"", "'kv cluster start' starts them again.", "", "Example: kv cluster stop --data shop"})
+@Uses({DATA, CONNECT})
 final class ClusterStopCommand extends Subcommand {
     ClusterStopCommand(CommandContext context) {
         super(context);

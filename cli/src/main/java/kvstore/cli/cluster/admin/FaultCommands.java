@@ -1,10 +1,14 @@
 package kvstore.cli.cluster.admin;
 
+import static kvstore.cli.command.FlagGroup.CONNECT;
+import static kvstore.cli.command.FlagGroup.DATA;
+
 import java.io.IOException;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -37,6 +41,7 @@ final class FaultCommands {
             name = "kill",
             description = "Kills a node, like 'kill -9', for example to test failover.",
             footer = {"", "Example: kv cluster kill leader"})
+    @Uses({DATA, CONNECT})
     static final class Kill extends OnNode {
         Kill(CommandContext context) {
             super(context);
@@ -53,6 +58,7 @@ final class FaultCommands {
             name = "pause",
             description = "Freezes a node, as if its machine were suspended, for example to test failover.",
             footer = {"", "Example: kv cluster pause leader"})
+    @Uses({DATA, CONNECT})
     static final class Pause extends OnNode {
         Pause(CommandContext context) {
             super(context);
@@ -69,6 +75,7 @@ final class FaultCommands {
             name = "resume",
             description = "Resumes a paused node.",
             footer = {"", "Example: kv cluster resume n1"})
+    @Uses({DATA, CONNECT})
     static final class Resume extends OnNode {
         Resume(CommandContext context) {
             super(context);
@@ -91,6 +98,7 @@ final class FaultCommands {
                 "",
                 "Example: kv cluster cut leader n2"
             })
+    @Uses({DATA, CONNECT})
     static final class Cut extends Subcommand {
         @Parameters(
                 index = "0",
@@ -121,6 +129,7 @@ final class FaultCommands {
             name = "heal",
             description = "Removes all network partitions injected by 'kv cluster cut'.",
             footer = {"", "Example: kv cluster heal"})
+    @Uses({DATA, CONNECT})
     static final class Heal extends Subcommand {
         Heal(CommandContext context) {
             super(context);

@@ -1,5 +1,8 @@
 package kvstore.course.gym.command;
 
+import static kvstore.cli.command.FlagGroup.DATA;
+import static kvstore.cli.command.FlagGroup.MINE;
+
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -14,6 +17,9 @@ import java.util.stream.Stream;
 import kvstore.bench.report.ShellWords;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ShutdownHook;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
+import kvstore.cli.command.Uses.Rejected;
 import kvstore.cli.command.Version;
 import kvstore.cli.process.PathLookup;
 import kvstore.cli.terminal.Escaping;
@@ -46,6 +52,10 @@ import picocli.CommandLine.Spec;
             "The program speaks Maelstrom's protocol: JSON messages on standard input and output. docs/gym.md describes"
                     + " it. Exit status 3 if the program is wrong."
         })
+@Uses(
+        value = MINE,
+        connect = Connect.NEVER,
+        rejects = @Rejected(flags = DATA, advice = "--into names the directory of its files"))
 public final class GymCommand implements Callable<Integer> {
     private static final int SHOWN = 150;
 

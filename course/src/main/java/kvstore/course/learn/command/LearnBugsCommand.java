@@ -3,6 +3,7 @@ package kvstore.course.learn.command;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.learn.Learning;
@@ -23,6 +24,7 @@ import picocli.CommandLine.Option;
                     + "creates a first one, FirstTest. They run against our sources, first without a bug, then "
                     + "with each bug. Exit status 1 if they do not compile, or fail without a bug."
         })
+@Uses({})
 final class LearnBugsCommand implements Callable<Integer> {
     private final CommandContext context;
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Failures;
@@ -29,6 +30,7 @@ import picocli.CommandLine.Parameters;
             "Exit status 0 if the requested exercises are done, otherwise 1. A test that runs for more than 60 "
                     + "seconds is stopped. After two such tests, the rest is skipped."
         })
+@Uses({})
 final class LearnCheckCommand implements Callable<Integer> {
     private final CommandContext context;
 

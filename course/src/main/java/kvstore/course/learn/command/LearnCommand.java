@@ -3,6 +3,8 @@ package kvstore.course.learn.command;
 import java.util.Iterator;
 import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.command.Version;
 import kvstore.course.learn.Week;
 import picocli.CommandLine;
@@ -21,6 +23,9 @@ import picocli.CommandLine.Spec;
             "Start with 'kv learn start week1' and the first chapter in docs/week1. You need a JDK, but no "
                     + "network."
         })
+@Uses(
+        value = {},
+        connect = Connect.NEVER)
 public final class LearnCommand implements Callable<Integer> {
     @Spec
     @SuppressWarnings("NullAway.Init")

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
@@ -21,6 +22,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
         description = "Writes your store as a Maven project that does not need this repository.")
+@Uses({})
 final class LearnExportCommand implements Callable<Integer> {
     private final CommandContext context;
 

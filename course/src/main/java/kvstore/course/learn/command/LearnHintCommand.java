@@ -3,6 +3,7 @@ package kvstore.course.learn.command;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.learn.Learning;
@@ -17,6 +18,7 @@ import picocli.CommandLine.Parameters;
         versionProvider = Version.class,
         description = "Prints the whole hint of an exercise.",
         footer = {"", "'kv learn check' shows a shorter hint for the test that failed."})
+@Uses({})
 final class LearnHintCommand implements Callable<Integer> {
     private final CommandContext context;
 

@@ -1,9 +1,17 @@
 package kvstore.course.learn.command;
 
+import static kvstore.cli.command.FlagGroup.DATA;
+import static kvstore.cli.command.FlagGroup.DURABILITY;
+import static kvstore.cli.command.FlagGroup.ENGINE;
+import static kvstore.cli.command.FlagGroup.MINE;
+import static kvstore.cli.command.FlagGroup.TUNING;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Rejected;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Deployment;
 import kvstore.course.launch.Program;
@@ -30,6 +38,12 @@ import picocli.CommandLine.Option;
             "  week7, week8  n1 n2 n3",
             "  week9         router g1 g2 [g3]; the nodes of g1 are g1n1 g1n2 g1n3"
         })
+@Uses(
+        value = {DATA, MINE},
+        rejects =
+                @Rejected(
+                        flags = {ENGINE, DURABILITY, TUNING},
+                        advice = "its processes use simple-leveled with fixed settings; leave it out"))
 final class LearnRunCommand extends Subcommand {
     @Mixin
     ProcessArguments target = new ProcessArguments();

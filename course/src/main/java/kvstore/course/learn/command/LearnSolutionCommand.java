@@ -3,6 +3,7 @@ package kvstore.course.learn.command;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.learn.Learning;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Parameters;
         versionProvider = Version.class,
         description = "Prints the reference solution of an exercise.",
         footer = {"", "--put keeps your version beside the file, as FILE.mine."})
+@Uses({})
 final class LearnSolutionCommand implements Callable<Integer> {
     private final CommandContext context;
 

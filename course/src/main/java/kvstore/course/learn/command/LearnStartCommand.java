@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.learn.Learning;
@@ -25,6 +26,7 @@ import picocli.CommandLine.Parameters;
                     + " exercise's lines from an existing copy, and saves your version next to the file, as"
                     + " FILE.mine. A TASK outside the main path first adds the rest of the week's module."
         })
+@Uses({})
 final class LearnStartCommand implements Callable<Integer> {
     private final CommandContext context;
 

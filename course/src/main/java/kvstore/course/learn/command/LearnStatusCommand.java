@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Uses;
 import kvstore.cli.command.Version;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.learn.CourseStatus;
@@ -17,6 +18,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
         description = "Shows your progress in each week, and the next step.")
+@Uses({})
 final class LearnStatusCommand implements Callable<Integer> {
     private final CommandContext context;
 

@@ -1,10 +1,13 @@
 package kvstore.course.learn.command;
 
+import static kvstore.cli.command.FlagGroup.DATA;
+
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Deployment;
 import picocli.CommandLine.Command;
@@ -15,6 +18,7 @@ import picocli.CommandLine.Mixin;
         name = "stop",
         description = "Kills the processes of 'kv learn run' like 'kill -9', and keeps their data.",
         footer = {"", "In weeks 7 and 8, NAME can be leader; in week 9, g1leader, g2leader or g3leader."})
+@Uses(DATA)
 final class LearnStopCommand extends Subcommand {
     @Mixin
     ProcessArguments target = new ProcessArguments();

@@ -1,5 +1,7 @@
 package kvstore.course.raft.command;
 
+import static kvstore.cli.command.FlagGroup.MINE;
+
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,6 +12,8 @@ import java.util.List;
 import java.util.Locale;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
+import kvstore.cli.command.Uses.Connect;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
@@ -45,6 +49,7 @@ import picocli.CommandLine.Parameters;
             "",
             "'kv raft start' runs three such nodes as processes, with their logs on the disk."
         })
+@Uses(value = MINE, connect = Connect.NEVER)
 public final class RaftCommand extends Subcommand {
     private static final int SEEDS = 1000;
     private static final Duration TIMEOUT = Duration.ofSeconds(10);

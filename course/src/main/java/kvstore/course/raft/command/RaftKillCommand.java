@@ -1,9 +1,12 @@
 package kvstore.course.raft.command;
 
+import static kvstore.cli.command.FlagGroup.DATA;
+
 import java.io.IOException;
 import java.util.List;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Deployment;
 import kvstore.course.raft.node.RaftCluster;
@@ -15,6 +18,7 @@ import picocli.CommandLine.Parameters;
         name = "kill",
         description = "Kills a node that 'kv raft start' has started, as 'kill -9' does.",
         footer = {"", "Example: kv raft kill leader"})
+@Uses(DATA)
 final class RaftKillCommand extends Subcommand {
     @Parameters(paramLabel = "NODE", description = "The node's name, such as n1; or leader.")
     @SuppressWarnings("NullAway.Init")

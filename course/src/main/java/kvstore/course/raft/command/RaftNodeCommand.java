@@ -1,11 +1,15 @@
 package kvstore.course.raft.command;
 
+import static kvstore.cli.command.FlagGroup.DATA;
+import static kvstore.cli.command.FlagGroup.MINE;
+
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.gym.raft.RaftProgram;
 import kvstore.course.launch.Program;
@@ -26,6 +30,7 @@ import picocli.CommandLine.Option;
             "With --mine, the node runs your Raft on your engine.",
             "This node is for teaching. For real data, use 'kv cluster start'."
         })
+@Uses({DATA, MINE})
 final class RaftNodeCommand extends Subcommand {
     @Option(names = "--stdio", description = "Read messages from standard input, and write them to standard output.")
     boolean stdio;

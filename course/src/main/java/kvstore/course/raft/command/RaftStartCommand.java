@@ -1,5 +1,8 @@
 package kvstore.course.raft.command;
 
+import static kvstore.cli.command.FlagGroup.DATA;
+import static kvstore.cli.command.FlagGroup.MINE;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -7,6 +10,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Deployment;
 import kvstore.course.launch.Program;
@@ -29,6 +33,7 @@ import picocli.CommandLine.Parameters;
             "With --mine, the nodes run your Raft on your engine, also after a restart. Redis clients use each port plus 100.",
             "This cluster is for teaching. For real data, use 'kv cluster start'."
         })
+@Uses({DATA, MINE})
 final class RaftStartCommand extends Subcommand {
     private static final int DEFAULT_SIZE = 3;
     private static final int MAX_NODES = 7;

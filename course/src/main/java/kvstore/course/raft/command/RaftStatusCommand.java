@@ -1,9 +1,12 @@
 package kvstore.course.raft.command;
 
+import static kvstore.cli.command.FlagGroup.DATA;
+
 import java.io.IOException;
 import java.util.Locale;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Deployment;
 import kvstore.course.raft.node.RaftCluster;
@@ -14,6 +17,7 @@ import picocli.CommandLine.Command;
         name = "status",
         description = "Lists the nodes created by 'kv raft start'.",
         footer = {"", "Exit status: 0 if all nodes respond, otherwise 4."})
+@Uses(DATA)
 final class RaftStatusCommand extends Subcommand {
     RaftStatusCommand(CommandContext context) {
         super(context);

@@ -1,0 +1,165 @@
+package kvstore.cli.command;
+
+import java.lang.reflect.Field;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import kvstore.CompactionStrategy;
+import kvstore.Compression;
+import kvstore.StorageEngine;
+import kvstore.StoreOptions;
+import kvstore.cli.terminal.ByteSize;
+import kvstore.cli.terminal.Environment;
+import kvstore.cli.terminal.Suggestion;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ScopeType;
+
+/**
+ * The global options that tune a store's memory and tables. An option that is declared here belongs to {@link
+ * FlagGroup#TUNING}, so every command that uses or rejects that group handles it.
+ */
+public final class TuningFlags {
+    @Option(
+            names = "--memtable-size",
+            scope = ScopeType.INHERIT,
+            paramLabel = "SIZE",
+            description = "Size at which a memtable is flushed to a table. Default 64MB, or KV_MEMTABLE_SIZE.")
+    @Nullable
+    public String memtableSize;
+
+    @Option(
+            names = "--cache-size",
+            scope = ScopeType.INHERIT,
+            paramLabel = "SIZE",
+            description = "leveled: size of the block cache. Default 256MB, or KV_CACHE_SIZE.")
+    @Nullable
+    String cacheSize;
+
+    @Option(
+            names = "--compression",
+            scope = ScopeType.INHERIT,
+            paramLabel = "NAME",
+            completionCandidates = CompressionNames.class,
+            description = "leveled: compression of new tables: none, lz4 or zstd. Default lz4, or KV_COMPRESSION.")
+    @Nullable
+    public String compression;
+
+    @Option(
+            names = "--compaction",
+            scope = ScopeType.INHERIT,
+            paramLabel = "NAME",
+            completionCandidates = CompactionNames.class,
+            description = "leveled: compaction strategy: leveled or tiered. Default leveled, or KV_COMPACTION.")
+    @Nullable
+    public String compaction;
+
+    private final Environment environment;
+
+    TuningFlags(Environment environment) {
+        this.environment = environment;
+    }
+
+    /** Returns whether this class declares an option, such as {@code --cache-size}. */
+    public static boolean declares(String flag) {
+        for (Field field : TuningFlags.class.getDeclaredFields()) {
+            Option option = field.getAnnotation(Option.class);
+            if (option != null && List.of(option.names()).contains(flag)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the given options with the values of the flags or their environment variables. */
+    StoreOptions applyTo(StoreOptions options) {
+        return options.withMemtableBytes(memtableBytes())
+                .withBlockCacheBytes(cacheBytesOr(String.valueOf(options.blockCacheBytes())))
+                .withTables(options.tables()
+                        .withCompression(compressionNamed(environment.setting(compression, "KV_COMPRESSION", "lz4"))))
+                .withCompaction(compactionNamed(environment.setting(compaction, "KV_COMPACTION", "leveled")));
+    }
+
+    /**
+     * Validates the engine-specific flags. Environment variables are not checked, because they may be meant for other
+     * engines.
+     *
+     * @throws IllegalArgumentException for an option that the engine would ignore
+     */
+    void requireSettingsOf(StorageEngine opened) {
+        requireSetting(opened, "cache", cacheSize);
+        requireSetting(opened, "compression", compression);
+        requireSetting(opened, "compaction", compaction);
+    }
+
+    private static void requireSetting(StorageEngine engine, String name, @Nullable String given) {
+        if (given != null) {
+            EngineSettings.requireLeveled(engine, name);
+        }
+    }
+
+    public static Compression compressionNamed(String name) {
+        return named("compression", Compression.values(), name);
+    }
+
+    public static CompactionStrategy compactionNamed(String name) {
+        return named("compaction", CompactionStrategy.values(), name);
+    }
+
+    private static <E extends Enum<E>> E named(String what, E[] values, String name) {
+        List<String> names = Stream.of(values).map(TuningFlags::lowerCase).toList();
+        int index = names.indexOf(name.toLowerCase(Locale.ROOT));
+        if (index < 0) {
+            throw new IllegalArgumentException("there is no " + what + " '" + name + "', only "
+                    + String.join(", ", names) + Suggestion.phrase(name, names));
+        }
+        return values[index];
+    }
+
+    public long memtableBytes() {
+        return memtableBytesOr(String.valueOf(StoreOptions.defaults().memtableBytes()));
+    }
+
+    /** Returns the memtable size from the flag, the environment, or the given default. */
+    public long memtableBytesOr(String fallback) {
+        return memtableBytes(environment.setting(memtableSize, "KV_MEMTABLE_SIZE", fallback));
+    }
+
+    /** Returns the block cache size from the flag, the environment, or the given default. */
+    public long cacheBytesOr(String fallback) {
+        return ByteSize.parse(environment.setting(cacheSize, "KV_CACHE_SIZE", fallback));
+    }
+
+    /** Parses and validates a memtable size. */
+    public static long memtableBytes(String text) {
+        long bytes = ByteSize.parse(text);
+        if (bytes < StoreOptions.MIN_MEMTABLE_BYTES || bytes > StoreOptions.MAX_MEMTABLE_BYTES) {
+            throw new IllegalArgumentException("a memtable has " + ByteSize.exact(StoreOptions.MIN_MEMTABLE_BYTES)
+                    + " to " + ByteSize.exact(StoreOptions.MAX_MEMTABLE_BYTES) + ", not " + ByteSize.exact(bytes));
+        }
+        return bytes;
+    }
+
+    static String lowerCase(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** For help and completion. */
+    static final class CompressionNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(Compression.values()).map(TuningFlags::lowerCase).iterator();
+        }
+    }
+
+    /** For help and completion. */
+    static final class CompactionNames implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return Stream.of(CompactionStrategy.values())
+                    .map(TuningFlags::lowerCase)
+                    .iterator();
+        }
+    }
+}
