@@ -38,6 +38,7 @@ import kvstore.net.client.ReplyDecoder;
 import kvstore.net.client.RetryLoop;
 import kvstore.net.client.Route;
 import kvstore.net.client.Writes;
+import kvstore.net.link.HostResolver;
 import kvstore.net.link.Ranges;
 import kvstore.net.v1.Compact;
 import kvstore.net.v1.Flush;
@@ -142,6 +143,7 @@ public final class KvClient implements ClusterStore {
     /** Connects with a login and a retry timeout, as in {@link #connect(String, Duration)}. */
     public static KvClient connect(String addresses, Login login, Duration maxWait) throws IOException {
         List<Address> parsed = Address.parseAll(addresses);
+        HostResolver.SYSTEM.prefetch(parsed);
         KvClient client = new KvClient(parsed, login, maxWait);
         try {
             FirstConnection.await(client.route, parsed);

@@ -9,6 +9,7 @@ import java.util.Optional;
 import kvstore.net.Address;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Encryption;
+import kvstore.net.link.HostResolver;
 import kvstore.net.v1.Failure.Reason;
 import org.jspecify.annotations.Nullable;
 
@@ -23,17 +24,26 @@ public final class ConnectionProblem {
         }
         Throwable cause = status.getCause();
         if (isCausedBy(cause, UnknownHostException.class)) {
-            return "there is no host " + address.host() + "; check the address " + address;
+            return "there is no host " + address.host() + ": the name does not resolve; check DNS and the address "
+                    + address;
         }
         if (isCausedBy(cause, ConnectException.class)) {
             return "no server answers at " + address + " (" + root(cause).getMessage()
-                    + "); check the address, and start the server if it is not running";
+                    + "); check the address, and start the server if it is not running" + dnsNote(address);
         }
         String said = status.getDescription() == null ? status.getCode().name() : status.getDescription();
         if (isCausedBy(cause, Http2Exception.class) || said.contains("HTTP status")) {
             return "what answers at " + address + " is no server of this program; check the port";
         }
         return "the connection to " + address + " was lost (" + firstLine(said) + ")";
+    }
+
+    /** Returns a clause to append to a connection failure if the host does not resolve, and otherwise "". */
+    public static String dnsNote(Address address) {
+        return HostResolver.SYSTEM
+                .problem(address.host())
+                .map(problem -> "; " + problem)
+                .orElse("");
     }
 
     /** Describes an authentication or TLS failure; empty for other failures. */

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import kvstore.net.Address;
 import kvstore.net.Login;
+import kvstore.net.link.HostResolver;
 import kvstore.net.link.SoftwareVersion;
 import kvstore.net.link.WriteLimits;
 import kvstore.net.v1.HelloReply;
@@ -56,6 +57,7 @@ public final class HandshakeState {
     /** @throws IllegalArgumentException if the server advertises a malformed address */
     synchronized void received(HelloReply reply) {
         addresses = reply.getAddressesList().stream().map(Address::parse).toList();
+        HostResolver.SYSTEM.prefetch(addresses);
 
         if (isOfAnotherCluster(reply) && client.value() > GENERATION) {
             left.add(client.cluster());

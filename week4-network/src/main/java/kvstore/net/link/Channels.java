@@ -1,5 +1,7 @@
 package kvstore.net.link;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.grpc.ChannelCredentials;
 import io.grpc.ClientInterceptor;
 import io.grpc.InsecureChannelCredentials;
@@ -9,10 +11,12 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.ChannelOption;
 import io.grpc.netty.shaded.io.netty.channel.EventLoop;
 import io.grpc.stub.MetadataUtils;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import kvstore.net.Address;
 import kvstore.net.Login;
+import kvstore.net.link.ChannelResolver.Mode;
 
 /** Factories for gRPC channels. A channel connects lazily, and never retries a call by itself. */
 public final class Channels {
@@ -24,7 +28,7 @@ public final class Channels {
     /** Returns a client's channel to a store, with its I/O on the given event loop. */
     public static ManagedChannel toStore(
             Address address, Login login, EventLoop loop, ClientInterceptor... interceptors) {
-        return through(loop, address, login, builder(address, Timeouts.CONNECT))
+        return through(loop, address, login, builder(address, Timeouts.CONNECT, Mode.ON_CONNECT))
                 .maxInboundMessageSize(MessageSizes.MAX_MESSAGE_BYTES)
                 .intercept(new ServiceNameRestorer())
                 .intercept(interceptors)
@@ -33,24 +37,30 @@ public final class Channels {
 
     /** Returns a standby's channel to its leader. Responses are handled on the network thread. */
     public static ManagedChannel toLeader(Address address, Login login) {
-        return toPeer(address, login, builder(address, Timeouts.CONNECT).maxInboundMessageSize(LARGEST_CHANGES_BYTES));
+        return toPeer(
+                address,
+                login,
+                builder(address, Timeouts.CONNECT, Mode.ON_CONNECT).maxInboundMessageSize(LARGEST_CHANGES_BYTES));
     }
 
     /** Returns a channel to a node, for an operator or another node. Responses are handled on the network thread. */
     public static ManagedChannel toNode(Address address, Login login, ClientInterceptor... interceptors) {
-        return toPeer(address, login, builder(address, Timeouts.CONNECT_TO_NODE).intercept(interceptors));
+        return toPeer(
+                address,
+                login,
+                builder(address, Timeouts.CONNECT_TO_NODE, Mode.PERIODIC).intercept(interceptors));
     }
 
     /** As {@link #toNode(Address, Login, ClientInterceptor...)}, with its I/O on the given event loop. */
     public static ManagedChannel toNode(Address address, Login login, EventLoop loop, ClientInterceptor interceptor) {
-        return through(loop, address, login, forPeer(builder(address, Timeouts.CONNECT_TO_NODE)))
+        return through(loop, address, login, forPeer(builder(address, Timeouts.CONNECT_TO_NODE, Mode.PERIODIC)))
                 .intercept(interceptor)
                 .build();
     }
 
     /** Returns a channel to another product's server, whose certificates do not follow this project's rules. */
     public static ManagedChannel toOtherProduct(Address address, ChannelCredentials credentials) {
-        return forAddress(address, credentials)
+        return forAddress(address, credentials, Mode.ON_CONNECT)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Timeouts.CONNECT.toMillis())
                 .maxInboundMessageSize(MessageSizes.MAX_MESSAGE_BYTES)
                 .proxyDetector(target -> null)
@@ -90,8 +100,8 @@ public final class Channels {
                 .channelFactory(() -> TlsConnector.channelTo(address, login.encryption()));
     }
 
-    private static NettyChannelBuilder builder(Address address, Duration connect) {
-        return forAddress(address, InsecureChannelCredentials.create())
+    private static NettyChannelBuilder builder(Address address, Duration connect, Mode mode) {
+        return forAddress(address, InsecureChannelCredentials.create(), mode)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) connect.toMillis())
                 .keepAliveTime(Timeouts.PING_SERVER.toMillis(), TimeUnit.MILLISECONDS)
                 .keepAliveTimeout(Timeouts.PING_SERVER.toMillis() / 2, TimeUnit.MILLISECONDS)
@@ -101,10 +111,8 @@ public final class Channels {
     }
 
     @SuppressWarnings("deprecation") // the replacement is a global registry, which belongs to the application
-    private static NettyChannelBuilder forAddress(Address address, ChannelCredentials credentials) {
-        return LenientNameResolver.isNeededFor(address.host())
-                ? NettyChannelBuilder.forTarget("dns:///" + address, credentials)
-                        .nameResolverFactory(LenientNameResolver.factory(address))
-                : NettyChannelBuilder.forAddress(address.host(), address.port(), credentials);
+    private static NettyChannelBuilder forAddress(Address address, ChannelCredentials credentials, Mode mode) {
+        return NettyChannelBuilder.forTarget("dns:///" + URLEncoder.encode(address.toString(), UTF_8), credentials)
+                .nameResolverFactory(ChannelResolver.factory(address, mode));
     }
 }

@@ -7,17 +7,18 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.List;
 import kvstore.net.Address;
 
 /** Helpers for blocking TCP sockets, as used by the Raft transport with one thread per connection. */
 public final class Sockets {
     private Sockets() {}
 
-    /** Connects, resolving the host name each time because its address may have changed. */
+    /** Connects to the current or last known address of a host. The timeout also limits the wait for DNS. */
     public static Socket connect(Address to, Duration timeout) throws IOException {
         Socket socket = new Socket();
         try {
-            socket.connect(new InetSocketAddress(to.host(), to.port()), (int) timeout.toMillis());
+            socket.connect(resolve(to, timeout), (int) timeout.toMillis());
             socket.setTcpNoDelay(true);
             return socket;
         } catch (IOException | RuntimeException | Error e) {
@@ -25,6 +26,11 @@ public final class Sockets {
                 throw e;
             }
         }
+    }
+
+    static InetSocketAddress resolve(Address address, Duration timeout) throws IOException {
+        List<InetAddress> found = HostResolver.SYSTEM.resolve(address.host(), Timeouts.DNS_FALLBACK_TO_NODE, timeout);
+        return new InetSocketAddress(found.get(0), address.port());
     }
 
     /** Listens with {@code SO_REUSEADDR}, so that a restarted server can bind its port immediately. */
@@ -49,7 +55,7 @@ public final class Sockets {
     /** Returns the local address that the system would use to reach another address. Sends no packets. */
     public static InetAddress sourceFor(Address other) throws IOException {
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(other.host(), other.port()));
+            socket.connect(resolve(other, Timeouts.DNS));
             return socket.getLocalAddress();
         }
     }

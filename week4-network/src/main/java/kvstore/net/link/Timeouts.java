@@ -13,6 +13,15 @@ public final class Timeouts {
     /** The connect timeout of the Raft transport, which must fit within an election, and of port probes. */
     public static final Duration CONNECT_AT_ONCE = Duration.ofMillis(500);
 
+    /** The timeout of a name's first lookup. Long enough for the system to try several DNS servers. */
+    static final Duration DNS = Duration.ofSeconds(30);
+
+    /** How long a lookup may delay a client or standby that knows an earlier address. */
+    static final Duration DNS_FALLBACK = Duration.ofSeconds(1);
+
+    /** The same between nodes, where it delays votes and heartbeats, and a wrong receiver rejects the request. */
+    static final Duration DNS_FALLBACK_TO_NODE = Duration.ofMillis(20);
+
     /**
      * The read timeout in TLS handshakes between nodes. A process's first handshakes take a second on a busy machine.
      */
