@@ -9,14 +9,18 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 
 /**
- * A TCP proxy on loopback that injects network faults. It can drop connections, stall either direction, or add latency
- * without limiting throughput, like a link between distant zones.
+ * A TCP proxy on loopback that injects network faults. It can drop connections, stall either direction, limit throughput, or
+ * add latency, like a link between distant zones.
  */
 public final class TcpProxy implements Closeable {
     private final long oneWayNanos;
@@ -24,6 +28,10 @@ public final class TcpProxy implements Closeable {
     private final Gate replies = new Gate();
     private final List<ServerSocket> listeners = new CopyOnWriteArrayList<>();
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
+
+    private final Set<Socket> forgotten = ConcurrentHashMap.newKeySet();
+    private volatile Predicate<byte[]> lost = bytes -> false;
+    private volatile long nanosPerByte;
 
     private interface Action {
         void run() throws IOException;
@@ -98,9 +106,17 @@ public final class TcpProxy implements Closeable {
         try {
             to.setTcpNoDelay(true);
             byte[] buffer = new byte[64 << 10];
-            for (int read; (read = from.getInputStream().read(buffer)) >= 0; ) {
+            for (int read;
+                    (read = from.getInputStream().read(buffer, 0, nanosPerByte == 0 ? buffer.length : 4096)) >= 0; ) {
                 byte[] bytes = Arrays.copyOf(buffer, read);
                 gate.pass();
+                if (lost.test(bytes)) {
+                    forgotten.add(from);
+                }
+                if (forgotten.contains(from)) {
+                    continue;
+                }
+                LockSupport.parkNanos(read * nanosPerByte);
                 if (oneWayNanos == 0) {
                     to.getOutputStream().write(bytes); // without a queue, the sender sees the receiver's backpressure
                 } else {
@@ -142,6 +158,21 @@ public final class TcpProxy implements Closeable {
     /** Stops forwarding to the clients until the next {@link #cut}. */
     public void holdReplies() {
         replies.setHeld(true);
+    }
+
+    /** Silently discards all further bytes of the current connections, like a firewall that has lost its state. */
+    public void forgetConnections() {
+        forgotten.addAll(sockets);
+    }
+
+    /** Discards each matching chunk and the rest of its stream, as if all retransmissions of a packet were lost. */
+    public void lose(Predicate<byte[]> chunks) {
+        lost = chunks;
+    }
+
+    /** Limits the throughput of each direction of each connection. */
+    public void throttle(int bytesPerSecond) {
+        nanosPerByte = TimeUnit.SECONDS.toNanos(1) / bytesPerSecond;
     }
 
     /** Closes all current connections, which loses the bytes in transit. New connections still work. */

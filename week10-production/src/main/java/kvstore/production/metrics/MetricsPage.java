@@ -53,6 +53,7 @@ public final class MetricsPage {
         NodeStatus status = node.status();
         addStatus(page, status);
         addLocks(page, status.getGroupsList());
+        addCommitStalls(page, status.getGroupsList());
         addDamage(page, status.getGroupsList());
         addGroups(page, node.control().groups());
         addRequests(page);
@@ -87,6 +88,15 @@ public final class MetricsPage {
                     "Earliest expiry time in this node's certificate chain.",
                     status.getCertificateExpirySeconds());
         }
+    }
+
+    private static void addCommitStalls(Scrape page, List<GroupStatus> groups) {
+        page.gauge(
+                "commit_stall_seconds",
+                "Time for which this leader has committed nothing although writes wait; 0 on a follower.",
+                groups.stream()
+                        .collect(Collectors.toMap(
+                                group -> labelOf(group.getGroup()), group -> group.getCommitStallMillis() / 1e3)));
     }
 
     private static void addLocks(Scrape page, List<GroupStatus> groups) {

@@ -33,6 +33,12 @@ groups:
         annotations:
           summary: "Cluster {{ or $labels.cluster $labels.job }} has lost its quorum, or is unreachable"
           description: "Some or all keys are unavailable. 'kv cluster status' lists the nodes to start."
+      - alert: CommitsStalled
+        expr: max by (job, cluster, group) (kvstore_commit_stall_seconds) > 15
+        labels: {severity: critical}
+        annotations:
+          summary: "A leader in cluster {{ or $labels.cluster $labels.job }} commits nothing although writes wait"
+          description: "Check the disks of the nodes and the network between them. 'kv cluster status' names the leader."
       - alert: ManyElections
         expr: max by (job, cluster) (kvstore_leader_changes_total - min_over_time(kvstore_leader_changes_total[15m])) >= 3
         labels: {severity: warning}

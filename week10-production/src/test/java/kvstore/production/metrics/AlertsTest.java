@@ -54,6 +54,7 @@ class AlertsTest {
             ReplicasDiffer     | kvstore_replicas_differ = ?                                             | 0x29 1        | 0x30
             ReplicaDamaged     | kvstore_replica_damaged = ?                                             | 0x29 1        | 0x30
             DiskCorruptsFiles  | kvstore_replica_repairs_total = ?                                       | 0x10 1x9 2x9  | 0x10 1x19
+            CommitsStalled     | kvstore_commit_stall_seconds = ?                                        | 0x29 20       | 5x30
             TransactionStuck   | kvstore_oldest_lock_seconds = ?                                         | 0x29 40       | 3x30
             CertificateExpires | kvstore_certificate_expiry_timestamp_seconds = ?                        | 1728000x30    | 1900800x30
             BackupOld          | kvstore_last_backup_timestamp_seconds = ?                               | -97200x30     | -86400x30

@@ -49,6 +49,7 @@ class MetricsIT {
                         "transactions_total",
                         "unresolved_transactions",
                         "oldest_lock_seconds",
+                        "commit_stall_seconds",
                         "commit_duration_seconds",
                         "fsync_duration_seconds",
                         "peer_round_trip_seconds",

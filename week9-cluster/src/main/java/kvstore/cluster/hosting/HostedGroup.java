@@ -6,6 +6,7 @@ import static kvstore.cluster.contacts.TimingOption.SCRUB_INTERVAL;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import kvstore.StoreOptions;
@@ -152,6 +153,7 @@ public final class HostedGroup implements Closeable {
     /** Starts the periodic tasks. */
     public void keepHouse() {
         repeat("cannot check the health of the other nodes", neighbours::look);
+        repeat("cannot measure the progress of commits", log::commitStall);
         repeat("cannot announce this node's new address to the other nodes", place::tellAddress);
         repeat("cannot transfer leadership away from this node, whose disk is nearly full", disks::look);
         repeat("cannot compact the Raft log, so it keeps growing", member::shortenLog);
@@ -196,6 +198,11 @@ public final class HostedGroup implements Closeable {
 
     public GroupMember member() {
         return member;
+    }
+
+    /** As {@link RatisMember#commitStall}. */
+    public Duration commitStall() {
+        return log.commitStall();
     }
 
     public SnapshotFetcher snapshots() {

@@ -36,6 +36,9 @@ final class StatusReport implements Supplier<NodeStatus> {
     /** A lock of this age has outlasted a normal failover. */
     private static final Duration STUCK_LOCK = Duration.ofSeconds(5);
 
+    /** By this time, a leader has been replaced if another node could commit. */
+    private static final Duration STALLED_COMMITS = Duration.ofSeconds(10);
+
     private final DiskUse diskUse;
     private final NodeIdentity identity;
     private final HostedGroups groups;
@@ -167,6 +170,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setApplied(Math.max(0, member.applied()))
                 .setUnresolvedTransactions(member.locks().prepared().size())
                 .setOldestLockMillis(group.service().replica().oldestLockMillis())
+                .setCommitStallMillis(group.commitStall().toMillis())
                 .setWithoutLog(member.applied() < 0)
                 .setChanging(changing || member.configuration().isChanging())
                 .setDurable(Math.max(0, member.durable()))
@@ -209,6 +213,10 @@ final class StatusReport implements Supplier<NodeStatus> {
     private String trouble(HostedGroup group) {
         String ofData = group.consistency().trouble();
         ofData = ofData.isEmpty() ? group.repair().trouble().orElse("") : ofData;
+        if (ofData.isEmpty() && group.commitStall().compareTo(STALLED_COMMITS) > 0) {
+            return "writes wait, but this leader has committed nothing for over " + STALLED_COMMITS.toSeconds()
+                    + " s; check the disks of the nodes and the network between them, and then run 'kv cluster status' again";
+        }
         if (!ofData.isEmpty() || group != groups.first()) {
             return ofData;
         }

@@ -21,7 +21,7 @@ final class AppendWindow {
     private static final long DISTANT_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
 
     /** Fits into the socket buffers, so that a follower that stops reading cannot block the sender's heartbeats. */
-    private static final int MAX_BYTES = 64 << 10;
+    static final int MAX_BYTES = 64 << 10;
 
     private static final int ENOUGH_HEARTBEATS = 64;
     private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);

@@ -6,6 +6,7 @@ import static kvstore.cluster.contacts.TimingOption.SOCKET_TIMEOUT;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
@@ -25,6 +26,7 @@ import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.function.CheckedRunnable;
 
 /**
  * One end of a framed TCP connection between two Raft members.
@@ -184,6 +186,11 @@ final class Connection implements Closeable {
 
     /** Reads a message whose first byte has arrived. */
     Received receive() throws IOException {
+        return receive(() -> {});
+    }
+
+    /** Like {@link #receive()}, and notifies the listener whenever a further part of the message has arrived. */
+    Received receive(CheckedRunnable<IOException> listener) throws IOException {
         socket.setSoTimeout((int) socketTimeout.toMillis());
         int length = in.readInt();
         if (length < 0 || length > MAX_MESSAGE_BYTES) {
@@ -192,7 +199,14 @@ final class Connection implements Closeable {
         int checksum = in.readInt();
         byte kind = in.readByte();
         byte[] content = new byte[length];
-        in.readFully(content);
+        for (int at = 0; at < length; ) {
+            int read = in.read(content, at, length - at);
+            if (read < 0) {
+                throw new EOFException("the other member has closed the connection");
+            }
+            at += read;
+            listener.run();
+        }
         CRC32C actual = new CRC32C();
         actual.update(kind);
         actual.update(content);

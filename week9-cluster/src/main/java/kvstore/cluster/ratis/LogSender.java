@@ -32,8 +32,9 @@ import org.slf4j.LoggerFactory;
  * Replicates the leader's log to one follower. Entries that arrive while a request is in flight are batched into the
  * next one. Requests to a distant follower are pipelined instead; see {@link AppendWindow}.
  *
- * <p>A follower responds once the entries are durable. If that takes long, heartbeats are sent over a separate
- * connection, so that a slow disk does not trigger an election.
+ * <p>A follower responds once the entries are durable. Heartbeats continue only while replication can progress: the
+ * sender withholds them if entries do not reach the follower, or if the leader's own disk has stalled. A leader that
+ * cannot commit thus loses its quorum, and the followers elect another.
  *
  * <p><b>Threads.</b> One thread sends and awaits responses. Other threads wake it ({@link #notifyLogAppender}) or stop
  * it.
@@ -51,12 +52,17 @@ final class LogSender extends LogAppenderBase {
     private final Transport transport;
     private final PreferredFollowers order;
     private final SendSchedule schedule;
+    private final ExtraHeartbeats heartbeats;
+    private final FsyncLag fsyncLag;
     private final AtomicLong calls = new AtomicLong();
 
-    private volatile @Nullable Connection connection;
+    private volatile @Nullable ReplicationStream connection;
     private volatile AppendWindow window = new AppendWindow(System::nanoTime);
     private boolean away;
     private String lastFailure = "";
+
+    /** Whether an established connection has stalled, and no entry has been delivered since. */
+    private boolean hasStalled;
 
     LogSender(
             RaftServer.Division server,
@@ -68,6 +74,8 @@ final class LogSender extends LogAppenderBase {
         this.transport = transport;
         this.order = order;
         this.schedule = new SendSchedule(this, order);
+        this.heartbeats = new ExtraHeartbeats(transport);
+        this.fsyncLag = new FsyncLag(transport.timing(), System::nanoTime);
     }
 
     long matchIndex() {
@@ -118,11 +126,18 @@ final class LogSender extends LogAppenderBase {
             while (isRunning()) {
                 rest();
                 try {
-                    if (shouldSendAppendEntries() || isBehindOnCommits()) {
+                    if (isOwnDiskStalled()) {
+                        LOG.warn(
+                                "the disk has stalled; withholding heartbeats from {}, so that another node can lead",
+                                getFollowerId());
+                        withholdHeartbeats();
+                    } else if (shouldSendAppendEntries() || isBehindOnCommits()) {
                         send();
                     }
                 } catch (RaftLogIOException | RuntimeException e) {
                     failed(e);
+                } catch (ReplicationStream.StalledException e) {
+                    stalled(e);
                 } catch (IOException e) {
                     lost(e);
                 }
@@ -134,6 +149,20 @@ final class LogSender extends LogAppenderBase {
             transport.catchingUp().remove(this);
             disconnect();
         }
+    }
+
+    /** Returns whether followers that form a quorum by themselves have long been waiting for this leader's fsync. */
+    private boolean isOwnDiskStalled() {
+        fsyncLag.update(getRaftLog().getFlushIndex(), matchIndex());
+        return fsyncLag.isExcessive()
+                && order.running().stream()
+                                .filter(sender -> sender.votes() && sender.fsyncLag.isExcessive())
+                                .count()
+                        > getServer().getRaftConf().getCurrentPeers().size() / 2;
+    }
+
+    private void withholdHeartbeats() throws InterruptedException {
+        TimeUnit.MILLISECONDS.sleep(transport.timing().failoverTimeout().toMillis());
     }
 
     private void rest() throws InterruptedException {
@@ -228,14 +257,10 @@ final class LogSender extends LogAppenderBase {
     private void append(AppendEntriesRequestProto request) throws IOException {
         // Not the request's commit index: Ratis caps that at the request's last entry.
         long committed = getRaftLog().getLastCommittedIndex();
-        Connection used = connection();
+        ReplicationStream used = connection(request.getLeaderTerm());
         transmit(request, used);
         while (!window.isEmpty()) {
-            if (!pipelineUntilAnswer(used)) {
-                awaitAnswer(used);
-            }
-            AppendEntriesReplyProto reply =
-                    AppendEntriesReplyProto.parseFrom(Transport.answer(used).input());
+            AppendEntriesReplyProto reply = awaitAnswer(used);
             boolean accepted = reply.getResult() == AppendEntriesReplyProto.AppendResult.SUCCESS;
             AppendWindow.Request answered =
                     window.answered(reply.getServerReply().getCallId(), accepted);
@@ -243,6 +268,10 @@ final class LogSender extends LogAppenderBase {
             getFollower().updateLastRpcResponseTime();
             back();
             take(reply, answered.firstIndex());
+            if (accepted && answered.firstIndex() != RaftLog.INVALID_LOG_INDEX) {
+                fsyncLag.followerAppendedIn(System.nanoTime() - answered.sentNanos());
+                hasStalled = false;
+            }
             if (matchIndex() >= committed) {
                 transport.catchingUp().remove(this);
             }
@@ -253,35 +282,25 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    private void transmit(AppendEntriesRequestProto request, Connection used) throws IOException {
+    private void transmit(AppendEntriesRequestProto request, ReplicationStream used) throws IOException {
         transport.checkContact(getFollowerId());
         resetHeartbeatTrigger();
         getFollower().updateLastRpcSendTime(request.getEntriesCount() == 0);
         window.sent(request);
-        used.send(MessageKind.APPEND, asToFullMember(request));
+        used.send(asToFullMember(request));
     }
 
-    /**
-     * Sends new entries to a distant follower while waiting for its next response. Polls for them, because a thread
-     * that is blocked on a socket cannot be woken. Returns in time for {@link #awaitAnswer} to send the next heartbeat.
-     *
-     * @return whether a response has arrived
-     */
-    private boolean pipelineUntilAnswer(Connection used) throws IOException {
-        while (window.isOpen()
-                && isRunning()
-                && getHeartbeatWaitTimeMs() > PAUSE_MILLIS
-                && getFollower().getNextIndex() == matchIndex() + 1) {
-            AppendEntriesRequestProto more =
-                    nextEntries(Math.max(window.nextIndex(), matchIndex() + 1), window.freeBytes());
-            if (more != null) {
-                transmit(more, used);
-            }
-            if (used.awaitMessage(1)) {
-                return true;
-            }
+    /** Sends any new entries that the window allows. Returns whether requests may be pipelined at present. */
+    private boolean pipeline(ReplicationStream used) throws IOException {
+        if (!window.isOpen() || getFollower().getNextIndex() != matchIndex() + 1) {
+            return false;
         }
-        return false;
+        AppendEntriesRequestProto more =
+                nextEntries(Math.max(window.nextIndex(), matchIndex() + 1), window.freeBytes());
+        if (more != null) {
+            transmit(more, used);
+        }
+        return true;
     }
 
     /** Returns whether requests to this follower are pipelined. */
@@ -300,32 +319,39 @@ final class LogSender extends LogAppenderBase {
                 : request;
     }
 
-    private Connection connection() throws IOException {
-        Connection present = connection;
+    private ReplicationStream connection(long term) throws IOException {
+        ReplicationStream present = connection;
         if (present == null) {
-            present = transport.connect(getFollowerId());
+            present = new ReplicationStream(
+                    transport.connect(getFollowerId()), transport.timing(), this::heartbeatAnswered);
             connection = present;
             window = new AppendWindow(System::nanoTime);
+            present.start(transport.headerTo(getFollowerId()), term);
         }
         return present;
     }
 
-    private void awaitAnswer(Connection used) throws IOException {
-        long started = System.nanoTime();
-        while (!used.awaitMessage((int) Math.max(PAUSE_MILLIS, getHeartbeatWaitTimeMs()))) {
-            if (!isRunning() || transport.timing().hasElapsed(APPEND_TIMEOUT, started)) {
-                throw new IOException("no answer");
+    /** Waits for the next response. Meanwhile sends heartbeats, and new entries to a distant follower. */
+    private AppendEntriesReplyProto awaitAnswer(ReplicationStream used) throws IOException {
+        while (isRunning()) {
+            // A thread that is blocked on a socket cannot be woken, so pipelining polls for new entries.
+            AppendEntriesReplyProto reply =
+                    used.poll(pipeline(used) ? 1 : (int) Math.max(PAUSE_MILLIS, getHeartbeatWaitTimeMs()));
+            if (reply != null) {
+                return reply;
             }
-            sayThatThereIsALeader();
+            if (used.isEstablished() && getHeartbeatWaitTimeMs() <= 0) {
+                getFollower().updateLastRpcSendTime(true);
+                heartbeats.send(newAppendEntriesRequest(calls.incrementAndGet(), true), response -> {
+                    used.heartbeatAnswered();
+                    heartbeatAnswered(response);
+                });
+            }
         }
+        throw new IOException("the sender has stopped");
     }
 
-    private void sayThatThereIsALeader() throws IOException {
-        Timestamp sent = Timestamp.currentTime();
-        getFollower().updateLastRpcSendTime(true);
-        AppendEntriesReplyProto reply =
-                getServerRpc().appendEntries(newAppendEntriesRequest(calls.incrementAndGet(), true));
-        getFollower().updateLastRespondedAppendEntriesSendTime(sent);
+    private void heartbeatAnswered(AppendEntriesReplyProto reply) {
         getFollower().updateLastRpcResponseTime();
         if (reply.getResult() == AppendEntriesReplyProto.AppendResult.NOT_LEADER) {
             onFollowerTerm(reply.getTerm());
@@ -376,6 +402,21 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
+    /** Reconnects at once, which passes a firewall that has forgotten the connection, unless that has not helped. */
+    private void stalled(IOException e) throws InterruptedException {
+        ReplicationStream used = connection;
+        if (used == null || !used.isEstablished()) {
+            lost(e);
+        } else if (hasStalled && hasAppendEntries()) {
+            lost(e);
+            withholdHeartbeats();
+        } else {
+            LOG.info("the connection to {} has stalled; reconnecting", getFollowerId());
+            hasStalled = hasAppendEntries();
+            disconnect();
+        }
+    }
+
     /** Handles an unreachable follower. Logs one line per outage, regardless of the number of retries. */
     private void lost(IOException e) {
         order.left(this);
@@ -422,7 +463,7 @@ final class LogSender extends LogAppenderBase {
     }
 
     private void disconnect() {
-        Connection open = connection;
+        ReplicationStream open = connection;
         connection = null;
         if (open != null) {
             try {

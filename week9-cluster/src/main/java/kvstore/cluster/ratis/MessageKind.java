@@ -23,7 +23,10 @@ enum MessageKind {
      * Requests the last committed configuration entry. Encoded as a {@code RequestVote}, whose last entry is the index that
      * the receiver must have committed; see {@link SnapshotAdmission}.
      */
-    CONFIGURATION(7);
+    CONFIGURATION(7),
+
+    /** A subscription to the reports of a {@link ProgressReporter}, or one such report. */
+    PROGRESS(9);
 
     /** The start of the error with which every release rejects a newer kind. */
     static final String UNKNOWN = "this node is older, and does not know messages of kind ";

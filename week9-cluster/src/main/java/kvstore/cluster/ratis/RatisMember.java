@@ -53,6 +53,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     private final LogRetention retention;
     private final ReadIndex reads;
     private final Duration closeTimeout;
+    private final StallClock commitStall = new StallClock(System::nanoTime);
 
     private RatisMember(
             RaftServer server,
@@ -272,6 +273,12 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     @Override
     public long committed() {
         return division.getRaftLog().getLastCommittedIndex();
+    }
+
+    /** Returns how long this leader has committed nothing although entries wait; zero on a follower. Call periodically. */
+    public Duration commitStall() {
+        long committed = committed();
+        return commitStall.observe(committed, division.getInfo().isLeader() && lastIndex() > committed);
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadFactory;
@@ -35,6 +36,7 @@ import kvstore.net.link.Encryption;
 import kvstore.net.link.OpenFiles;
 import kvstore.net.link.Sockets;
 import kvstore.net.link.Workers;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -255,9 +257,9 @@ public final class Receiver implements Closeable {
 
     private void serve(Connection connection) throws IOException {
         connections.add(connection);
-        try {
+        try (ProgressReporter progress = new ProgressReporter(connection, this::append)) {
             while (!listening.isClosed() && connection.awaitMessage(millis(IDLE_TIMEOUT))) {
-                handle(connection.receive(), connection);
+                handle(progress.receive(), connection, progress);
             }
         } finally {
             connections.remove(connection);
@@ -277,10 +279,13 @@ public final class Receiver implements Closeable {
         }
     }
 
-    private void handle(Connection.Received request, Connection connection) throws IOException {
+    private void handle(Connection.Received request, Connection connection, ProgressReporter progress)
+            throws IOException {
         try {
             if (request.kind() == MessageKind.APPEND.code()) {
-                append(request, connection);
+                progress.append(AppendEntriesRequestProto.parseFrom(request.input()), MessageKind.APPEND);
+            } else if (request.kind() == MessageKind.PROGRESS.code()) {
+                progress.subscribe(AppendEntriesRequestProto.parseFrom(request.input()));
             } else if (request.kind() == MessageKind.VOTE.code()) {
                 vote(RequestVoteRequestProto.parseFrom(request.input()), connection);
             } else if (request.kind() == MessageKind.SNAPSHOT.code()) {
@@ -339,17 +344,18 @@ public final class Receiver implements Closeable {
      * Handles an AppendEntries request. A Ratis thread sends the response once the entries are fsynced, without waking
      * this thread.
      */
-    private void append(Connection.Received request, Connection connection) throws IOException {
-        AppendEntriesRequestProto entries = AppendEntriesRequestProto.parseFrom(request.input());
+    private CompletableFuture<?> append(AppendEntriesRequestProto entries, MessageKind kind, Connection connection)
+            throws IOException {
         RaftGroupId group = ProtoUtils.toRaftGroupId(entries.getServerRequest().getRaftGroupId());
         Transport transport = transport(server(entries.getServerRequest()));
         lastAppends.put(connection, entries.getServerRequest());
-        Callbacks.whenDone(transport.entries().take(entries), (reply, failure) -> {
+        CompletableFuture<AppendEntriesReplyProto> taken = transport.entries().take(entries);
+        Callbacks.whenDone(taken, (reply, failure) -> {
             try {
                 if (failure == null) {
                     // The reply carries the term from before the request was processed.
                     transport.keepTerm(group, Math.max(reply.getTerm(), entries.getLeaderTerm()));
-                    connection.send(MessageKind.APPEND, reply);
+                    connection.send(kind, reply);
                 } else {
                     Throwable cause = failure instanceof CompletionException && failure.getCause() != null
                             ? failure.getCause()
@@ -360,6 +366,7 @@ public final class Receiver implements Closeable {
                 LOG.debug("the leader did not wait for an answer", gone);
             }
         });
+        return taken;
     }
 
     @Override

@@ -196,7 +196,7 @@ final class Transport implements RaftServerRpc {
             if (!self.isCandidate()) {
                 throw new IOException("the election has ended");
             }
-            return ask(MessageKind.VOTE, request, request.getServerRequest());
+            return ask(MessageKind.VOTE, Padding.addTo(request), request.getServerRequest());
         });
         RequestVoteReplyProto vote = RequestVoteReplyProto.parseFrom(response.input());
         if (vote.getShouldShutdown()) {

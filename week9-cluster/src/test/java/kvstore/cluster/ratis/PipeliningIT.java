@@ -11,8 +11,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.state.Outcome;
-import kvstore.cluster.v1.Member;
-import kvstore.net.Address;
 import kvstore.ports.TcpProxy;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -32,7 +30,7 @@ class PipeliningIT {
     void pipelinedWritesKeepTheirOrderAcrossBrokenConnections(@TempDir Path directory) throws Exception {
         try (TcpProxy proxy = new TcpProxy(Duration.ofMillis(10));
                 TestGroup group = new TestGroup(directory, 3)) {
-            startBehind(proxy, group);
+            group.startBehind(proxy);
             GroupMember leader = group.leader();
             List<CompletableFuture<Outcome>> writes = new ArrayList<>();
 
@@ -62,7 +60,7 @@ class PipeliningIT {
         try (TcpProxy proxy = new TcpProxy(Duration.ofMillis(10));
                 TestGroup group = new TestGroup(directory, 3);
                 FollowerDisks disks = new FollowerDisks()) {
-            startBehind(proxy, group);
+            group.startBehind(proxy);
             GroupMember leader = group.leader();
             writeToAll(group, leader);
             long term = leader.term();
@@ -83,17 +81,6 @@ class PipeliningIT {
         leader.write(put("key", "value")).join();
         long written = leader.committed();
         group.running().forEach(member -> member.reach(written).join());
-    }
-
-    private static void startBehind(TcpProxy proxy, TestGroup group) throws Exception {
-        List<Member> advertised = new ArrayList<>();
-        for (Member member : group.members()) {
-            int port = proxy.forwardTo(Address.parse(member.getLogAddress()).port());
-            advertised.add(member.toBuilder().setLogAddress("127.0.0.1:" + port).build());
-        }
-        for (Member member : group.members()) {
-            group.start(member, advertised);
-        }
     }
 
     /** Returns whether three writes in a row get a log entry each. Batching would need at most two entries. */

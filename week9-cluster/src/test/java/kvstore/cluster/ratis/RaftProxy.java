@@ -135,7 +135,14 @@ public final class RaftProxy implements Closeable {
                 Connection sender = new Connection(BlockingConnection.plain(socket), ClusterTiming.DEFAULT);
                 Link member = newLink()) {
             while (sender.awaitMessage(TIMEOUT_MILLIS)) {
-                Request request = decode(sender.receive());
+                Connection.Received message = sender.receive();
+                if (message.kind()
+                        == MessageKind.PROGRESS
+                                .code()) { // no reports follow, so a request that is held stalls the connection
+                    sender.send(MessageKind.PROGRESS, AppendEntriesReplyProto.getDefaultInstance());
+                    continue;
+                }
+                Request request = decode(message);
                 try {
                     sender.send(kindOf(request.kind()), handler.handle(request, member));
                 } catch (SocketException lost) {

@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +41,7 @@ import kvstore.net.link.Encryption;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import kvstore.ports.FreePorts;
+import kvstore.ports.TcpProxy;
 import kvstore.waiting.Eventually;
 import kvstore.waiting.InParallel;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -85,6 +87,18 @@ public final class TestGroup implements Closeable {
         }
         running.values()
                 .forEach(member -> member.member().reach(0).join()); // an empty member could not elect another leader
+    }
+
+    /** Starts all members, with their Raft traffic passing through a proxy. */
+    void startBehind(TcpProxy proxy) throws IOException {
+        List<Member> advertised = new ArrayList<>();
+        for (Member member : members) {
+            int port = proxy.forwardTo(Address.parse(member.getLogAddress()).port());
+            advertised.add(member.toBuilder().setLogAddress("127.0.0.1:" + port).build());
+        }
+        for (Member member : members) {
+            start(member, advertised);
+        }
     }
 
     void start(String name) throws IOException {
@@ -199,6 +213,10 @@ public final class TestGroup implements Closeable {
 
     GroupMember member(String name) {
         return Objects.requireNonNull(running.get(name), name).member();
+    }
+
+    Duration commitStallOf(GroupMember member) {
+        return Objects.requireNonNull(running.get(nameOf(member))).log().commitStall();
     }
 
     Receiver receiverOf(String name) {

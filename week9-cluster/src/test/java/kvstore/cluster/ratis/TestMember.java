@@ -23,7 +23,7 @@ import kvstore.net.link.Encryption;
  * The only member on its node, with its own receiver and, by default, the
  * {@linkplain TestCluster#STABLE stable timing}.
  */
-record TestMember(GroupMember member, Receiver receiver) implements Closeable {
+record TestMember(GroupMember member, RatisMember<?, ?> log, Receiver receiver) implements Closeable {
     /** @param first the initial members; empty for a member that joins later */
     static TestMember start(
             Path directory, UUID group, Member self, List<Member> first, StoreOptions options, StateSource source)
@@ -55,7 +55,9 @@ record TestMember(GroupMember member, Receiver receiver) implements Closeable {
             RatisMember<LogEntry, GroupStore.Applied> log =
                     RatisMember.start(directory, machine.directory(), setup, options, machine, receiver);
             return new TestMember(
-                    new GroupMember(group.toString(), log, machine, receiver.contacts(), new ThreadTimer()), receiver);
+                    new GroupMember(group.toString(), log, machine, receiver.contacts(), new ThreadTimer()),
+                    log,
+                    receiver);
         } catch (IOException | RuntimeException | Error e) {
             try (receiver) {
                 throw e;
