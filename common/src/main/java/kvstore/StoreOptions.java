@@ -19,44 +19,25 @@ public final class StoreOptions {
     /** The largest memtable: 1 GiB. */
     public static final long MAX_MEMTABLE_BYTES = 1L << 30;
 
-    private static final StoreOptions DEFAULTS = new StoreOptions(new Draft());
+    private static final StoreOptions DEFAULTS = new StoreOptions(new Values());
 
-    private final Durability durability;
-    private final long memtableBytes;
-    private final long blockCacheBytes;
-    private final TableOptions tables;
-    private final CompactionStrategy compaction;
-    private final boolean compacting;
-    private final Disk disk;
-    private final StoreListener listener;
-    private final @Nullable StoreResources resources;
-    private final KeyFilter keyFilter;
-    private final TimeSource timeSource;
+    /** Never modified after construction, so the final field publishes it safely. */
+    private final Values values;
 
-    private StoreOptions(Draft draft) {
-        this.durability = Objects.requireNonNull(draft.durability, "durability");
-        this.memtableBytes = draft.memtableBytes;
-        this.blockCacheBytes = draft.blockCacheBytes;
-        this.tables = Objects.requireNonNull(draft.tables, "tables");
-        this.compaction = Objects.requireNonNull(draft.compaction, "compaction");
-        this.compacting = draft.compacting;
-        this.disk = Objects.requireNonNull(draft.disk, "disk");
-        this.listener = Objects.requireNonNull(draft.listener, "listener").harmless();
-        this.resources = draft.resources;
-        this.keyFilter = Objects.requireNonNull(draft.keyFilter, "keyFilter");
-        this.timeSource = Objects.requireNonNull(draft.timeSource, "timeSource");
-        if (memtableBytes < MIN_MEMTABLE_BYTES || memtableBytes > MAX_MEMTABLE_BYTES) {
+    private StoreOptions(Values values) {
+        this.values = values;
+        if (values.memtableBytes < MIN_MEMTABLE_BYTES || values.memtableBytes > MAX_MEMTABLE_BYTES) {
             throw new IllegalArgumentException("a memtable has " + MIN_MEMTABLE_BYTES + " (4 KiB) to "
-                    + MAX_MEMTABLE_BYTES + " (1 GiB) bytes: memtableBytes=" + memtableBytes);
+                    + MAX_MEMTABLE_BYTES + " (1 GiB) bytes: memtableBytes=" + values.memtableBytes);
         }
-        if (blockCacheBytes < 0) {
+        if (values.blockCacheBytes < 0) {
             throw new IllegalArgumentException(
-                    "the block cache size must not be negative: blockCacheBytes=" + blockCacheBytes);
+                    "the block cache size must not be negative: blockCacheBytes=" + values.blockCacheBytes);
         }
     }
 
-    /** A mutable copy of the options, initialized to the defaults. */
-    private static final class Draft {
+    /** The options, initialized to their defaults. */
+    private static final class Values implements Cloneable {
         private Durability durability = Durability.SYNC;
         private long memtableBytes =
                 DefaultSizes.memtableBytes(Runtime.getRuntime().maxMemory());
@@ -70,21 +51,19 @@ public final class StoreOptions {
         private @Nullable StoreResources resources;
         private KeyFilter keyFilter = KeyFilter.ALL;
         private TimeSource timeSource = TimeSource.SYSTEM;
+
+        /** Returns a shallow copy. Unlike a list of assignments, cloning cannot miss a new field. */
+        Values copy() {
+            try {
+                return (Values) super.clone();
+            } catch (CloneNotSupportedException e) {
+                throw new AssertionError(e);
+            }
+        }
     }
 
-    private StoreOptions with(Consumer<Draft> change) {
-        Draft draft = new Draft();
-        draft.durability = durability;
-        draft.memtableBytes = memtableBytes;
-        draft.blockCacheBytes = blockCacheBytes;
-        draft.tables = tables;
-        draft.compaction = compaction;
-        draft.compacting = compacting;
-        draft.disk = disk;
-        draft.listener = listener;
-        draft.resources = resources;
-        draft.keyFilter = keyFilter;
-        draft.timeSource = timeSource;
+    private StoreOptions with(Consumer<Values> change) {
+        Values draft = values.copy();
         change.accept(draft);
         return new StoreOptions(draft);
     }
@@ -103,7 +82,7 @@ public final class StoreOptions {
      * safe.
      */
     public StoreOptions withDurability(Durability durability) {
-        return with(draft -> draft.durability = durability);
+        return with(draft -> draft.durability = Objects.requireNonNull(durability, "durability"));
     }
 
     /**
@@ -122,12 +101,12 @@ public final class StoreOptions {
 
     /** The format of new tables. Existing tables stay readable. Only the engine {@code leveled} uses it. */
     public StoreOptions withTables(TableOptions tables) {
-        return with(draft -> draft.tables = tables);
+        return with(draft -> draft.tables = Objects.requireNonNull(tables, "tables"));
     }
 
     /** The compaction strategy. Default {@link CompactionStrategy#LEVELED}. Only the engine {@code leveled} uses it. */
     public StoreOptions withCompaction(CompactionStrategy strategy) {
-        return with(draft -> draft.compaction = strategy);
+        return with(draft -> draft.compaction = Objects.requireNonNull(strategy, "compaction"));
     }
 
     /**
@@ -140,12 +119,13 @@ public final class StoreOptions {
 
     /** The file system abstraction. Defaults to the real disk; tests use a simulated one. */
     public StoreOptions withDisk(Disk disk) {
-        return with(draft -> draft.disk = disk);
+        return with(draft -> draft.disk = Objects.requireNonNull(disk, "disk"));
     }
 
     /** A listener for background work, such as flushes. Default none. */
     public StoreOptions withListener(StoreListener listener) {
-        return with(draft -> draft.listener = listener);
+        return with(draft ->
+                draft.listener = Objects.requireNonNull(listener, "listener").harmless());
     }
 
     /**
@@ -162,61 +142,62 @@ public final class StoreOptions {
      * KeyFilter} for the contract that the application must follow.
      */
     public StoreOptions withKeyFilter(KeyFilter keyFilter) {
-        return with(draft -> draft.keyFilter = keyFilter);
+        return with(draft -> draft.keyFilter = Objects.requireNonNull(keyFilter, "keyFilter"));
     }
 
     /** The clocks used for TTL expiry. Defaults to the system clocks; tests use controllable ones. */
     public StoreOptions withTimeSource(TimeSource timeSource) {
-        return with(draft -> draft.timeSource = timeSource);
+        return with(draft -> draft.timeSource = Objects.requireNonNull(timeSource, "timeSource"));
     }
 
     public Durability durability() {
-        return durability;
+        return values.durability;
     }
 
     public long memtableBytes() {
-        return memtableBytes;
+        return values.memtableBytes;
     }
 
     public long blockCacheBytes() {
-        return blockCacheBytes;
+        return values.blockCacheBytes;
     }
 
     public TableOptions tables() {
-        return tables;
+        return values.tables;
     }
 
     public CompactionStrategy compaction() {
-        return compaction;
+        return values.compaction;
     }
 
     public boolean isCompacting() {
-        return compacting;
+        return values.compacting;
     }
 
     public Disk disk() {
-        return disk;
+        return values.disk;
     }
 
     public StoreListener listener() {
-        return listener;
+        return values.listener;
     }
 
     public Optional<StoreResources> resources() {
-        return Optional.ofNullable(resources);
+        return Optional.ofNullable(values.resources);
     }
 
     public KeyFilter keyFilter() {
-        return keyFilter;
+        return values.keyFilter;
     }
 
     public TimeSource timeSource() {
-        return timeSource;
+        return values.timeSource;
     }
 
     @Override
     public String toString() {
-        return "StoreOptions[durability=" + durability + ", memtableBytes=" + memtableBytes + ", blockCacheBytes="
-                + blockCacheBytes + ", tables=" + tables + ", compaction=" + compaction + "]";
+        return "StoreOptions[durability=" + values.durability + ", memtableBytes=" + values.memtableBytes
+                + ", blockCacheBytes=" + values.blockCacheBytes + ", tables=" + values.tables + ", compaction="
+                + values.compaction + "]";
     }
 }
