@@ -1,16 +1,24 @@
 package kvstore.cli;
 
 import static java.util.Map.entry;
+import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import kvstore.cli.cluster.LocalCluster;
+import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.FlagGroup;
 import kvstore.cli.command.StoreFlags;
+import kvstore.cli.command.TuningFlags;
+import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Environment.Terminals;
 import kvstore.repeat.GateTest;
@@ -27,10 +35,13 @@ class IgnoredFlagsTest {
     private static final String LOCATION = " data connect sharded";
     private static final String STORE = LOCATION + TABLES + " engine create durability";
 
-    /** The options that reach a command without a message, by a pattern for its name. */
+    private static final String RELEASED_OPTIONS = STORE + " mine certs user insecure plain verbose";
+
+    /** Released behaviour: the options that reach each command without a message. New ones need no entry. */
     private static final Map<String, String> HANDLED = Map.ofEntries(
             entry(
-                    "|shell|put|get|delete|scan|count|explain.*|stats|import|export|flush|compact|sync|checkpoint",
+                    "|checkpoint|compact|count|delete|explain|explain delete|explain get|explain put"
+                            + "|explain scan|export|flush|get|import|put|scan|shell|stats|sync",
                     "mine" + STORE),
             entry("verify", "mine engine" + LOCATION),
             entry("doctor", "engine memtable-size cache-size compression" + LOCATION),
@@ -40,10 +51,16 @@ class IgnoredFlagsTest {
             entry("follow", "data sharded engine create durability certs user insecure" + TABLES),
             entry("promote", "data sharded engine create durability" + TABLES),
             entry("upgrade|cluster recover|etcd import", LOCATION + TABLES),
-            entry("shards.*|lock|elect", "certs user" + LOCATION),
+            entry("elect|lock|shards|shards move|shards status", "certs user" + LOCATION),
             entry("node", "certs insecure" + LOCATION + TABLES),
-            entry("service (new|join)", "certs insecure"),
-            entry("cluster(?! recover| start).*|users.*|etcd(?! import).*", "data connect"),
+            entry("service join|service new", "certs insecure"),
+            entry(
+                    "cluster|cluster add|cluster balance|cluster check|cluster cut|cluster heal"
+                            + "|cluster kill|cluster monitoring|cluster move-leader|cluster pause|cluster remove"
+                            + "|cluster replace|cluster restart|cluster resume|cluster set|cluster status"
+                            + "|cluster stop|etcd|etcd enable|etcd upgrade|users|users add|users list|users password"
+                            + "|users remove|users set",
+                    "data connect"),
             entry("backup|restore|cluster start", "data connect" + TABLES),
             entry("backup check", TABLES),
             entry("compare", "mine connect durability" + TABLES),
@@ -51,11 +68,18 @@ class IgnoredFlagsTest {
             entry("crash-lab", "mine engine"),
             entry("simulate", "memtable-size compaction"),
             entry("inspect|gym|raft", "mine"),
-            entry("raft (start|node)|learn run", "mine data"),
-            entry("raft (status|kill|stop)|learn stop", "data"),
+            entry("learn run|raft node|raft start", "mine data"),
+            entry("learn stop|raft kill|raft status|raft stop", "data"),
             entry("help", "mine"),
-            entry("service( restart)?|certs.*|completion|quiz|site|learn(?! run| stop).*", ""),
-            entry("(bench|crash-lab|simulate) .*", ""));
+            entry(
+                    "certs|certs create|certs renew|certs user|completion|learn|learn bugs|learn check"
+                            + "|learn export|learn hint|learn solution|learn start|learn status|quiz|service"
+                            + "|service restart|site",
+                    ""),
+            entry(
+                    "bench growth|bench memory|bench publish|bench render|bench sizes"
+                            + "|crash-lab replication|simulate hashing",
+                    ""));
 
     @TempDir
     private Path directory;
@@ -64,27 +88,75 @@ class IgnoredFlagsTest {
             InputStream.nullInputStream(), OutputStream.nullOutputStream(), System.err, Map.of(), Terminals.none());
     private final CommandLine root = Kv.commandLine(new CommandContext(environment, new StoreFlags(environment)));
 
+    private final List<OptionSpec> globalOptions =
+            CommandSpec.forAnnotatedObject(new StoreFlags(environment)).options();
+
+    @Test
+    void everyCommandDeclaresTheOptionsThatItUses() {
+        assertThat(withSubcommands(root)
+                        .map(command -> command.getCommandSpec().userObject().getClass())
+                        .filter(type -> !type.isAnnotationPresent(Uses.class))
+                        .map(Class::getName)
+                        .filter(name -> !name.startsWith("kvstore.bench."))) // cannot read the global options
+                .as("commands without @Uses; see 'Add a command' in CONTRIBUTING.md")
+                .isEmpty();
+    }
+
+    @Test
+    void everyGlobalOptionIsInAGroup() {
+        assertThat(globalOptions.stream().map(OptionSpec::longestName))
+                .allMatch(flag -> FlagGroup.isIn(flag, false, FlagGroup.values()), "is in a FlagGroup");
+    }
+
+    @Test
+    void everyTuningOptionIsRememberedByNodesAndLocalClusters() {
+        assertThat(globalOptions.stream().map(OptionSpec::longestName).filter(TuningFlags::declares))
+                .as("each option of TuningFlags needs a PersistentOption")
+                .isNotEmpty()
+                .isSubsetOf(LocalCluster.SHARED_OPTIONS.stream()
+                        .map(PersistentOption::flag)
+                        .toList());
+    }
+
+    /** A launcher would otherwise skip the command's name as the option's value, and choose the wrong JVM options. */
+    @Test
+    void launchersListEveryOptionWithoutAValue() throws IOException {
+        List<String> switches = globalOptions.stream()
+                .filter(option -> option.typeInfo().isBoolean())
+                .flatMap(option -> Stream.of(option.names()))
+                .toList();
+
+        assertThat(switchesOf("kv")).containsAll(switches);
+        assertThat(switchesOf("packages/kv")) // the packages do not contain the course
+                .containsAll(
+                        switches.stream().filter(flag -> !flag.equals("--mine")).toList());
+    }
+
+    private static List<String> switchesOf(String launcher) throws IOException {
+        return Files.readAllLines(Path.of("..", launcher)).stream()
+                .filter(line -> line.contains("--*=* |"))
+                .flatMap(line -> Stream.of(line.split("[ |)]+", -1)))
+                .toList();
+    }
+
     @Test
     @GateTest
-    void everyCommandHandlesRejectsOrWarnsOfEveryGlobalOption() {
-        List<OptionSpec> options =
-                CommandSpec.forAnnotatedObject(new StoreFlags(environment)).options();
+    void releasedCommandsHandleTheSameOptions() {
+        Map<String, CommandSpec> commands = withSubcommands(root)
+                .map(CommandLine::getCommandSpec)
+                .collect(toMap(command -> command.qualifiedName().replaceFirst("^kv ?", ""), command -> command));
+        commands.values().forEach(command -> command.parser().collectErrors(true)); // required arguments are missing
         SoftAssertions softly = new SoftAssertions();
-        for (CommandLine command : withSubcommands(root).toList()) {
-            command.getCommandSpec().parser().collectErrors(true); // its required arguments are missing
-            String name = command.getCommandSpec().qualifiedName().replaceFirst("^kv ?", "");
-            List<String> expected = HANDLED.entrySet().stream()
-                    .filter(row -> name.matches(row.getKey()))
-                    .map(Map.Entry::getValue)
-                    .toList();
-            assertThat(expected).as("the rows for 'kv %s'", name).hasSize(1);
-
-            softly.assertThat(options.stream()
-                            .filter(option -> passesSilently(option, name))
-                            .map(option -> option.longestName().substring(2)))
-                    .as("kv %s", name)
-                    .containsExactlyInAnyOrder(words(expected.get(0) + " plain verbose"));
-        }
+        HANDLED.forEach((names, expected) -> {
+            for (String name : names.split("\\|", -1)) {
+                assertThat(commands).containsKey(name);
+                softly.assertThat(Stream.of(words(RELEASED_OPTIONS))
+                                .filter(option ->
+                                        passesSilently(root.getCommandSpec().findOption(option), name)))
+                        .as("kv %s", name)
+                        .containsExactlyInAnyOrder(words(expected + " plain verbose"));
+            }
+        });
         softly.assertAll();
     }
 
