@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Errors.</b> After an {@link IOException} the state of the log's tail is unknown, and the owner may only close
  * the writer (see {@link FailureLatch}).
+ *
+ * @see kvstore.simple.log.WriteAheadLog the simple version, to read first
  */
 public final class LogWriter implements Closeable {
     private static final int BUFFER_BYTES = 64 << 10;

@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  * closes the store; {@link WritePath} handles writes.
  *
  * <p>A read searches the active memtable, the frozen memtables and the tables, newest first (see {@link ReadView}).
+ *
+ * @see kvstore.simple.lsm.SimpleLsm the simple version, to read first
  */
 public final class LsmStore implements LocalStore {
     private final DataDirectory directory;

@@ -17,6 +17,8 @@ import org.slf4j.LoggerFactory;
 /**
  * The table layer of week 2: each flush adds a table, and tables are never compacted. The directory listing determines
  * which tables exist, and the inventory records those that must exist.
+ *
+ * @see kvstore.simple.lsm.TableStack the simple version, to read first
  */
 final class TableStack implements TableLayer {
     private static final Logger LOG = LoggerFactory.getLogger(TableStack.class);

@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. An operation is visible to all reads that start after it has returned. Cursors are
  * not thread-safe.
+ *
+ * @see kvstore.simple.lsm.MemTable the simple version, to read first
  */
 public final class Memtable implements VersionSink {
     private static final int DEFAULT_SEED = 1990;

@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>During an insert, a tall node is briefly linked only at its lower levels. Searches remain correct, by invariant 2
  * and because level 0 determines the result; they may only take a few more steps.
+ *
+ * @see kvstore.simple.lsm.MemTable the simple version, to read first
  */
 final class SkipList {
     /** A value that never occurs as a node's first word, because it would mean a key of 2^27 bytes. */

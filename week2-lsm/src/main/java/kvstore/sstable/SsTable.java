@@ -27,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * retried.
  *
  * <p><b>Lifecycle.</b> The owner must close the table after all reads have finished and all cursors are closed.
+ *
+ * @see kvstore.simple.lsm.SSTable the simple version, to read first
  */
 public final class SsTable implements SortedTable {
     private final ChecksummedFile file;

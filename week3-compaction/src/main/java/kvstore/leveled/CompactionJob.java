@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Jobs run one at a time on the {@link Compactor} thread. Only compactions remove tables, so the
  * inputs cannot disappear during a job. No lock is held while merging.
+ *
+ * @see kvstore.simple.leveled.LeveledTables the simple version, to read first
  */
 final class CompactionJob {
     private final Compaction compaction;

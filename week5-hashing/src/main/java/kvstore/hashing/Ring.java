@@ -10,6 +10,8 @@ import java.util.TreeMap;
  *
  * <p>A new node takes a few keys from each existing node, and no keys move between existing nodes. With one point per
  * node, some nodes would get several times as many keys as others. More points give a more even distribution.
+ *
+ * @see kvstore.simple.sharding.Ring the simple version, to read first
  */
 public final class Ring implements Placement {
     private static final int DEFAULT_POINTS = 128;
