@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import kvstore.cluster.members.Quorum;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
@@ -78,6 +79,7 @@ final class ClusterProblems {
         }
         problems.addAll(new GroupRisks(state).problems());
         problems.addAll(cutsIn(state));
+        problems.addAll(LinkFaults.describe(state.linkFaults()));
         problems.addAll(last);
         return problems;
     }
@@ -97,14 +99,16 @@ final class ClusterProblems {
 
     private String wayOut(NodeState node) {
         if (node.groups().stream().limit(1).anyMatch(group -> group.getRole() == GroupStatus.Role.UNKNOWN)) {
-            return " is joining the cluster and receiving a snapshot";
+            return state.connectivity().faultsOf(node.self().getId()).isEmpty()
+                    ? " is joining the cluster and receiving a snapshot"
+                    : " is joining the cluster, but has a broken link";
         }
         boolean isNext = state.members().stream()
                 .anyMatch(member -> NodeName.of(member.getId()).equals(node.name()));
         return isNext
                 ? " has not replaced the lost node yet; 'kv cluster replace " + node.name()
                         + "' completes the replacement"
-                : " does not belong to the cluster, because a command was interrupted; 'kv cluster remove "
+                : " does not belong to the cluster, because it was removed or replaced, or a command was interrupted; 'kv cluster remove "
                         + node.name() + "' deletes its directory";
     }
 

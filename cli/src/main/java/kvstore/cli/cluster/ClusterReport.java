@@ -20,6 +20,7 @@ import kvstore.cli.terminal.Escaping;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.GroupStatus;
+import kvstore.cluster.v1.LinkFault;
 import kvstore.cluster.v1.NodeStatus;
 
 /** Formats a cluster's state as a table or as JSON. */
@@ -244,6 +245,22 @@ public final class ClusterReport {
                 state.nodes().stream().map(node -> fields(node, tolerance)).toList());
     }
 
+    private List<Map<String, String>> brokenLinksFrom(NodeState node) {
+        return state.linkFaults().stream()
+                .filter(fault -> fault.getSource().equals(node.self().getId()))
+                .map(ClusterReport::linkFields)
+                .toList();
+    }
+
+    private static Map<String, String> linkFields(LinkFault fault) {
+        Map<String, String> fields = new LinkedHashMap<>();
+        fields.put("to", NodeName.of(fault.getTarget()));
+        fields.put("port", fault.getPort().name().toLowerCase(Locale.ROOT));
+        fields.put("address", fault.getAddress());
+        fields.put("cause", fault.getCause().name().toLowerCase(Locale.ROOT));
+        return fields;
+    }
+
     /** Role, leader and applied entries are those of the first Raft group, which is on every node. */
     private Map<String, Object> fields(NodeState node, FaultTolerance tolerance) {
         Map<String, Object> fields = new LinkedHashMap<>();
@@ -266,6 +283,7 @@ public final class ClusterReport {
             fields.put("disk_bytes", status.getDiskBytes());
             fields.put("up_millis", status.getUpMillis());
             fields.put("cut_off", node.cutOff().stream().map(NodeName::of).toList());
+            fields.put("broken_links", brokenLinksFrom(node));
             fields.put("at_risk", new GroupRisks(state).ledBy(node));
             fields.put(
                     "damaged_files",

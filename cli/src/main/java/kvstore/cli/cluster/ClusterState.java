@@ -5,10 +5,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kvstore.cluster.members.Quorum;
+import kvstore.cluster.peers.Connectivity;
+import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.GroupStatus;
+import kvstore.cluster.v1.LinkFault;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.PlacedGroup;
@@ -55,6 +59,25 @@ public final class ClusterState {
 
     List<NodeState> nodes() {
         return nodes;
+    }
+
+    Connectivity connectivity() {
+        return new Connectivity(
+                nodes.stream().flatMap(node -> node.status().stream()).toList());
+    }
+
+    /** Returns the broken links between reachable nodes, and those that may explain why a remote node is unreachable. */
+    List<LinkFault> linkFaults() {
+        List<String> unreachable = nodes.stream()
+                .filter(node -> node.place() == NodeState.Place.ELSEWHERE
+                        && node.status().isEmpty())
+                .map(node -> node.self().getId())
+                .toList();
+        Stream<LinkFault> toUnreachable = nodes.stream()
+                .flatMap(node -> node.status().stream())
+                .flatMap(status -> status.getLinkFaultsList().stream())
+                .filter(fault -> unreachable.contains(fault.getTarget()) && LinkFaults.suggestsNetwork(fault));
+        return Stream.concat(connectivity().faults().stream(), toUnreachable).toList();
     }
 
     /** Returns the zones of the reachable nodes, in alphabetical order. */

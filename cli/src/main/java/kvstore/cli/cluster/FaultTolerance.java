@@ -1,15 +1,16 @@
 package kvstore.cli.cluster;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cluster.members.Quorum;
+import kvstore.cluster.peers.Connectivity;
 import kvstore.cluster.v1.GroupStatus;
 
 /**
@@ -18,7 +19,7 @@ import kvstore.cluster.v1.GroupStatus;
  * @param zones empty if no node has a zone
  */
 public record FaultTolerance(int nodes, OptionalInt zones) {
-    /** Returns the present tolerance, which counts only the voters that are reachable and have intact data. */
+    /** Returns the present tolerance, which counts only the voters that have intact data and reach each other. */
     public static FaultTolerance of(ClusterState state) {
         List<GroupStatus> groups = state.groups();
         boolean allAreKnown = groups.size() > state.placement().size();
@@ -26,7 +27,10 @@ public record FaultTolerance(int nodes, OptionalInt zones) {
                 state,
                 allAreKnown
                         ? groups.stream()
-                                .map(group -> ofGroup(Quorum.of(group).voters().size(), state.workingVoters(group)))
+                                .map(group -> ofGroup(
+                                        Quorum.of(group).voters().size(),
+                                        state.workingVoters(group),
+                                        state.connectivity()))
                         : Stream.empty());
     }
 
@@ -42,21 +46,39 @@ public record FaultTolerance(int nodes, OptionalInt zones) {
         Stream<FaultTolerance> metadata = state.groups().stream()
                 .map(first -> Quorum.of(first).voters().size())
                 .map(voters -> new FaultTolerance((voters - 1) / 2, OptionalInt.empty()));
-        return weakest(state, Stream.concat(Stream.of(ofGroup(spread.size(), spread)), metadata));
+        return weakest(state, Stream.concat(Stream.of(ofGroup(spread.size(), spread, state.connectivity())), metadata));
     }
 
-    /** The zones with the most voters fail first. */
-    private static FaultTolerance ofGroup(int voters, List<NodeState> working) {
-        int dispensable = Math.max(0, working.size() - (voters / 2 + 1));
-        List<Long> sizes = new ArrayList<>(working.stream()
-                .collect(Collectors.groupingBy(NodeState::failureDomain, Collectors.counting()))
-                .values());
-        sizes.sort(Comparator.reverseOrder());
-        int zones = 0;
-        for (long lost = 0; zones < sizes.size() && lost + sizes.get(zones) <= dispensable; zones++) {
-            lost += sizes.get(zones);
+    private static FaultTolerance ofGroup(int voters, List<NodeState> working, Connectivity links) {
+        Predicate<List<NodeState>> hasQuorum = left ->
+                links.hasQuorum(left.stream().map(node -> node.self().getId()).toList(), voters / 2 + 1);
+        int nodes = minFatalFailures(working.stream().map(List::of).toList(), List.of(), hasQuorum);
+        int zones = minFatalFailures(
+                List.copyOf(working.stream()
+                        .collect(Collectors.groupingBy(NodeState::failureDomain))
+                        .values()),
+                List.of(),
+                hasQuorum);
+        return new FaultTolerance(Math.max(0, nodes - 1), OptionalInt.of(Math.max(0, zones - 1)));
+    }
+
+    /**
+     * Returns the fewest failure domains whose loss leaves no quorum. Tries all combinations, since a group has few voters.
+     *
+     * @param survivors further nodes, which do not fail, and are no quorum by themselves
+     */
+    private static int minFatalFailures(
+            List<List<NodeState>> domains, List<NodeState> survivors, Predicate<List<NodeState>> hasQuorum) {
+        if (domains.isEmpty()) {
+            return 0;
         }
-        return new FaultTolerance(dispensable, OptionalInt.of(zones));
+        List<List<NodeState>> rest = domains.subList(1, domains.size());
+        int ifFirstFails = 1 + minFatalFailures(rest, survivors, hasQuorum);
+        List<NodeState> withFirst =
+                Stream.concat(survivors.stream(), domains.get(0).stream()).toList();
+        return hasQuorum.test(withFirst)
+                ? ifFirstFails
+                : Math.min(ifFirstFails, minFatalFailures(rest, withFirst, hasQuorum));
     }
 
     private static FaultTolerance weakest(ClusterState state, Stream<FaultTolerance> groups) {

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
+import kvstore.cluster.members.JoinDiagnosis;
 import kvstore.cluster.members.Quorum;
 import kvstore.cluster.members.RemovalBlockedException;
 import kvstore.cluster.node.ClusterNode;
@@ -257,6 +258,11 @@ public final class LocalMembers {
                     starting.keep();
                     throw new IOException(
                             blocked.get() + ". The new node keeps running, and completes the replacement when it can");
+                }
+                Optional<String> brokenLink = status.flatMap(JoinDiagnosis::problemIn);
+                if (brokenLink.isPresent()) {
+                    starting.keep();
+                    throw new IOException(brokenLink.get() + ". The new node keeps running, and joins when it can");
                 }
                 long copied = status.map(NodeStatus::getDiskBytes).orElse(0L);
                 progress.of(copied, there.status().map(NodeStatus::getDiskBytes).orElse(0L));

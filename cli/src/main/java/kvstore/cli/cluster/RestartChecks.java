@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import kvstore.cluster.members.Quorum.ReplicaState;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -50,21 +51,30 @@ public final class RestartChecks {
                             + "; --force restarts it anyway",
                     e);
         }
-        List<String> away = state.nodes().stream()
-                .filter(node -> node.status().isEmpty())
-                .map(NodeState::name)
-                .toList();
+
         for (NodeState node : state.nodes()) {
             if (node.self().getId().equals(self.getId())
                     && node.groups().stream().anyMatch(group -> state.lacksQuorumWithout(self.getId(), group))) {
                 throw new IOException(
                         "without " + name() + " the other nodes have no quorum, and requests would block; "
-                                + (away.isEmpty()
-                                        ? "a restart without downtime needs three up-to-date nodes"
-                                        : "first start " + String.join(", ", away))
+                                + remedy(state)
                                 + ", or restart it anyway with --force");
             }
         }
+    }
+
+    private static String remedy(ClusterState state) {
+        List<String> away = state.nodes().stream()
+                .filter(node -> node.status().isEmpty())
+                .map(NodeState::name)
+                .toList();
+        if (!away.isEmpty()) {
+            return "first start " + String.join(", ", away);
+        }
+        List<String> brokenLinks = LinkFaults.describe(state.linkFaults());
+        return brokenLinks.isEmpty()
+                ? "a restart without downtime needs three up-to-date nodes"
+                : String.join("; ", brokenLinks);
     }
 
     /**

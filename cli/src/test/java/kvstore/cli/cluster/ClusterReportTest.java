@@ -242,7 +242,7 @@ class ClusterReportTest {
 
         assertThat(problems(answering(1, group("a", Role.LEADER, 1)), left, next))
                 .containsExactly(
-                        "n5 does not belong to the cluster, because a command was interrupted; 'kv cluster remove n5'"
+                        "n5 does not belong to the cluster, because it was removed or replaced, or a command was interrupted; 'kv cluster remove n5'"
                                 + " deletes its directory",
                         "n2 has not replaced the lost node yet; 'kv cluster replace n2' completes the replacement");
     }

@@ -17,6 +17,7 @@ import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.members.RemovalRule;
 import kvstore.cluster.members.VoterChange;
+import kvstore.cluster.peers.Connectivity;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.GroupStatus;
@@ -66,10 +67,12 @@ final class Relocation {
         Members now = group.voters().members();
         if (!now.learners().isEmpty() || !ids(now.voters()).equals(Set.copyOf(wanted))) {
             move(wanted, now);
-        } else if (System.nanoTime() - handOverNanos > 0 && !isSelf(wanted.get(0))) {
+        } else if (System.nanoTime() - handOverNanos > 0
+                && !isSelf(wanted.get(0))
+                && !group.neighbours().linkMonitor().isFailing(wanted.get(0))) {
             handOverNanos = System.nanoTime()
                     + group.member().timing().get(TRANSFER_RETRY_DELAY).toNanos();
-            if (!rests(wanted.get(0))) {
+            if (canLead(wanted.get(0), wanted)) {
                 handOverTo(wanted.get(0));
             }
         }
@@ -112,11 +115,13 @@ final class Relocation {
         return placed().filter(shard -> shard.getNodesList().equals(wanted)).isPresent();
     }
 
-    /** Returns whether a node currently declines leadership or is unreachable. */
-    private boolean rests(String id) {
-        return Optional.ofNullable(statusesOf(Set.of(id)).get(id))
-                .map(NodeStatus::getRests)
-                .orElse(true);
+    /** Returns whether a node is reachable, accepts leadership, and has working links with the running voters. */
+    private boolean canLead(String id, List<String> voters) {
+        Map<String, NodeStatus> statuses = statusesOf(voters);
+        NodeStatus status = statuses.get(id);
+        return status != null
+                && !status.getRests()
+                && new Connectivity(statuses.values()).faultsOf(id).isEmpty();
     }
 
     private Map<String, NodeStatus> statusesOf(Collection<String> ids) {

@@ -2,6 +2,7 @@ package kvstore.cluster.members;
 
 import java.util.Collection;
 import java.util.List;
+import kvstore.cluster.peers.Connectivity;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -74,10 +75,14 @@ public final class Quorum {
         return voters.contains(node.getNode()) && stateOn(node) == ReplicaState.WORKING;
     }
 
-    /** Returns whether too few of these nodes count toward the quorum. False if the voters are unknown. */
+    /** Returns whether too few of these nodes count toward the quorum and reach each other. False if the voters are unknown. */
     public boolean isMissingAmong(Collection<NodeStatus> reachable) {
-        return isImpossibleWith(
-                reachable.stream().filter(this::counts).map(NodeStatus::getNode).toList());
+        List<String> working = reachable.stream()
+                .filter(this::counts)
+                .map(NodeStatus::getNode)
+                .distinct()
+                .toList();
+        return !voters.isEmpty() && !new Connectivity(reachable).hasQuorum(working, size());
     }
 
     /**

@@ -23,6 +23,7 @@ import kvstore.cluster.hosting.StartupRepair;
 import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.members.CloneDetector;
 import kvstore.cluster.members.CloneWatch;
+import kvstore.cluster.members.JoinDiagnosis;
 import kvstore.cluster.members.JoiningNode;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.Housekeeping;
@@ -153,6 +154,7 @@ public final class ClusterNode implements Closeable {
         housekeeping.repeat("cannot check this node's health", this::endIfUseless);
         first.member().whenPlaced(housekeeping.repeat("cannot update the shard replicas on this node", groups::look));
         first.keepHouse();
+        first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         groups.scrubber().start();
         first.repeat("cannot mark the directory as incompatible with older releases", settings::markDirectory);
         balancing.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
@@ -321,8 +323,7 @@ public final class ClusterNode implements Closeable {
             }
             ClusterNode node = start(directory, options, true);
             try {
-                new JoiningNode(node.identity.self(), node.groups.first().member())
-                        .join(cluster, replaces, node::reportBlockedJoin);
+                node.enter(cluster, known.getMembersList(), replaces);
                 node.status.add(report -> {});
                 node.leadership.warmUp();
                 node.joining = false;
@@ -333,6 +334,19 @@ public final class ClusterNode implements Closeable {
                     throw e;
                 }
             }
+        }
+    }
+
+    private void enter(NodeClient cluster, List<Member> members, String replaces) throws IOException {
+        HostedGroup first = groups.first();
+        JoinDiagnosis diagnosis = new JoinDiagnosis(members, first.member().contacts(), status);
+        Closeable probing = first.neighbours().linkMonitor().include(members);
+        try (probing;
+                Housekeeping diagnosing = new Housekeeping(LOG::warn)) {
+            diagnosing.repeat(
+                    "cannot check the links of this node",
+                    () -> status.setJoinProblem(diagnosis.check().orElse("")));
+            new JoiningNode(identity.self(), first.member()).join(cluster, replaces, this::reportBlockedJoin);
         }
     }
 

@@ -155,6 +155,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
             if (!replies.isEmpty()) {
                 asker.onNext(replies.remove(0).toBuilder()
                         .setAcceptsBatches(true)
+                        .setPadding(request.getPadding())
                         .addAllOthers(replies)
                         .build());
             }
@@ -297,9 +298,18 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
         answer(
                 asker,
                 () -> isNew
-                        ? rights.whileJoining(() ->
-                                groups.first().membership().join(request, balancer.drain(), balancer::nextPromotion))
+                        ? rights.whileJoining(() -> admit(request))
                         : group(request.getGroup()).membership().join(request));
+    }
+
+    private JoinReply admit(JoinRequest request) throws IOException {
+        HostedGroup first = groups.first();
+        Closeable probing = first.neighbours()
+                .linkMonitor()
+                .include(request.hasMember() ? List.of(request.getMember()) : List.of());
+        try (probing) {
+            return first.membership().join(request, balancer.drain(), balancer::nextPromotion);
+        }
     }
 
     @Override

@@ -53,6 +53,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     private volatile String redisAddress = "";
     private volatile String etcdUrl = "";
     private volatile boolean joining;
+    private volatile String joinProblem = "";
     private volatile String zone = "";
     private volatile Consumer<NodeStatus.Builder> more = status -> {};
 
@@ -83,6 +84,11 @@ final class StatusReport implements Supplier<NodeStatus> {
     /** Sets whether the node is still joining the cluster, in which case it reports no role. */
     void setJoining(boolean joining) {
         this.joining = joining;
+    }
+
+    /** Sets the problem to report while the node is joining; empty for none. */
+    void setJoinProblem(String problem) {
+        joinProblem = problem;
     }
 
     void servesRedisAt(String address) {
@@ -144,6 +150,8 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setLastBackupSeconds(lastBackup.seconds())
                 .addAllAway(groups.first().neighbours().away())
                 .addAllHeard(groups.first().neighbours().heard())
+                .addAllLinkFaults(groups.first().neighbours().linkMonitor().faults())
+                .setResponsiveMillis(groups.first().neighbours().linkMonitor().responsiveMillis())
                 .addAllCutOff(experiments.cutOff())
                 .addAllGroups(replicas(usage))
                 .build();
@@ -187,6 +195,12 @@ final class StatusReport implements Supplier<NodeStatus> {
                         leader -> status.setLeader(leader.getId()),
                         () -> status.setTrouble(group.quorum().describe()));
         if (group == groups.first()) { // even without a known leader, as on a joining node
+            String problem = joinProblem;
+            if (joining && !problem.isEmpty()) {
+                status.setTrouble(problem);
+            } else if (joining && members.voters().isEmpty() && member.leader().isEmpty()) {
+                status.setTrouble("this node is joining the cluster, and waits for the leader to connect");
+            }
             groups.all().stream()
                     .map(replica -> replica.snapshots().shortage())
                     .filter(shortage -> !shortage.isEmpty())

@@ -81,6 +81,11 @@ public final class Neighbours implements TermProbe, Closeable {
         return selfId;
     }
 
+    /** Returns the monitor of this node's links, which all its groups share. */
+    public LinkMonitor linkMonitor() {
+        return links.monitor();
+    }
+
     public StalenessBound freshness() {
         return freshness;
     }

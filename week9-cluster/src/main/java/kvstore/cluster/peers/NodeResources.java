@@ -46,7 +46,7 @@ public record NodeResources(
         return new NodeResources(
                 receiver,
                 new Forwarder(receiver.contacts(), cluster),
-                new PeerLinks(receiver.contacts().login()),
+                new PeerLinks(receiver.contacts()),
                 Executors.newFixedThreadPool(Math.max(2, Runtime.getRuntime().availableProcessors()), work -> {
                     Thread thread = new Thread(null, work, "kvstore-read", 0, false);
                     thread.setDaemon(true);
@@ -58,6 +58,7 @@ public record NodeResources(
 
     @Override
     public void close() throws IOException {
+        links.monitor().close();
         forwarder.close();
         timer.close();
         readers.shutdown();

@@ -4,18 +4,25 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
+import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.v1.Member;
 import kvstore.net.Login;
 
 /** A node's links to other nodes. Each is open while any group has that node as a member. Thread-safe. */
 public final class PeerLinks {
     private final Login login;
+    private final LinkMonitor monitor;
     private final Map<Member, Shared> links = new HashMap<>();
 
     private record Shared(PeerLink link, AtomicInteger users) {}
 
-    PeerLinks(Login login) {
-        this.login = login;
+    PeerLinks(Contacts contacts) {
+        this.login = contacts.login();
+        this.monitor = new LinkMonitor(contacts);
+    }
+
+    LinkMonitor monitor() {
+        return monitor;
     }
 
     /** Returns the link to a node. The caller must {@link #release} it exactly once. */

@@ -3,13 +3,14 @@ package kvstore.cluster.peers;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 
-/** Explains why a group is unavailable: which nodes are unreachable, and since when. */
+/** Explains why a group is unavailable: which nodes are unreachable since when, and which links are broken. */
 public final class QuorumDiagnosis {
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
@@ -37,7 +38,14 @@ public final class QuorumDiagnosis {
         silent.keySet().removeIf(id -> !members.isVoter(id));
         int nodes = members.voters().size();
         int needed = nodes / 2 + 1;
+        List<String> brokenLinks = LinkFaults.describe(neighbours.linkMonitor().faults().stream()
+                .filter(fault -> members.isVoter(fault.getTarget()))
+                .filter(fault -> !silent.containsKey(fault.getTarget()) || LinkFaults.suggestsNetwork(fault))
+                .toList());
         if (nodes - silent.size() >= needed) {
+            if (!brokenLinks.isEmpty()) {
+                return "the nodes are electing a leader, but " + String.join("; ", brokenLinks);
+            }
             // A reachable voter of a shard cannot vote before it has the data.
             return "the nodes are electing a leader; try again in a moment"
                     + (first || silent.isEmpty()
@@ -52,7 +60,8 @@ public final class QuorumDiagnosis {
                 .collect(Collectors.joining(", "));
         return needed + " of " + nodes + " nodes are needed, and " + silent.size()
                 + (silent.size() == 1 ? " of them does not answer: " : " of them do not answer: ") + who
-                + "; restart them to restore the quorum";
+                + "; restart them to restore the quorum"
+                + (brokenLinks.isEmpty() ? "" : ", or repair the network: " + String.join("; ", brokenLinks));
     }
 
     private static String since(Instant heard) {

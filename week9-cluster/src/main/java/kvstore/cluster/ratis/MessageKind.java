@@ -24,7 +24,8 @@ enum MessageKind {
      * the receiver must have committed; see {@link SnapshotAdmission}.
      */
     CONFIGURATION(7),
-
+    /** Padding that the receiver returns, to test the link; see {@link RaftEcho}. */
+    ECHO(8),
     /** A subscription to the reports of a {@link ProgressReporter}, or one such report. */
     PROGRESS(9);
 

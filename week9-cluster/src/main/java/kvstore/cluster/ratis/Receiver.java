@@ -309,6 +309,8 @@ public final class Receiver implements Closeable {
                 connection.send(
                         MessageKind.CONFIGURATION,
                         own.committedThrough(query.getCandidateLastEntry().getIndex()));
+            } else if (request.kind() == MessageKind.ECHO.code()) {
+                RaftEcho.respond(request, connection);
             } else {
                 connection.refuse(MessageKind.UNKNOWN + request.kind());
             }

@@ -1,0 +1,145 @@
+package kvstore.cluster.peers;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.LongSupplier;
+import javax.net.ssl.SSLException;
+import kvstore.cluster.contacts.Echo;
+import kvstore.cluster.v1.LinkFault;
+import kvstore.cluster.v1.LinkFault.Cause;
+import kvstore.net.Address;
+import kvstore.net.link.Encryption;
+import kvstore.net.link.Sockets;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The periodic test of one port of another node. Each attempt connects, exchanges a small message, and then a large
+ * one; the step that fails identifies the cause. A fault is reported only if it persists, and one success clears it.
+ *
+ * <p><b>Threads.</b> One thread at a time calls {@link #runIfDue} and {@link #close}. Any thread may read the results.
+ */
+final class LinkProbe implements Closeable {
+    /** How long attempts must fail before a fault is reported. */
+    static final Duration MIN_FAULT_DURATION = Duration.ofSeconds(8);
+
+    private static final Logger LOG = LoggerFactory.getLogger(LinkProbe.class);
+    private static final int MIN_FAILURES = 3;
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+    /** A reconnection every five minutes reveals certificates that are no longer accepted. */
+    private static final int ATTEMPTS_PER_CONNECTION = 60;
+
+    private final LinkFault link;
+    private final Echo echo;
+    private final Duration connectTimeout;
+    private final LongSupplier nanoTime;
+
+    private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
+    private long startedNanos;
+    private long attempts;
+    private long failingSinceNanos;
+    private int failures;
+    private volatile boolean failing;
+    private volatile @Nullable LinkFault fault;
+
+    /** @param link the nodes, port and address to report */
+    LinkProbe(LinkFault link, Echo echo, Duration connectTimeout, LongSupplier nanoTime) {
+        this.link = link;
+        this.echo = echo;
+        this.connectTimeout = connectTimeout;
+        this.nanoTime = nanoTime;
+        this.startedNanos = nanoTime.getAsLong(); // the first attempt is delayed, so it does not slow a node's startup
+    }
+
+    /** Starts an attempt on a thread that may block, unless the previous one is recent or still in progress. */
+    void runIfDue(Executor executor) {
+        long now = nanoTime.getAsLong();
+        if (running.isDone() && now - startedNanos >= (failing ? RETRY_INTERVAL : INTERVAL).toNanos()) {
+            startedNanos = now;
+            running = CompletableFuture.runAsync(this::attempt, executor);
+        }
+    }
+
+    /** Always connects anew, as a vote request does: a stateful firewall may block only new connections. */
+    private void attempt() {
+        if (++attempts % ATTEMPTS_PER_CONNECTION == 0) {
+            disconnect();
+        }
+        Cause ofTimeout = Cause.CONNECT_TIMEOUT;
+        try {
+            try (Socket fresh = Sockets.connect(Address.parse(link.getAddress()), connectTimeout)) {
+                ofTimeout = Cause.NO_RESPONSE;
+                echo.exchangeSmall(fresh);
+            }
+            ofTimeout = Cause.LARGE_PACKETS;
+            echo.exchangeLarge();
+            failures = 0;
+            failing = false;
+            fault = null;
+        } catch (IOException | RuntimeException e) {
+            disconnect();
+            recordFailure(causeOf(e, ofTimeout), Encryption.explain(e).orElse(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private void recordFailure(Cause cause, String detail) {
+        if (failures++ == 0) {
+            failingSinceNanos = startedNanos;
+        }
+        failing = true;
+        if (failures >= MIN_FAILURES && nanoTime.getAsLong() - failingSinceNanos >= MIN_FAULT_DURATION.toNanos()) {
+            fault = link.toBuilder().setCause(cause).setDetail(detail).build();
+        }
+    }
+
+    private static Cause causeOf(Exception failure, Cause ofTimeout) {
+        if (failure instanceof SocketTimeoutException || failure.getCause() instanceof SocketTimeoutException) {
+            return ofTimeout;
+        }
+        if (failure instanceof UnknownHostException) {
+            return Cause.UNRESOLVED;
+        }
+        if (failure instanceof ConnectException) {
+            return Cause.REFUSED;
+        }
+        if (failure instanceof NoRouteToHostException) {
+            return Cause.NO_ROUTE;
+        }
+        return failure instanceof SSLException || Encryption.explain(failure).isPresent() ? Cause.TLS : Cause.OTHER;
+    }
+
+    /** Returns whether the last attempt failed, even if that is not yet reported as a fault. */
+    boolean isFailing() {
+        return failing;
+    }
+
+    Optional<LinkFault> fault() {
+        return Optional.ofNullable(fault);
+    }
+
+    private void disconnect() {
+        try {
+            echo.close();
+        } catch (IOException e) {
+            LOG.debug("cannot close the connection of a probe", e);
+        }
+    }
+
+    /** Closes the connection, as soon as no attempt is in progress. */
+    @Override
+    public void close() {
+        running = running.whenComplete((result, failure) -> disconnect());
+    }
+}
