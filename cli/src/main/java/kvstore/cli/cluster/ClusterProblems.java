@@ -108,8 +108,8 @@ final class ClusterProblems {
         return isNext
                 ? " has not replaced the lost node yet; 'kv cluster replace " + node.name()
                         + "' completes the replacement"
-                : " does not belong to the cluster, because it was removed or replaced, or a command was interrupted; 'kv cluster remove "
-                        + node.name() + "' deletes its directory";
+                : " does not belong to the cluster, because it was removed or replaced, or a command was"
+                        + " interrupted; 'kv cluster remove " + node.name() + "' deletes its directory";
     }
 
     /** Describes each replica of a node that is damaged or cannot start. */
@@ -161,6 +161,8 @@ final class ClusterProblems {
             case HERE_AND_BUSY ->
                 name + " is running but busy, and " + StatusTimeouts.describe()
                         + "; check again in a minute with 'kv cluster status'";
+            case HERE_AND_NOT_LISTENING ->
+                name + " is starting or exiting; check again in a minute with 'kv cluster status'";
             case HERE ->
                 name + " is running, but " + StatusTimeouts.describe()
                         + "; check its log.txt and retry in a minute; only if this persists, run 'kv cluster kill "

@@ -12,6 +12,7 @@ import kvstore.cli.process.ProcessLoad;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.BackgroundThreads;
+import kvstore.net.Address;
 import kvstore.net.Login;
 
 /** Nodes whose directories are on this machine, so that their process state is known. */
@@ -51,7 +52,11 @@ final class LocalNodes implements ClusterNodes {
         if (answer.isEmpty()) {
             ProcessLoad load = ProcessLoad.begin(pid.orElseThrow());
             answer = node.status(StatusTimeouts.SECOND_QUESTION);
-            place = answer.isEmpty() && load.isBusy() ? NodeState.Place.HERE_AND_BUSY : place;
+            if (answer.isEmpty() && load.isBusy()) {
+                place = Address.parse(node.address()).takesConnections()
+                        ? NodeState.Place.HERE_AND_BUSY
+                        : NodeState.Place.HERE_AND_NOT_LISTENING;
+            }
         }
         return new NodeState(node.self(), place, pid, answer);
     }

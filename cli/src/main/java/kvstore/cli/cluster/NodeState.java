@@ -21,6 +21,8 @@ record NodeState(Member self, Place place, OptionalLong pid, Optional<NodeStatus
         HERE,
         /** Local, and unresponsive because it is overloaded. */
         HERE_AND_BUSY,
+        /** Local and active, but not listening, because it is starting or exiting. */
+        HERE_AND_NOT_LISTENING,
         /** Local, and suspended by a signal. */
         HERE_AND_PAUSED,
         /** Local, with a corrupt {@code NODE} file. */

@@ -1,0 +1,165 @@
+package kvstore.cluster.peers;
+
+import static java.nio.charset.StandardCharsets.US_ASCII;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.zip.CRC32C;
+import javax.net.ssl.SSLHandshakeException;
+import kvstore.cluster.contacts.Contacts;
+import kvstore.cluster.contacts.Echo;
+import kvstore.cluster.ratis.RaftEcho;
+import kvstore.cluster.ratis.Receiver;
+import kvstore.cluster.v1.LinkFault;
+import kvstore.cluster.v1.LinkFault.Cause;
+import kvstore.net.Address;
+import kvstore.net.Login;
+import kvstore.net.link.Sockets;
+import kvstore.ports.FreePorts;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** The diagnosis of one port, on a simulated clock. */
+@Timeout(120)
+class LinkProbeTest {
+    private final ServerSocket port;
+    private final ScriptedEcho echo = new ScriptedEcho();
+    private long nanos;
+
+    private static final class ScriptedEcho implements Echo {
+        IOException smallFailure;
+        IOException largeFailure;
+        int exchanges;
+        int disconnects;
+
+        @Override
+        public void exchangeSmall(Socket fresh) throws IOException {
+            if (smallFailure != null) {
+                throw smallFailure;
+            }
+        }
+
+        @Override
+        public void exchangeLarge() throws IOException {
+            exchanges++;
+            if (largeFailure != null) {
+                throw largeFailure;
+            }
+        }
+
+        @Override
+        public void close() {
+            disconnects++;
+        }
+    }
+
+    LinkProbeTest() throws IOException {
+        port = Sockets.listen(Sockets.loopback(FreePorts.one()));
+    }
+
+    @AfterEach
+    void closePort() throws IOException {
+        port.close();
+    }
+
+    private String address() {
+        return Sockets.loopback(port.getLocalPort()).toString();
+    }
+
+    private LinkProbe probe(Echo through) {
+        return new LinkProbe(
+                LinkFault.newBuilder().setAddress(address()).build(), through, Duration.ofMinutes(1), () -> nanos);
+    }
+
+    private Optional<Cause> causeAfter(int seconds, LinkProbe probe) {
+        for (int i = 0; i < seconds; i++) {
+            nanos += TimeUnit.SECONDS.toNanos(1);
+            probe.runIfDue(Runnable::run);
+        }
+        return probe.fault().map(LinkFault::getCause);
+    }
+
+    @Test
+    void healthyLinkIsProbedEveryFiveSecondsWithoutReconnecting() {
+        assertThat(causeAfter(60, probe(echo))).isEmpty();
+        assertThat(echo.exchanges).isEqualTo(12);
+        assertThat(echo.disconnects).isZero();
+    }
+
+    @Test
+    void faultIsReportedOnlyIfItPersistsAndClearsWithinASecond() {
+        LinkProbe probe = probe(echo);
+        echo.smallFailure = new SocketTimeoutException();
+        assertThat(causeAfter(12, probe)).isEmpty();
+        assertThat(probe.isFailing()).isTrue();
+        assertThat(causeAfter(1, probe)).contains(Cause.NO_RESPONSE);
+
+        echo.smallFailure = null;
+        assertThat(causeAfter(1, probe)).isEmpty();
+        assertThat(probe.isFailing()).isFalse();
+    }
+
+    @Test
+    void closedPortIsReportedAlthoughTheOpenConnectionWorks() throws IOException {
+        LinkProbe probe = probe(echo);
+        assertThat(causeAfter(5, probe)).isEmpty();
+        port.close();
+        assertThat(causeAfter(13, probe)).contains(Cause.REFUSED);
+    }
+
+    @Test
+    void causeFollowsTheLastFailure() {
+        LinkProbe probe = probe(echo);
+        echo.largeFailure = new SocketTimeoutException();
+        assertThat(causeAfter(13, probe)).contains(Cause.LARGE_PACKETS);
+        echo.largeFailure = new IOException(new SSLHandshakeException("unknown CA"));
+        assertThat(causeAfter(1, probe)).contains(Cause.TLS);
+        echo.largeFailure = new UnknownHostException();
+        assertThat(causeAfter(1, probe)).contains(Cause.UNRESOLVED);
+    }
+
+    @Test
+    void raftPortPassesBeforeAnyGroupHasStarted() throws IOException {
+        port.close();
+        try (Receiver receiver = Receiver.listen(Address.parse(address()), Login.NONE.encryption());
+                LinkProbe probe = probe(new RaftEcho(address(), receiver.contacts()))) {
+            assertThat(causeAfter(20, probe)).isEmpty();
+            assertThat(probe.isFailing()).isFalse();
+        }
+    }
+
+    @Test
+    void olderNodePassesByRejectingTheEcho() throws Exception {
+        FutureTask<Void> exchange = new FutureTask<>(() -> {
+            try (RaftEcho raft = new RaftEcho(address(), new Contacts())) {
+                raft.exchangeLarge();
+                return null;
+            }
+        });
+        new Thread(exchange).start();
+        byte[] rejection = "\5this node is older, and does not know messages of kind 8".getBytes(US_ASCII);
+        CRC32C checksum = new CRC32C();
+        checksum.update(rejection);
+        try (Socket older = port.accept()) {
+            DataInputStream in = new DataInputStream(older.getInputStream());
+            DataOutputStream out = new DataOutputStream(older.getOutputStream());
+            out.writeLong(in.readLong()); // the greeting
+            assertThat(in.readInt()).isGreaterThan(Echo.PADDING_BYTES);
+            out.writeInt(rejection.length - 1);
+            out.writeInt((int) checksum.getValue());
+            out.write(rejection);
+            exchange.get();
+        }
+    }
+}
