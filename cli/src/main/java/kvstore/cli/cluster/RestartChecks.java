@@ -32,6 +32,13 @@ public final class RestartChecks {
         this.login = login;
     }
 
+    /** Queries the node's status. */
+    public NodeStatus status() throws IOException {
+        try (NodeClient node = new NodeClient(self.getAddress(), login)) {
+            return statusOf(node);
+        }
+    }
+
     public boolean answers() {
         try (NodeClient node = new NodeClient(self.getAddress(), login)) {
             return node.status(ANSWER).getNode().equals(self.getId());

@@ -99,8 +99,11 @@ public final class NodeService {
         if (runsAs(wasInterrupted ? first : lasting)) {
             systemctl.enable();
         } else {
-            notes.accept("kv: the node is receiving a snapshot; 'journalctl -fu kvstore' shows the progress");
-            start(first, plan);
+            notes.accept("kv: the node is joining the cluster; 'journalctl -fu kvstore' shows the progress");
+            JoinWatcher watcher = new JoinWatcher(() -> node(login).status(), notes);
+            try (watcher) {
+                start(first, plan);
+            }
         }
         NodeStatus status = node(login).awaitCaughtUp(notes);
         settings.write(lasting);
