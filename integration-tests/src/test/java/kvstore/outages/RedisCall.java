@@ -27,6 +27,10 @@ final class RedisCall {
                 .map(NodeStatus::getRedisAddress)
                 .filter(redis -> !redis.isEmpty())
                 .orElseThrow(() -> new IOException(node.name() + " does not serve Redis clients now")));
+        return send(address, command);
+    }
+
+    static List<String> send(Address address, String command) throws IOException {
         try (Socket socket = new Socket(address.host(), address.port())) {
             socket.setSoTimeout((int) Workload.PATIENT.toMillis());
             socket.getOutputStream().write((command + "\r\n").getBytes(UTF_8));

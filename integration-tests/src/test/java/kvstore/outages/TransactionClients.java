@@ -37,6 +37,7 @@ final class TransactionClients implements Outages.Clients, Closeable {
     private static final Duration PAUSE = Duration.ofMillis(10);
 
     private final Workload.Connector connector;
+    private final Duration pause;
     private final ListAppendWorkload workload;
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final List<Future<?>> clients = new ArrayList<>();
@@ -46,6 +47,12 @@ final class TransactionClients implements Outages.Clients, Closeable {
 
     /** @param prefix an unused key prefix without a hash tag */
     TransactionClients(String prefix, long seed, Workload.Connector connector) {
+        this(prefix, seed, connector, PAUSE);
+    }
+
+    /** @param pause the pause between each client's transactions */
+    TransactionClients(String prefix, long seed, Workload.Connector connector, Duration pause) {
+        this.pause = pause;
         this.connector = connector;
         this.workload = ListAppendWorkload.acrossShards(prefix);
         for (int i = 0; i < CLIENTS; i++) {
@@ -63,7 +70,7 @@ final class TransactionClients implements Outages.Clients, Closeable {
                 }
             } catch (IOException cannotConnect) {
                 failures.add(cannotConnect);
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(pause.toNanos());
             }
         }
     }
@@ -79,7 +86,7 @@ final class TransactionClients implements Outages.Clients, Closeable {
             // The first commit across shards raises the cluster's format, which needs all nodes.
             failures.add(new IOException(e));
         }
-        LockSupport.parkNanos(PAUSE.toNanos());
+        LockSupport.parkNanos(pause.toNanos());
     }
 
     /** Call before the first outage: a cluster's first transaction that writes needs all nodes, to raise the format. */

@@ -1,0 +1,88 @@
+package kvstore.outages;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import kvstore.cluster.node.NodeClient;
+import kvstore.cluster.node.NodeName;
+import kvstore.net.KvClient;
+import kvstore.programs.ChildProcess;
+import kvstore.programs.PrivateNetwork;
+import kvstore.programs.ShortLivedJvm;
+import kvstore.repeat.Project;
+import kvstore.repeat.Setting;
+import kvstore.waiting.Eventually;
+
+/**
+ * Three node processes that know each other by DNS name, each on a host of the {@link PrivateNetwork} in which this JVM
+ * runs. They end with that network.
+ */
+final class HostCluster {
+    static final List<Integer> NODES = List.of(1, 2, 3);
+
+    /** The host number of the switch, on which the clients and the name server run. */
+    static final int CLIENTS = 254;
+
+    static final int CLIENT_PORT = 7401;
+    static final int REDIS_PORT = 7501;
+    static final int RAFT_PORT = 7601;
+
+    /** Shortens the JVM's DNS cache from 30 seconds to one, so that a short DNS outage has an effect. */
+    static final String SHORT_DNS_CACHE = "-Dsun.net.inetaddr.ttl=1";
+
+    private static final String ADDRESSES = NODES.stream().map(HostCluster::addressOf).collect(Collectors.joining(","));
+
+    private HostCluster() {}
+
+    static HostCluster start(Path data, Path logs) throws Exception {
+        for (int node : NODES) {
+            List<String> command = kv("node", "--insecure", "--address", addressOf(node));
+            command.addAll(List.of("--data", data.resolve("n" + node).toString(), "--redis-port=" + REDIS_PORT));
+            command.add(node == 1 ? "--new" : "--join=" + addressOf(1));
+            Setting.ELECTION_TIMEOUT.text().ifPresent(timeout -> command.add("--election-timeout=" + timeout));
+            Path log = logs.resolve("n" + node + ".log");
+            Process process = ChildProcess.start(new ProcessBuilder(PrivateNetwork.onHost(node, command)), log);
+            Eventually.isTrue(() -> !process.isAlive() || Files.readString(log).contains(" leads"));
+            if (!process.isAlive()) {
+                throw new IOException("n" + node + " did not start: " + Files.readString(log));
+            }
+        }
+        return new HostCluster();
+    }
+
+    private static String addressOf(int node) {
+        return NameServer.nameOf(node) + ":" + CLIENT_PORT;
+    }
+
+    private static List<String> kv(String... arguments) {
+        String jar = Setting.JAR.text().orElse(Project.root().resolve("cli/target/kv.jar").toString());
+        List<String> command = ShortLivedJvm.command("-Xmx256m", "-XX:-UsePerfData", SHORT_DNS_CACHE, "-jar", jar, "--plain");
+        command.addAll(List.of(arguments));
+        return command;
+    }
+
+    void shard() throws IOException {
+        ChildProcess.require(kv("cluster", "balance", "--connect", ADDRESSES).toArray(String[]::new));
+    }
+
+    ChildProcess status() throws IOException {
+        return ChildProcess.run(new ProcessBuilder(kv("cluster", "status", "--connect", ADDRESSES)), Workload.PATIENT);
+    }
+
+    /** Returns the leader of the first group, waiting for an election if necessary. */
+    int leader() throws Exception {
+        try (NodeClient node = new NodeClient(addressOf(1))) {
+            return Eventually.present(() -> Optional.of(node.status(Workload.PATIENT).getGroups(0).getLeader())
+                    .filter(id -> !id.isEmpty())
+                    .map(id -> Integer.parseInt(NodeName.of(id).substring(1))));
+        }
+    }
+
+    KvClient client(Duration timeout) throws IOException {
+        return KvClient.connect(ADDRESSES, timeout);
+    }
+}

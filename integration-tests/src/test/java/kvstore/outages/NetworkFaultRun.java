@@ -1,0 +1,203 @@
+package kvstore.outages;
+
+import static kvstore.outages.HostCluster.NODES;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import kvstore.history.History;
+import kvstore.programs.ChildProcess;
+import kvstore.repeat.Setting;
+import kvstore.waiting.Overload;
+
+/** The part of {@link NetworkFaultsIT} that runs inside the private network: one cluster, its clients and its faults. */
+final class NetworkFaultRun {
+    private static final Duration RULE = Duration.ofSeconds(30);
+    private static final Duration GOAL = Duration.ofSeconds(15);
+    private static final Duration DEFAULT_DURATION = Duration.ofSeconds(45);
+
+    /** How long a fault lasts after writes have resumed, so that a relapse is noticed. Exceeds the DNS cache's TTL. */
+    private static final Duration HOLD = Duration.ofSeconds(4);
+
+    /** The pause between a client's requests, which leaves CPU to the nodes. */
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    private static final Duration PROBE_INTERVAL = Duration.ofSeconds(1);
+
+    enum Scenario {
+        FIXED,
+        UNSHARDED,
+        SHARDED
+    }
+
+    private final HostCluster cluster;
+    private final AvailabilityProbe probe;
+    private final Firewalls firewalls = new Firewalls();
+    private final List<NetworkFault> violations = new ArrayList<>();
+
+    private NetworkFaultRun(HostCluster cluster, AvailabilityProbe probe) {
+        this.cluster = cluster;
+        this.probe = probe;
+    }
+
+    /** Takes the scenario, the directory for the nodes' data, and the directory for their logs. */
+    public static void main(String[] arguments) throws Exception {
+        Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
+            failure.printStackTrace();
+            System.exit(1); // clients may still be blocked
+        });
+        NameServer.start();
+        run(Scenario.valueOf(arguments[0]), Path.of(arguments[1]), Files.createDirectories(Path.of(arguments[2])));
+        System.exit(0);
+    }
+
+    private static void run(Scenario scenario, Path data, Path logs) throws Exception {
+        long seed = Setting.seed();
+        print("%s, seed %d, logs in %s", scenario, seed, logs);
+        HostCluster cluster = HostCluster.start(data, logs);
+        if (scenario == Scenario.SHARDED) {
+            cluster.shard();
+        }
+        try (AvailabilityProbe probe = new AvailabilityProbe(cluster.client(RULE), scenario == Scenario.SHARDED);
+                Workload clients = new Workload("h", seed, cluster::client, cluster::client, PAUSE);
+                TransactionClients transactions = new TransactionClients("list", seed, cluster::client, PROBE_INTERVAL)) {
+            transactions.awaitFirstWrite();
+            NetworkFaultRun run = new NetworkFaultRun(cluster, probe);
+            run.awaitWrites(NODES, RULE);
+            run.awaitHealthyStatus();
+            if (scenario == Scenario.FIXED) {
+                for (NetworkFault fault : NetworkFault.matching("(large-packets|open-connections)/leader/both|client-port/leader-and-clients/in")) {
+                    run.check(fault, GOAL);
+                }
+            } else {
+                run.checkRandomFaults(new Random(scenario == Scenario.SHARDED ? ~seed : seed));
+            }
+            run.awaitHealthyStatus();
+            History history = clients.end();
+            HistoryAssertions.assertConsistent(history, "seed " + seed, logs.resolve("history.txt"));
+            print("%d linearizable calls; %s", history.calls().size(), transactions.check());
+            if (!run.violations.isEmpty()) {
+                throw new AssertionError("the rule was violated during " + run.violations);
+            }
+        }
+    }
+
+    /** Draws without replacement, so that a long run covers all faults. */
+    private void checkRandomFaults(Random random) throws Exception {
+        List<NetworkFault> faults = new ArrayList<>(NetworkFault.matching(Setting.NETWORK_FAULTS.text().orElse("")));
+        if (faults.isEmpty()) {
+            throw new IllegalArgumentException("no fault matches; choose from " + NetworkFault.matching(""));
+        }
+        Duration duration = Setting.MINUTES.text().isPresent() ? Duration.ofMinutes(Setting.MINUTES.number(1)) : DEFAULT_DURATION;
+        long start = System.nanoTime();
+        for (int i = 0; System.nanoTime() - start < duration.toNanos(); i = (i + 1) % faults.size()) {
+            if (i == 0) {
+                Collections.shuffle(faults, random);
+            }
+            check(faults.get(i), RULE);
+        }
+    }
+
+    /** Injects and heals one fault. The run continues after a violation, unless healing does not restore the cluster. */
+    private void check(NetworkFault fault, Duration bound) throws Exception {
+        if (fault.servingNodes(cluster.leader()).isEmpty()) {
+            awaitHealthyStatus(); // otherwise it might still report the previous fault
+        }
+        int leader = cluster.leader();
+        List<Integer> serving = fault.servingNodes(leader);
+        print("%s, while n%d leads", fault, leader);
+        try {
+            firewalls.inject(fault.kind(), fault.links(leader));
+            if (fault.kind().isDns()) { // a name is resolved only for a new connection
+                hold(serving, bound);
+                firewalls.resetOpenConnections(fault.links(leader));
+            }
+            if (serving.isEmpty()) {
+                print("    status named the cause after %.1f s", awaitDiagnosis(fault));
+            } else {
+                print("    writes resumed after %.1f s; longest later wait %.1f s", awaitWrites(serving, bound), hold(serving, bound));
+            }
+        } catch (AssertionError violation) {
+            violations.add(fault);
+            print("    VIOLATION: %s", violation.getMessage());
+        }
+        firewalls.heal();
+        print("    healed; all nodes served after %.1f s", awaitWrites(NODES, RULE));
+    }
+
+    /** Returns the seconds until all requests of the probe had succeeded. */
+    private double awaitWrites(List<Integer> nodes, Duration bound) throws Exception {
+        long start = System.nanoTime();
+        Overload overload = new Overload();
+        List<String> failures;
+        do {
+            failures = probe.failuresAfter(bound, nodes);
+            if (failures.isEmpty()) {
+                return secondsSince(start);
+            }
+        } while (overload.allowsRetry());
+        throw new AssertionError("requests failed for %d s although a quorum can communicate (%s):%n%s%n%s"
+                .formatted(bound.toSeconds(), overload, String.join("\n", failures), describe(cluster.status())));
+    }
+
+    /** Keeps probing for a while, and returns the longest wait in seconds. */
+    private double hold(List<Integer> nodes, Duration bound) throws Exception {
+        long start = System.nanoTime();
+        double longest = 0;
+        while (secondsSince(start) < HOLD.toSeconds()) {
+            LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
+            longest = Math.max(longest, awaitWrites(nodes, bound));
+        }
+        return longest;
+    }
+
+    private double awaitDiagnosis(NetworkFault fault) throws Exception {
+        long start = System.nanoTime();
+        var unused = probe.failuresAfter(HOLD, NODES); // sends the large packets
+        Predicate<String> namesCause = Pattern.compile(fault.cause()).asPredicate();
+        awaitStatus(start, "fail with '" + fault.cause() + "'", status -> status.status() != 0 && namesCause.test(status.output()));
+        return secondsSince(start);
+    }
+
+    private void awaitHealthyStatus() throws Exception {
+        awaitStatus(System.nanoTime(), "succeed", status -> status.status() == 0);
+    }
+
+    private void awaitStatus(long startNanos, String expectation, Predicate<ChildProcess> isExpected) throws Exception {
+        Overload overload = new Overload();
+        long start = startNanos;
+        for (ChildProcess status = cluster.status(); !isExpected.test(status); status = cluster.status()) {
+            if (secondsSince(start) > RULE.toSeconds()) {
+                if (!overload.allowsRetry()) {
+                    throw new AssertionError("status should " + expectation + ", but " + describe(status));
+                }
+                start = System.nanoTime();
+            }
+            LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
+        }
+    }
+
+    private static String describe(ChildProcess status) {
+        return "'kv cluster status' exits with " + status.status() + ":\n" + status.output();
+    }
+
+    private static double secondsSince(long nanos) {
+        return (System.nanoTime() - nanos) / 1e9;
+    }
+
+    /** Prints a line with the time of day, by which it can be matched with the nodes' logs. */
+    @SuppressWarnings("AnnotateFormatMethod")
+    private static void print(String format, Object... arguments) {
+        System.out.printf("%tT %s%n", LocalTime.now(ZoneId.systemDefault()), String.format(Locale.ROOT, format, arguments));
+    }
+}
