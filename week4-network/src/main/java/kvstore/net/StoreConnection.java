@@ -16,7 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import kvstore.Snapshot;
+import kvstore.net.client.BlackHoleDetector;
 import kvstore.net.client.CallTimeout;
 import kvstore.net.client.ConnectionProblem;
 import kvstore.net.client.FailureDetector;
@@ -67,6 +69,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
     private final Channel channel;
     private final CallOptions options;
     private final RequestStream stream;
+    private final BlackHoleDetector blackHole;
     private final OpenCalls calls = new OpenCalls();
     private final SnapshotLeases leases = new SnapshotLeases(this);
 
@@ -85,10 +88,16 @@ public final class StoreConnection implements Closeable, ReadConnection {
     private volatile String cluster = "";
 
     private StoreConnection(
-            Address address, Login login, Duration timeout, ClientLoop loop, ClientInterceptor... interceptors) {
+            Address address,
+            Login login,
+            Duration timeout,
+            Supplier<ClientLoop> loops,
+            ClientInterceptor... interceptors) {
         this.address = address;
         this.timeout = timeout;
-        this.loop = loop;
+        this.loop = loops.get();
+        this.blackHole = new BlackHoleDetector(
+                () -> new StoreConnection(address, login, timeout, loops, interceptors).pingAndClose());
         try {
             this.transport = Channels.toStore(address, login, loop.eventLoop(), interceptors);
         } catch (RuntimeException | Error e) {
@@ -132,12 +141,12 @@ public final class StoreConnection implements Closeable, ReadConnection {
 
     /** Like {@link #open(String)}, with a login and interceptors. */
     public static StoreConnection open(String address, Login login, ClientInterceptor... interceptors) {
-        return new StoreConnection(Address.parse(address), login, TIMEOUT, ClientLoop.acquire(), interceptors);
+        return new StoreConnection(Address.parse(address), login, TIMEOUT, ClientLoop::acquire, interceptors);
     }
 
     /** Like {@link #open(String, Login, ClientInterceptor...)}, for a server that forwards its clients' requests. */
     public static StoreConnection openForForwarding(String address, Login login, ClientInterceptor interceptor) {
-        return new StoreConnection(Address.parse(address), login, TIMEOUT, ClientLoop.forForwarding(), interceptor);
+        return new StoreConnection(Address.parse(address), login, TIMEOUT, ClientLoop::forForwarding, interceptor);
     }
 
     public static StoreConnection open(Address address, Duration timeout) {
@@ -145,12 +154,13 @@ public final class StoreConnection implements Closeable, ReadConnection {
     }
 
     public static StoreConnection open(Address address, Login login, Duration timeout) {
-        return new StoreConnection(address, login, timeout, ClientLoop.acquire());
+        return new StoreConnection(address, login, timeout, ClientLoop::acquire);
     }
 
     /**
      * Enables failure detection. If the server stops responding, requests fail early so that they can be retried on
-     * another node. Requests that only this server can handle keep waiting.
+     * another node. Requests that only this server can handle keep waiting, unless the server responds on a new
+     * connection: this connection then counts as lost.
      */
     public void noticeSilence() {
         repeat(FailureDetector.LOOK_MILLIS, () -> {
@@ -167,8 +177,18 @@ public final class StoreConnection implements Closeable, ReadConnection {
                 }
                 case NOTHING -> {}
             }
+            if (blackHole.tick(silent)) {
+                stream.end(Status.UNAVAILABLE.withDescription(
+                        "only new connections respond; check the firewall and the MTU"));
+            }
             return true;
         });
+    }
+
+    private CompletableFuture<HelloReply> pingAndClose() {
+        CompletableFuture<HelloReply> response = greet(SIGN);
+        Callbacks.whenDone(response, (reply, failure) -> close());
+        return response;
     }
 
     private String noSignOfLife() {
@@ -288,6 +308,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
     public void close() {
         closedHere = true;
         closed = true;
+        blackHole.cancel();
         stream.end(Status.CANCELLED.withDescription("this client has closed it"));
         loop.releaseAndDrain(transport);
     }
@@ -334,6 +355,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
         String reason = ConnectionProblem.of(address, status);
         lostBecause = status; // set before the shutdown, which fails all other calls with its own status
         closed = true;
+        blackHole.cancel();
         transport.shutdownNow();
         loop.releaseAndDrain(transport);
         return reason;

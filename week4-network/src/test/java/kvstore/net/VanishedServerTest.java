@@ -85,6 +85,18 @@ class VanishedServerTest {
     }
 
     @Test
+    void silentlyDroppedConnectionIsReplacedBeforeItsKeepaliveFails() throws Exception {
+        try (KvClient client = KvClient.connect(cable.address())) {
+            client.put(KEY, KEY);
+            cable.forgetConnections();
+
+            client.putAsync(KEY, KEY).get(SOON_SECONDS, TimeUnit.SECONDS);
+
+            assertThat(first.asked).hasSize(2);
+        }
+    }
+
+    @Test
     void aRequestDoesNotWaitForAServerThatOnlyAcceptsConnections() {
         cable.holdReplies();
         try (StoreConnection connection = StoreConnection.open(cable.address())) {
