@@ -68,8 +68,9 @@ final class Firewalls {
     }
 
     private static String run(int host, String... command) throws IOException {
-        return ChildProcess.require(host == HostCluster.CLIENTS
-                ? command
-                : PrivateNetwork.onHost(host, List.of(command)).toArray(String[]::new));
+        return ChildProcess.require(
+                host == HostCluster.CLIENTS
+                        ? command
+                        : PrivateNetwork.onHost(host, List.of(command)).toArray(String[]::new));
     }
 }

@@ -34,7 +34,8 @@ final class HostCluster {
     /** Shortens the JVM's DNS cache from 30 seconds to one, so that a short DNS outage has an effect. */
     static final String SHORT_DNS_CACHE = "-Dsun.net.inetaddr.ttl=1";
 
-    private static final String ADDRESSES = NODES.stream().map(HostCluster::addressOf).collect(Collectors.joining(","));
+    private static final String ADDRESSES =
+            NODES.stream().map(HostCluster::addressOf).collect(Collectors.joining(","));
 
     private HostCluster() {}
 
@@ -59,8 +60,11 @@ final class HostCluster {
     }
 
     private static List<String> kv(String... arguments) {
-        String jar = Setting.JAR.text().orElse(Project.root().resolve("cli/target/kv.jar").toString());
-        List<String> command = ShortLivedJvm.command("-Xmx256m", "-XX:-UsePerfData", SHORT_DNS_CACHE, "-jar", jar, "--plain");
+        String jar = Setting.JAR
+                .text()
+                .orElse(Project.root().resolve("cli/target/kv.jar").toString());
+        List<String> command =
+                ShortLivedJvm.command("-Xmx256m", "-XX:-UsePerfData", SHORT_DNS_CACHE, "-jar", jar, "--plain");
         command.addAll(List.of(arguments));
         return command;
     }
@@ -76,9 +80,10 @@ final class HostCluster {
     /** Returns the leader of the first group, waiting for an election if necessary. */
     int leader() throws Exception {
         try (NodeClient node = new NodeClient(addressOf(1))) {
-            return Eventually.present(() -> Optional.of(node.status(Workload.PATIENT).getGroups(0).getLeader())
-                    .filter(id -> !id.isEmpty())
-                    .map(id -> Integer.parseInt(NodeName.of(id).substring(1))));
+            return Eventually.present(
+                    () -> Optional.of(node.status(Workload.PATIENT).getGroups(0).getLeader())
+                            .filter(id -> !id.isEmpty())
+                            .map(id -> Integer.parseInt(NodeName.of(id).substring(1))));
         }
     }
 

@@ -60,7 +60,8 @@ final class NameServer {
         message.putShort(2, exists ? NO_ERROR : NO_SUCH_NAME);
         message.putShort(6, (short) (hasRecord ? 1 : 0)).putInt(8, 0); // the record counts
         if (hasRecord) {
-            byte[] address = InetAddress.getByName(PrivateNetwork.addressOf(name.charAt(2) - '0')).getAddress();
+            byte[] address = InetAddress.getByName(PrivateNetwork.addressOf(name.charAt(2) - '0'))
+                    .getAddress();
             message.putShort(POINTER_TO_QUESTION).putInt(TYPE_A_CLASS_IN).putInt(0); // no TTL
             message.putShort((short) address.length).put(address);
         }

@@ -64,7 +64,8 @@ record NetworkFault(Kind kind, Scope scope, Direction direction) {
     static List<NetworkFault> matching(String regex) {
         return Arrays.stream(Kind.values())
                 .flatMap(kind -> Arrays.stream(Scope.values())
-                        .flatMap(scope -> Arrays.stream(Direction.values()).map(direction -> new NetworkFault(kind, scope, direction))))
+                        .flatMap(scope -> Arrays.stream(Direction.values())
+                                .map(direction -> new NetworkFault(kind, scope, direction))))
                 .filter(fault -> fault.isMeaningful() && fault.toString().matches(".*(" + regex + ").*"))
                 .toList();
     }
@@ -80,7 +81,8 @@ record NetworkFault(Kind kind, Scope scope, Direction direction) {
     }
 
     List<Link> links(int leader) {
-        List<Integer> allHosts = Stream.concat(NODES.stream(), Stream.of(CLIENTS)).toList();
+        List<Integer> allHosts =
+                Stream.concat(NODES.stream(), Stream.of(CLIENTS)).toList();
         return switch (scope) {
             case LINK -> between(List.of(leader), List.of(followerOf(leader)));
             case LEADER -> between(List.of(leader), NODES);

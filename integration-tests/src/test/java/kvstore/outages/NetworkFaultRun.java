@@ -70,13 +70,15 @@ final class NetworkFaultRun {
         }
         try (AvailabilityProbe probe = new AvailabilityProbe(cluster.client(RULE), scenario == Scenario.SHARDED);
                 Workload clients = new Workload("h", seed, cluster::client, cluster::client, PAUSE);
-                TransactionClients transactions = new TransactionClients("list", seed, cluster::client, PROBE_INTERVAL)) {
+                TransactionClients transactions =
+                        new TransactionClients("list", seed, cluster::client, PROBE_INTERVAL)) {
             transactions.awaitFirstWrite();
             NetworkFaultRun run = new NetworkFaultRun(cluster, probe);
             run.awaitWrites(NODES, RULE);
             run.awaitHealthyStatus();
             if (scenario == Scenario.FIXED) {
-                for (NetworkFault fault : NetworkFault.matching("(large-packets|open-connections)/leader/both|client-port/leader-and-clients/in")) {
+                for (NetworkFault fault : NetworkFault.matching(
+                        "(large-packets|open-connections)/leader/both|client-port/leader-and-clients/in")) {
                     run.check(fault, GOAL);
                 }
             } else {
@@ -94,11 +96,13 @@ final class NetworkFaultRun {
 
     /** Draws without replacement, so that a long run covers all faults. */
     private void checkRandomFaults(Random random) throws Exception {
-        List<NetworkFault> faults = new ArrayList<>(NetworkFault.matching(Setting.NETWORK_FAULTS.text().orElse("")));
+        List<NetworkFault> faults = new ArrayList<>(
+                NetworkFault.matching(Setting.NETWORK_FAULTS.text().orElse("")));
         if (faults.isEmpty()) {
             throw new IllegalArgumentException("no fault matches; choose from " + NetworkFault.matching(""));
         }
-        Duration duration = Setting.MINUTES.text().isPresent() ? Duration.ofMinutes(Setting.MINUTES.number(1)) : DEFAULT_DURATION;
+        Duration duration =
+                Setting.MINUTES.text().isPresent() ? Duration.ofMinutes(Setting.MINUTES.number(1)) : DEFAULT_DURATION;
         long start = System.nanoTime();
         for (int i = 0; System.nanoTime() - start < duration.toNanos(); i = (i + 1) % faults.size()) {
             if (i == 0) {
@@ -125,7 +129,9 @@ final class NetworkFaultRun {
             if (serving.isEmpty()) {
                 print("    status named the cause after %.1f s", awaitDiagnosis(fault));
             } else {
-                print("    writes resumed after %.1f s; longest later wait %.1f s", awaitWrites(serving, bound), hold(serving, bound));
+                print(
+                        "    writes resumed after %.1f s; longest later wait %.1f s",
+                        awaitWrites(serving, bound), hold(serving, bound));
             }
         } catch (AssertionError violation) {
             violations.add(fault);
@@ -165,7 +171,10 @@ final class NetworkFaultRun {
         long start = System.nanoTime();
         var unused = probe.failuresAfter(HOLD, NODES); // sends the large packets
         Predicate<String> namesCause = Pattern.compile(fault.cause()).asPredicate();
-        awaitStatus(start, "fail with '" + fault.cause() + "'", status -> status.status() != 0 && namesCause.test(status.output()));
+        awaitStatus(
+                start,
+                "fail with '" + fault.cause() + "'",
+                status -> status.status() != 0 && namesCause.test(status.output()));
         return secondsSince(start);
     }
 
@@ -198,6 +207,7 @@ final class NetworkFaultRun {
     /** Prints a line with the time of day, by which it can be matched with the nodes' logs. */
     @SuppressWarnings("AnnotateFormatMethod")
     private static void print(String format, Object... arguments) {
-        System.out.printf("%tT %s%n", LocalTime.now(ZoneId.systemDefault()), String.format(Locale.ROOT, format, arguments));
+        System.out.printf(
+                "%tT %s%n", LocalTime.now(ZoneId.systemDefault()), String.format(Locale.ROOT, format, arguments));
     }
 }

@@ -11,6 +11,7 @@ import java.util.Locale;
 import kvstore.outages.NetworkFaultRun.Scenario;
 import kvstore.programs.ChildProcess;
 import kvstore.programs.PrivateNetwork;
+import kvstore.programs.Privileges;
 import kvstore.programs.Programs;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
@@ -32,12 +33,11 @@ class NetworkFaultsIT {
     private Path directory;
 
     @BeforeAll
-    static void requireNamespacesAndNftables() {
+    static void requireNamespacesAndNftables() throws IOException {
         List.of("ip", "ss", "nft", "unshare", "nsenter").forEach(program -> Programs.require(program, NAME));
         try (PrivateNetwork network = new PrivateNetwork(1)) {
-            ChildProcess.require(network.command(List.of("nft", "add table inet test")).toArray(String[]::new));
-        } catch (IOException e) {
-            Programs.skip(NAME, String.valueOf(e.getMessage()));
+            Privileges.require(
+                    NAME, network.command(List.of("nft", "add table inet test")).toArray(String[]::new));
         }
     }
 
@@ -58,13 +58,16 @@ class NetworkFaultsIT {
 
     private void run(Scenario scenario) throws Exception {
         Path logs = Path.of("target", "network-" + scenario.name().toLowerCase(Locale.ROOT));
-        List<String> java = ChildProcess.java(NetworkFaultRun.class, scenario.name(), directory.toString(), logs.toString());
+        List<String> java =
+                ChildProcess.java(NetworkFaultRun.class, scenario.name(), directory.toString(), logs.toString());
         java.addAll(1, List.of(HostCluster.SHORT_DNS_CACHE, "-XX:-UsePerfData"));
         for (Setting setting : Setting.values()) {
             setting.text().ifPresent(value -> java.add(1, "-D" + setting.property() + "=" + value));
         }
         try (PrivateNetwork network = new PrivateNetwork(HostCluster.NODES.size())) {
-            Process process = new ProcessBuilder(network.command(java)).redirectErrorStream(true).start();
+            Process process = new ProcessBuilder(network.command(java))
+                    .redirectErrorStream(true)
+                    .start();
             try (BufferedReader output = process.inputReader(UTF_8)) {
                 output.lines().forEach(System.out::println);
             }
