@@ -19,6 +19,7 @@ import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.members.OwnMembership;
 import kvstore.cluster.members.Voters;
 import kvstore.cluster.peers.Housekeeping;
+import kvstore.cluster.peers.IsolatedLeader;
 import kvstore.cluster.peers.LeaderOnly;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.peers.NodeResources;
@@ -156,6 +157,9 @@ public final class HostedGroup implements Closeable {
         repeat("cannot measure the progress of commits", log::commitStall);
         repeat("cannot announce this node's new address to the other nodes", place::tellAddress);
         repeat("cannot transfer leadership away from this node, whose disk is nearly full", disks::look);
+        repeat(
+                "cannot transfer leadership away from this node, which is cut off from a quorum",
+                new IsolatedLeader(member, neighbours)::check);
         repeat("cannot compact the Raft log, so it keeps growing", member::shortenLog);
         repeat(
                 "cannot advance the log watermark, so a loss of the last log entries would go undetected",

@@ -69,6 +69,7 @@ final class Relocation {
             move(wanted, now);
         } else if (System.nanoTime() - handOverNanos > 0
                 && !isSelf(wanted.get(0))
+                && !group.neighbours().isCutOff(wanted.get(0))
                 && !group.neighbours().linkMonitor().isFailing(wanted.get(0))) {
             handOverNanos = System.nanoTime()
                     + group.member().timing().get(TRANSFER_RETRY_DELAY).toNanos();

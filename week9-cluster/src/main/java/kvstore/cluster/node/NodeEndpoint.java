@@ -168,9 +168,11 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
     private Optional<ConfirmReply> replyTo(ConfirmRequest probe) {
         try {
             return groups.find(probe.getGroup())
-                    .map(HostedGroup::member)
-                    .filter(GroupMember::isAlive)
-                    .map(member -> stateOf(member).setRound(probe.getRound()).build());
+                    .filter(group -> group.member().isAlive())
+                    .map(group -> stateOf(group.member())
+                            .setLeaderUnreachable(group.neighbours().isLeaderUnreachable())
+                            .setRound(probe.getRound())
+                            .build());
         } catch (IllegalStateException e) {
             LOG.debug("a replica was closed during a probe", e);
             return Optional.empty();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Runs periodic tasks on one thread. A failed task is retried in each period, and a repeated error is logged only once.
  */
 public final class Housekeeping implements Closeable {
-    private static final long PERIOD_MILLIS = 500;
+    static final long PERIOD_MILLIS = 500;
 
     private final ScheduledThreadPoolExecutor thread =
             new ScheduledThreadPoolExecutor(1, Workers.named("kvstore-housekeeping"));

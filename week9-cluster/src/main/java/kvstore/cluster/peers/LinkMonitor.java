@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.ratis.RaftEcho;
 import kvstore.cluster.v1.LinkFault;
@@ -136,9 +137,18 @@ public final class LinkMonitor implements Closeable {
 
     /** Returns whether the last probe of either port of a node failed. This reacts sooner than {@link #faults}. */
     public boolean isFailing(String id) {
+        return probesTo(id).anyMatch(LinkProbe::isFailing);
+    }
+
+    /** Returns whether the probes of a node have been failing since a large message was lost. */
+    boolean losesLargePackets(String id) {
+        return probesTo(id).anyMatch(LinkProbe::losesLargePackets);
+    }
+
+    private Stream<LinkProbe> probesTo(String id) {
         return probes.entrySet().stream()
                 .filter(target -> target.getKey().getId().equals(id))
-                .anyMatch(target -> target.getValue().stream().anyMatch(LinkProbe::isFailing));
+                .flatMap(target -> target.getValue().stream());
     }
 
     /** Returns the time since this node started, or was last suspended for long enough to fail a probe. */

@@ -52,6 +52,7 @@ final class LinkProbe implements Closeable {
     private long failingSinceNanos;
     private int failures;
     private volatile boolean failing;
+    private volatile boolean losesLargePackets;
     private volatile @Nullable LinkFault fault;
 
     /** @param link the nodes, port and address to report */
@@ -87,6 +88,7 @@ final class LinkProbe implements Closeable {
             echo.exchangeLarge();
             failures = 0;
             failing = false;
+            losesLargePackets = false;
             fault = null;
         } catch (IOException | RuntimeException e) {
             disconnect();
@@ -99,6 +101,9 @@ final class LinkProbe implements Closeable {
             failingSinceNanos = startedNanos;
         }
         failing = true;
+        if (cause == Cause.LARGE_PACKETS) {
+            losesLargePackets = true; // later attempts may already fail in the TLS handshake
+        }
         if (failures >= MIN_FAILURES && nanoTime.getAsLong() - failingSinceNanos >= MIN_FAULT_DURATION.toNanos()) {
             fault = link.toBuilder().setCause(cause).setDetail(detail).build();
         }
@@ -123,6 +128,10 @@ final class LinkProbe implements Closeable {
     /** Returns whether the last attempt failed, even if that is not yet reported as a fault. */
     boolean isFailing() {
         return failing;
+    }
+
+    boolean losesLargePackets() {
+        return losesLargePackets;
     }
 
     Optional<LinkFault> fault() {

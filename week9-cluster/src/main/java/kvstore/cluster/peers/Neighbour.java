@@ -38,6 +38,7 @@ public final class Neighbour {
     private volatile ReplicaHealth health = ReplicaHealth.INTACT;
     private volatile boolean namesReceivers;
     private volatile boolean suspected;
+    private volatile boolean leaderUnreachable;
 
     /** Receives the peer's replies, on a network thread. */
     @FunctionalInterface
@@ -112,6 +113,11 @@ public final class Neighbour {
         return health;
     }
 
+    /** Returns whether the peer has reported that it cannot use its leader's client port. */
+    boolean reportsLeaderUnreachable() {
+        return leaderUnreachable;
+    }
+
     /** Returns the round-trip times of the probes. */
     public Durations roundTrips() {
         return roundTrips;
@@ -167,6 +173,7 @@ public final class Neighbour {
         link.replied(sentNanos);
         suspected = false;
         diskFull = reply.getDiskFull();
+        leaderUnreachable = reply.getLeaderUnreachable();
         health = reply.getHealth();
         namesReceivers = reply.getNamesReceivers();
         lastHeardNanos = System.nanoTime();

@@ -36,6 +36,7 @@ public final class Neighbours implements TermProbe, Closeable {
 
     private final PeerLinks links;
     private final Terms terms;
+    private volatile boolean leaderUnreachable;
     private volatile boolean closed;
 
     /** Listener for the terms that peers report. */
@@ -74,6 +75,27 @@ public final class Neighbours implements TermProbe, Closeable {
     /** Probes all peers for reachability and for this replica's staleness. Call periodically. */
     public void look() {
         ask(freshness.ask());
+        leaderUnreachable = self.leader()
+                .map(leader -> neighbours.get(leader.getId()))
+                .filter(this::isUnreachable)
+                .isPresent();
+    }
+
+    /** Returns whether this node could not use its leader's client port at the last {@link #look}. */
+    public boolean isLeaderUnreachable() {
+        return leaderUnreachable;
+    }
+
+    /** Returns whether this node cannot use a peer's client port, or the peer cannot use that of the leader. */
+    public boolean isCutOff(String id) {
+        Neighbour peer = neighbours.get(id);
+        return peer != null && (isUnreachable(peer) || peer.reportsLeaderUnreachable());
+    }
+
+    private boolean isUnreachable(Neighbour peer) {
+        return !peer.wasHeardSince(
+                        System.nanoTime() - self.timing().unreachableTimeout().toNanos())
+                || linkMonitor().losesLargePackets(peer.member().getId());
     }
 
     /** Returns this node's ID. */

@@ -5,6 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.io.Closeable;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +37,7 @@ final class PeerLink implements Closeable {
     private static final long BATCH_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final Member member;
+    private final Duration timeout;
     private final ClientLoop loop = ClientLoop.forForwarding();
     private final ManagedChannel channel;
     private final MovingAverage roundTrip = new MovingAverage();
@@ -47,7 +49,9 @@ final class PeerLink implements Closeable {
     /** The status with which the last stream ended, or OK if the node has replied since. */
     private volatile Status ending = Status.OK;
 
-    PeerLink(Member member, Login login) {
+    /** @param timeout the time without a reply after which the connection is replaced */
+    PeerLink(Member member, Login login, Duration timeout) {
+        this.timeout = timeout;
         this.member = member;
         this.channel = Channels.toNode(
                 Address.parse(member.getAddress()), login, loop.eventLoop(), Authentication.asNodeTo(member.getId()));
@@ -73,6 +77,10 @@ final class PeerLink implements Closeable {
         }
         List<Probe> due = queued;
         queued = new ArrayList<>();
+        if (stream != null && stream.isOpen() && stream.isStalledFor(timeout)) {
+            stream.cancel();
+            channel.enterIdle(); // the next call reconnects, which passes a firewall that has forgotten the connection
+        }
         if (stream == null || !stream.isOpen()) {
             channel.resetConnectBackoff();
             stream = new ProbeStream(this::call, this::failed);

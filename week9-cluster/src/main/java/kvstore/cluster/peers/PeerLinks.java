@@ -6,18 +6,17 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.v1.Member;
-import kvstore.net.Login;
 
 /** A node's links to other nodes. Each is open while any group has that node as a member. Thread-safe. */
 public final class PeerLinks {
-    private final Login login;
+    private final Contacts contacts;
     private final LinkMonitor monitor;
     private final Map<Member, Shared> links = new HashMap<>();
 
     private record Shared(PeerLink link, AtomicInteger users) {}
 
     PeerLinks(Contacts contacts) {
-        this.login = contacts.login();
+        this.contacts = contacts;
         this.monitor = new LinkMonitor(contacts);
     }
 
@@ -27,8 +26,11 @@ public final class PeerLinks {
 
     /** Returns the link to a node. The caller must {@link #release} it exactly once. */
     synchronized PeerLink acquire(Member member) {
-        Shared shared =
-                links.computeIfAbsent(member, first -> new Shared(new PeerLink(member, login), new AtomicInteger()));
+        Shared shared = links.computeIfAbsent(
+                member,
+                first -> new Shared(
+                        new PeerLink(member, contacts.login(), contacts.timing().unreachableTimeout()),
+                        new AtomicInteger()));
         shared.users.incrementAndGet();
         return shared.link;
     }

@@ -2,6 +2,7 @@ package kvstore.cluster.peers;
 
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -44,6 +45,12 @@ final class ProbeStream implements StreamObserver<ConfirmReply> {
     private long lastNumber;
     private volatile boolean acceptsBatches;
     private volatile boolean ended;
+    private volatile boolean hasReplied;
+
+    /** Whether a probe has been sent since the last reply. */
+    private volatile boolean waiting;
+
+    private long waitingSinceNanos;
 
     /** @param call starts the call whose replies go to its argument */
     ProbeStream(Function<ProbeStream, StreamObserver<ConfirmRequest>> call, Consumer<Status> onError) {
@@ -55,10 +62,24 @@ final class ProbeStream implements StreamObserver<ConfirmReply> {
         return !ended;
     }
 
+    /** Returns whether replies have stopped. False before the first one, because a handshake may be slow. */
+    boolean isStalledFor(Duration timeout) {
+        return hasReplied && waiting && System.nanoTime() - waitingSinceNanos >= timeout.toNanos();
+    }
+
+    void cancel() {
+        ended = true;
+        requests.onError(Status.CANCELLED.withDescription("no response").asException());
+    }
+
     /** Sends at least one probe. They share a message, unless the node may be too old for that. */
     void send(List<Probe> probes) {
         List<ConfirmRequest> numbered = new ArrayList<>(probes.size());
         long now = System.nanoTime();
+        if (!waiting) {
+            waitingSinceNanos = now;
+            waiting = true;
+        }
         synchronized (unanswered) {
             for (Probe probe : probes) {
                 if (unanswered.size() == MAX_UNANSWERED) {
@@ -81,6 +102,8 @@ final class ProbeStream implements StreamObserver<ConfirmReply> {
 
     @Override
     public void onNext(ConfirmReply reply) {
+        waiting = false;
+        hasReplied = true;
         acceptsBatches = reply.getAcceptsBatches();
         deliver(reply);
         reply.getOthersList().forEach(this::deliver);

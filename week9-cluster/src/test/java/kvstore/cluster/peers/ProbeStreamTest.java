@@ -3,6 +3,7 @@ package kvstore.cluster.peers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.grpc.stub.StreamObserver;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -58,6 +59,21 @@ class ProbeStreamTest {
         stream.onNext(reply(messages.get(1_999), 4).build());
 
         assertThat(terms).containsExactly("a=4");
+    }
+
+    @Test
+    void streamIsStalledOnlyIfRepliesHaveStopped() {
+        probe("a");
+        assertThat(stream.isStalledFor(Duration.ZERO))
+                .as("during the handshake")
+                .isFalse();
+
+        stream.onNext(reply(messages.get(0), 1).build());
+        assertThat(stream.isStalledFor(Duration.ZERO)).as("while idle").isFalse();
+
+        probe("a");
+        assertThat(stream.isStalledFor(Duration.ofHours(1))).isFalse();
+        assertThat(stream.isStalledFor(Duration.ZERO)).isTrue();
     }
 
     private void probe(String... groups) {
