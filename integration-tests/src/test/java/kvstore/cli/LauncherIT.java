@@ -89,6 +89,34 @@ class LauncherIT {
     }
 
     @Test
+    void lockWithTheLaunchersOwnProcessIdIsStale() throws Exception {
+        Path repository = repository("repository");
+        program("repository/cli/target/run/lock", "");
+        Files.move(repository.resolve("kv"), repository.resolve("launcher"));
+        program("repository/kv", """
+                #!/bin/sh
+                echo $$ >"$REPOSITORY/cli/target/run/lock"
+                exec "$REPOSITORY/launcher"
+                """);
+
+        run(repository);
+
+        assertThat(builds).hasContent("built");
+    }
+
+    @Test
+    @LongTest
+    void lockThatStaysEmptyIsStale() throws Exception {
+        Path repository = repository("repository");
+        Path lock = program("repository/cli/target/run/lock", "");
+
+        run(repository);
+
+        assertThat(builds).hasContent("built");
+        assertThat(lock).doesNotExist();
+    }
+
+    @Test
     void editDuringABuildIsBuiltByTheNextRun() throws Exception {
         Path repository = repository("repository");
         program("bin/mvn", FAKE_MAVEN + "touch -t 209901010000 cli/src/main/Main.java cli/target/*.jar");
