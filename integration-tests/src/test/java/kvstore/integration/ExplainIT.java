@@ -35,7 +35,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** For every engine, an explanation matches the steps that were actually taken. */
 class ExplainIT {
-    private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemtableBytes(1 << 20);
+    /** An idle compaction would merge the tables if a test were delayed for a second. */
+    private static final StoreOptions OPTIONS =
+            StoreOptions.defaults().withMemtableBytes(1 << 20).withoutCompaction();
 
     @SuppressWarnings("NullAway.Init")
     private StorageEngine engine;
