@@ -25,6 +25,7 @@ import kvstore.etcd.v3.AuthStatusResponse;
 import kvstore.etcd.v3.AuthenticateResponse;
 import kvstore.etcd.v3.ClusterGrpc;
 import kvstore.etcd.v3.DefragmentResponse;
+import kvstore.etcd.v3.DowngradeInfo;
 import kvstore.etcd.v3.MaintenanceGrpc;
 import kvstore.etcd.v3.Member;
 import kvstore.etcd.v3.MemberListResponse;
@@ -41,6 +42,9 @@ final class AdminService {
      * Patroni parses the number as integers, so it has no suffix.
      */
     static final String VERSION = "3.6.0";
+
+    /** etcd's value for a disabled quota. Reported if the free disk space is unknown. */
+    private static final long NO_QUOTA = -1;
 
     private final ClusterNode node;
     private final Backend backend;
@@ -120,11 +124,16 @@ final class AdminService {
     private StatusResponse status() {
         NodeStatus self = node.status();
         GroupStatus group = self.getGroups(0);
+        // etcdctl divides by the size, which is 0 until the node's first measurement has finished.
+        long size = Math.max(1, self.getDiskBytes());
         StatusResponse.Builder response = StatusResponse.newBuilder()
                 .setHeader(header())
                 .setVersion(VERSION)
-                .setDbSize(self.getDiskBytes())
-                .setDbSizeInUse(self.getDiskBytes())
+                .setStorageVersion(VERSION)
+                .setDowngradeInfo(DowngradeInfo.getDefaultInstance())
+                .setDbSize(size)
+                .setDbSizeInUse(size)
+                .setDbSizeQuota(self.getDiskSizeBytes() == 0 ? NO_QUOTA : size + self.getDiskFreeBytes())
                 .setRaftIndex(group.getCommitted())
                 .setRaftAppliedIndex(group.getApplied())
                 .setRaftTerm(group.getTerm())

@@ -31,6 +31,9 @@ import kvstore.net.link.Workers;
  * transfer has a thread, which encodes the file from one snapshot of the store as fast as the client reads it.
  */
 final class SnapshotService implements Closeable {
+    /** The etcd release whose file format is written. */
+    private static final String FORMAT_VERSION = "3.5.0";
+
     /** Bounds the memory, because a transfer holds only a few values at a time. */
     static final int MAX_TRANSFERS = 4;
 
@@ -185,6 +188,7 @@ final class SnapshotService implements Closeable {
                     send(
                             SnapshotResponse.newBuilder()
                                     .setRemainingBytes(remaining)
+                                    .setVersion(FORMAT_VERSION)
                                     .setBlob(blob),
                             revision);
                 }

@@ -56,6 +56,7 @@ import kvstore.etcd.v3.MemberListRequest;
 import kvstore.etcd.v3.MemberListResponse;
 import kvstore.etcd.v3.ProclaimRequest;
 import kvstore.etcd.v3.ResignRequest;
+import kvstore.etcd.v3.SnapshotResponse;
 import kvstore.etcd.v3.StatusRequest;
 import kvstore.etcd.v3.StatusResponse;
 import kvstore.net.KvClient;
@@ -210,6 +211,24 @@ class EtcdServerIT {
                 .flatExtracting(Member::getClientURLsList)
                 .contains(url);
         assertThat(status.getHeader().getMemberId()).isEqualTo(status.getLeader());
+    }
+
+    @Test
+    void statusHasTheFieldsOfTheReportedVersion() throws Exception {
+        StatusResponse status = (StatusResponse) leader.call(StatusRequest.newBuilder());
+
+        assertThat(status.getStorageVersion()).isEqualTo(status.getVersion());
+        assertThat(status.getDbSize()).isPositive().isLessThan(status.getDbSizeQuota());
+        assertThat(status.hasDowngradeInfo()).isTrue();
+        assertThat(status.getDowngradeInfo().getEnabled()).isFalse();
+    }
+
+    @Test
+    void snapshotNamesTheVersionOfItsFormat() {
+        assertThat(SnapshotFiles.start(leader))
+                .toIterable()
+                .extracting(SnapshotResponse::getVersion)
+                .containsOnly("3.5.0");
     }
 
     @Test

@@ -39,10 +39,9 @@ final class DiskUse {
     }
 
     Usage usage() {
-        last = count().copy()
+        return count().copy()
                 .completeOnTimeout(last, TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                 .join();
-        return last;
     }
 
     /** Runs one measurement at a time, so that a hung disk ties up only one thread. */
@@ -62,7 +61,8 @@ final class DiskUse {
             all.putAll(sizes);
             byName.put(name, sum(sizes));
         });
-        return new Usage(sum(all), byName);
+        last = new Usage(sum(all), byName); // even if the caller has timed out
+        return last;
     }
 
     private static long sum(Map<Object, Long> sizes) {

@@ -2,11 +2,16 @@ package kvstore.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Semaphore;
 import kvstore.io.AppendFile;
+import kvstore.io.Disk;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 
@@ -25,6 +30,34 @@ class DiskUseTest {
         Eventually.isTrue(() -> use.usage().bytes() == 200);
 
         assertThat(use.usage().byName()).containsEntry("shard", 100L);
+    }
+
+    @Test
+    @LongTest
+    void measurementThatTimedOutIsReportedByALaterCall() throws Exception {
+        SimulatedDisk disk = new SimulatedDisk();
+        Path node = Path.of("/node");
+        disk.createDirectories(node);
+        try (AppendFile file = disk.create(node.resolve("table"))) {
+            file.append(new byte[100], 0, 100);
+        }
+        Semaphore listings = new Semaphore(0);
+        CompletableFuture<Thread> measuring = new CompletableFuture<>();
+        DiskUse use = new DiskUse(node, (Disk) Proxy.newProxyInstance(
+                Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("list")) {
+                        listings.acquire();
+                        measuring.complete(Thread.currentThread());
+                    }
+                    return method.invoke(disk, arguments);
+                }));
+        assertThat(use.usage().bytes()).isZero();
+
+        listings.release();
+        Eventually.isTrue(() -> measuring.join().getState() != Thread.State.RUNNABLE);
+
+        Eventually.isTrue(() -> use.usage().bytes() == 100);
+        listings.release();
     }
 
     @Test
