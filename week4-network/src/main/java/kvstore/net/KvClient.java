@@ -340,7 +340,7 @@ public final class KvClient implements ClusterStore {
         checkOpen();
         if (!greeting.has("compare")) {
             throw new UnsupportedOperationException(
-                    "this server is of an older version, which does not support conditional writes; upgrade it: engine="
+                    "writeIf(key, ...) needs an up-to-date single server; on a cluster, use update or a transaction: engine="
                             + greeting.engine());
         }
         Write.Builder write = Writes.batchIf(key, value, batch, greeting);

@@ -94,6 +94,22 @@ class FakeShardedClusterTest {
         assertThat(client.get(SECOND)).isEqualTo(bytes("4"));
     }
 
+    @Test
+    void writeEachAsyncWritesACopyOfItsBatchAcrossShardsWithoutBlocking() throws Exception {
+        cluster.takeLeaderFrom(1);
+        WriteBatch batch = new WriteBatch().put(SECOND, bytes("4")).delete(FIRST);
+
+        CompletableFuture<?> written = client.writeEachAsync(batch);
+        batch.put(SECOND, bytes("too late"));
+        Eventually.isTrue(() -> cluster.refusals() > 0 || written.isDone());
+        assertThat(written).isNotDone();
+        cluster.lead(1, 0);
+        written.join();
+
+        assertThat(client.get(FIRST)).isNull();
+        assertThat(client.get(SECOND)).isEqualTo(bytes("4"));
+    }
+
     private static byte[] bytes(String text) {
         return text.getBytes(UTF_8);
     }

@@ -3,6 +3,7 @@ package kvstore.cluster.hosting;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static kvstore.cluster.contacts.TimingOption.WARM_UP;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -187,6 +188,13 @@ class ShardedClusterIT {
         client.writeEach(apart);
 
         assertThat(client.get(bytes("apart49"))).isEqualTo(bytes("49"));
+    }
+
+    @Test
+    void writeIfWithAKeyNamesItsAlternatives() {
+        assertThatThrownBy(() -> client.writeIf(bytes("key"), null, new WriteBatch()))
+                .isInstanceOf(UnsupportedOperationException.class)
+                .hasMessageContaining("on a cluster, use update or a transaction");
     }
 
     @Test
