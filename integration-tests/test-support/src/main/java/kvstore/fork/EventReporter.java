@@ -52,12 +52,14 @@ final class EventReporter implements TestExecutionListener {
     private @Nullable String running;
 
     private long sinceNanos;
+    private TestTimeout timeout;
     private boolean saidThatItIsLong;
 
     EventReporter(PrintStream said, OutputTail output, long limitMillis, Thread tests) {
         this.said = said;
         this.output = output;
         this.limitMillis = limitMillis;
+        this.timeout = new TestTimeout(limitMillis);
         this.tests = tests;
         this.deadlocks = new DeadlockDetector(tests);
     }
@@ -87,6 +89,7 @@ final class EventReporter implements TestExecutionListener {
             output.clear();
             running = test;
             sinceNanos = System.nanoTime();
+            timeout = new TestTimeout(limitMillis);
         });
     }
 
@@ -193,7 +196,7 @@ final class EventReporter implements TestExecutionListener {
         }
         long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNanos);
         boolean isDeadlocked = deadlocks.sample() * LOOK_MILLIS >= DEADLOCK_MILLIS;
-        if (isDeadlocked || millis > limitMillis) {
+        if (isDeadlocked || timeout.hasExpired(millis)) {
             say((isDeadlocked ? "deadlock\t" : "late\t") + running);
             end(
                     running,
