@@ -2,9 +2,11 @@ package kvstore.net;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import kvstore.net.link.HostResolver;
 import kvstore.net.link.PortProbe;
 
 /** A server address, written as {@code host:port}, with an IPv6 address in brackets: {@code [::1]:7401}. */
@@ -78,10 +80,10 @@ public record Address(String host, int port) {
      * @throws IOException if the host cannot be resolved
      */
     public static InetSocketAddress toListenOn(String host, int port) throws IOException {
-        InetSocketAddress address = new InetSocketAddress(host, port);
+        InetSocketAddress address = new InetSocketAddress(HostResolver.withoutScope(host), port);
         if (address.isUnresolved()) {
-            throw new IOException("there is no host " + host
-                    + "; a server listens on a name or an address of its own machine, such as 127.0.0.1");
+            throw new UnknownHostException("there is no host " + host
+                    + ": the name does not resolve; check DNS and /etc/hosts, or listen on an address of this machine");
         }
         return address;
     }
@@ -92,8 +94,8 @@ public record Address(String host, int port) {
         String problem = PortProbe.isInUse(cause)
                 ? "port " + port + " is in use, so nothing can listen on " + this
                         + "; choose another port, or stop the program that has it"
-                : "cannot listen on " + this + " (" + cause.getMessage()
-                        + "); choose an address of this machine and a port above 1023";
+                : "cannot listen on " + this + " (" + cause.getMessage() + "); choose an address of this machine"
+                        + (port > 0 && port < 1024 ? " and a port above 1023" : ", or wait until its network is up");
         return new IOException(problem, failure);
     }
 

@@ -25,10 +25,13 @@ import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Host names as Docker generates them. The client runs in a JVM that resolves names from a file. */
+/** Host names as Docker generates them, and DNS outages. The client runs in a JVM that resolves names from a file. */
 @LongTest
 class HostNamesTest {
     private static final String PLAIN = "plain";
+
+    /** In place of a host, makes all later lookups fail. */
+    private static final String OUTAGE = "outage";
 
     @TempDir
     private Path directory;
@@ -55,6 +58,25 @@ class HostNamesTest {
                 .contains("the server's certificate is from another authority");
     }
 
+    @Test
+    void clientKeepsTheLastAddressWithoutDnsAndStillVerifiesTheName() throws IOException {
+        Path node = nodeCertificates("ours");
+
+        String output = connect(
+                Encryption.with(Certificates.in(node)),
+                node.toString(),
+                "shop_kv",
+                "other_kv",
+                OUTAGE,
+                "shop_kv",
+                "other_kv",
+                "kv.1.9f");
+
+        assertThat(output)
+                .containsSubsequence(
+                        OUTAGE, "connected to shop_kv", "and not for other_kv", "kv.1.9f: the name does not resolve");
+    }
+
     private Path nodeCertificates(String authority) throws IOException {
         CertificateDirectories certificates =
                 new CertificateDirectories(directory.resolve(authority), RealDisk.instance(), Clock.systemUTC());
@@ -72,6 +94,7 @@ class HostNamesTest {
                         Authentication.ofSingleServer(Protection.of(encryption)))) {
             List<String> command = ChildProcess.java(Client.class, login);
             command.add(1, "-Djdk.net.hosts.file=" + names);
+            command.add(1, "-Dsun.net.inetaddr.ttl=0");
             for (String host : hosts) {
                 command.add(host + ":" + server.port());
             }
@@ -85,6 +108,11 @@ class HostNamesTest {
         public static void main(String[] args) throws IOException {
             Login login = args[0].equals(PLAIN) ? Login.NONE : Login.certificates(Path.of(args[0]));
             for (String address : List.of(args).subList(1, args.length)) {
+                if (address.startsWith(OUTAGE)) {
+                    Files.writeString(Path.of(System.getProperty("jdk.net.hosts.file")), "");
+                    System.out.println(OUTAGE);
+                    continue;
+                }
                 try (KvClient client = KvClient.connect(address, login)) {
                     client.sync();
                     System.out.println("connected to " + address);

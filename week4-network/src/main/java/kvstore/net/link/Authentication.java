@@ -35,6 +35,11 @@ import org.jspecify.annotations.Nullable;
  * against mistakes: any program that knows a node ID can impersonate a node.
  */
 public final class Authentication implements ServerInterceptor {
+    /** Ends the rejection of a request that was meant for another node. */
+    public static final String WRONG_NODE_ADVICE =
+            "; this is expected while that node is being replaced or has just moved;"
+                    + " if it persists, check that each node has its own address";
+
     /** The claim of a connection that closed before it was authenticated. */
     static final Claim CLOSED = new Claim.Invalid("the connection is closed");
 
@@ -165,6 +170,6 @@ public final class Authentication implements ServerInterceptor {
     private String refusal(String receiver) {
         return (node.isEmpty() ? "a server without a cluster" : "node " + node + " of cluster " + cluster)
                 + " is at this address, and not " + receiver
-                + "; start the node that is meant with --address and an address of its own";
+                + WRONG_NODE_ADVICE;
     }
 }

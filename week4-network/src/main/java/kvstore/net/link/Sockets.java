@@ -38,7 +38,7 @@ public final class Sockets {
         ServerSocket socket = new ServerSocket();
         try {
             socket.setReuseAddress(true);
-            socket.bind(new InetSocketAddress(at.host(), at.port()));
+            socket.bind(Address.toListenOn(at.host(), at.port()));
             return socket;
         } catch (IOException | RuntimeException | Error e) {
             try (socket) {

@@ -51,7 +51,7 @@ public final class NodeClient extends PeerClient {
      * connection to the leader relays only the message.
      */
     private static final Pattern LOST_CONNECTION =
-            Pattern.compile("Network closed|GOAWAY|Keepalive failed|^the node at \\S+ does not answer$");
+            Pattern.compile("Network closed|GOAWAY|Keepalive failed|^the node at \\S+ does not answer($|; the name )");
 
     /**
      * Creates a client that connects on first use.

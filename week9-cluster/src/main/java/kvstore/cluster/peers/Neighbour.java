@@ -99,7 +99,7 @@ public final class Neighbour {
         return AwayNode.newBuilder()
                 .setNode(member.getId())
                 .setSinceSeconds(heard == null ? 0 : heard.getEpochSecond())
-                .setReason(reason)
+                .setReason(reason + ConnectionProblem.dnsNote(address))
                 .build();
     }
 

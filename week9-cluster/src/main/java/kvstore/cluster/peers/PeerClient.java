@@ -105,7 +105,11 @@ public class PeerClient implements Closeable {
             return stub().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
                     .status(StatusRequest.getDefaultInstance());
         } catch (StatusRuntimeException e) {
-            throw refusal(e).orElseGet(() -> new IOException("the node at " + address + " does not answer", e));
+            throw refusal(e)
+                    .orElseGet(() -> new IOException(
+                            "the node at " + address + " does not answer"
+                                    + ConnectionProblem.dnsNote(Address.parse(address)),
+                            e));
         }
     }
 
@@ -218,7 +222,12 @@ public class PeerClient implements Closeable {
         // A status without a cause came from the node, not from the transport.
         boolean said = SAID.contains(e.getStatus().getCode()) && e.getStatus().getCause() == null && why != null;
         return refusal(e)
-                .orElseGet(() -> new IOException(said ? why : "the node at " + address + " does not answer", e));
+                .orElseGet(() -> new IOException(
+                        said
+                                ? why
+                                : "the node at " + address + " does not answer"
+                                        + ConnectionProblem.dnsNote(Address.parse(address)),
+                        e));
     }
 
     /** Returns the error if a certificate or login was rejected, and otherwise empty. */

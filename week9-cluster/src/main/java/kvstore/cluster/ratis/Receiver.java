@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.SocketException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import kvstore.net.Audit;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
 import kvstore.net.Login;
+import kvstore.net.link.Authentication;
 import kvstore.net.link.BlockingConnection;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Encryption;
@@ -99,11 +101,9 @@ public final class Receiver implements Closeable {
         ServerSocket socket;
         try {
             socket = Sockets.listen(at);
-        } catch (IOException e) {
+        } catch (SocketException e) {
             throw new IOException(
-                    "cannot listen for other nodes on " + at + " (" + e.getMessage()
-                            + "); stop the program that has this port, or choose another address",
-                    e);
+                    "cannot listen for other nodes: " + at.cannotListen(e).getMessage(), e);
         }
         Receiver receiver = new Receiver(socket, encryption, timing);
         receiver.acceptor.start();
@@ -173,7 +173,7 @@ public final class Receiver implements Closeable {
         if (!header.getReplyId().equals(server.getId().toByteString())) {
             throw new IOException("node " + server.getId() + " is at this address, and not "
                     + header.getReplyId().toStringUtf8()
-                    + "; start the node that is meant with --address and an address of its own");
+                    + Authentication.WRONG_NODE_ADVICE);
         }
         return server;
     }
