@@ -108,6 +108,33 @@ class ServiceIT {
                 .isZero();
     }
 
+    /** Nothing listens at the advertised address, and the certificate does not name the bind address. */
+    @Test
+    void nodeBehindNatIsCheckedAtItsBindAddress() throws Exception {
+        InstalledMachine machine = machine();
+        Run run = machine.run();
+        Path certs = directory.resolve("certs");
+        String advertised = "127.0.0.2:" + machine.port();
+        assertThat(run.kv("certs", "create", "127.0.0.2", "--dir", certs.toString()))
+                .isZero();
+
+        int status = run.kv(
+                "service",
+                "new",
+                "--address=" + advertised,
+                "--listen=127.0.0.3",
+                "--http-port=" + (machine.port() + 1),
+                "--certs=" + certs.resolve("127.0.0.2"));
+        assertDone(machine, status, "n1 runs at " + advertised);
+        assertThat(run.errors()).contains("checking the node at 127.0.0.3");
+
+        Path settings = machine.file("etc/kvstore/node.conf");
+        Files.writeString(settings, Files.readString(settings).replace("127.0.0.3", "127.0.0.4"));
+        assertThat(run.kv("service", "restart")).isEqualTo(ExitStatus.IO_ERROR);
+        assertThat(run.errors()).contains("without n1 the other nodes have no quorum");
+        assertDone(machine, run.kv("service", "restart", "--force"), "has caught up");
+    }
+
     @Test
     void restoredNodeBecomesAServiceThatJoinsNoOtherClusterAndRestartsAloneOnlyByForce() throws Exception {
         InstalledMachine old = machine();

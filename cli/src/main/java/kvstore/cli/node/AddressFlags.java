@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.command.DefaultPort;
+import kvstore.cli.server.LoopbackName;
 import kvstore.cluster.members.AdvertisedAddress;
 import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.v1.Member;
@@ -73,7 +74,9 @@ final class AddressFlags {
         Member.Builder self = stored.orElse(Member.getDefaultInstance()).toBuilder();
         if (address != null || stored.isEmpty()) {
             Address given = given().orElse(Address.parse(FIRST_ADDRESS));
-            Address clients = given.isWildcard() ? AdvertisedAddress.of(given, seeds) : given;
+            Address clients = given.isWildcard()
+                    ? AdvertisedAddress.keepingStored(AdvertisedAddress.of(given, seeds), stored)
+                    : given;
             if (logAddress == null && !clients.toString().equals(self.getAddress())) {
                 self.setLogAddress(
                         new Address(clients.host(), clients.port() + BindAddress.LOG_PORT_DISTANCE).toString());
@@ -94,6 +97,14 @@ final class AddressFlags {
         hosts.add(Address.parse(self.getLogAddress()).host());
         bindAddress().ifPresent(bound -> hosts.add(bound.host()));
         return hosts;
+    }
+
+    /** Returns a warning for each name that binds one of the node's ports to loopback. */
+    List<String> loopbackWarnings(Member self) {
+        return bindAddress().map(bound -> List.of(bound.host())).orElse(hostsOf(self)).stream()
+                .distinct()
+                .flatMap(host -> LoopbackName.warning(host, "--listen").stream())
+                .toList();
     }
 
     private Optional<Address> given() {

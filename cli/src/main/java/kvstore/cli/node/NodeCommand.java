@@ -184,6 +184,7 @@ public final class NodeCommand extends Subcommand {
             Encryption encryption = server.encryption(Optional.ofNullable(context.flags().certs));
             Member self = addresses.advertised(attempt.stored(), seeds());
             addresses.hostsOf(self).forEach(host -> server.plaintext.check(context.flags(), host, encryption));
+            addresses.loopbackWarnings(self).forEach(warning -> server.warn(context, warning));
             try (HangupHandler ignored = server.reloadOnHangup(context, encryption)) {
                 return run(attempt, self, encryption);
             }

@@ -139,6 +139,7 @@ public final class ServeCommand extends Subcommand {
                         () -> end(directory, () -> closeInOrder(redis, server, standbys, local, store)),
                         context.environment().err())) {
             serverFlags.warnOfDangers(context, host, protection.encryption());
+            LoopbackName.warning(host, "--host").ifPresent(warning -> serverFlags.warn(context, warning));
             Systemd.notifyReady(context);
             serverFlags.say(
                     context,

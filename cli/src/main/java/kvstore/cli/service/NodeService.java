@@ -9,13 +9,19 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import kvstore.cli.cluster.ClusterBootstrap;
 import kvstore.cli.cluster.ConnectedNodes;
+import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.cluster.RestartChecks;
+import kvstore.cli.server.LoopbackName;
 import kvstore.cli.terminal.Environment;
+import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
+import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.RealDisk;
+import kvstore.net.Address;
 import kvstore.net.Login;
+import kvstore.net.link.Sockets;
 
 /**
  * Sets up, starts and restarts this machine's node as a systemd service. Each operation returns the node's status once
@@ -34,6 +40,7 @@ public final class NodeService {
     private final Settings settings;
     private final Systemctl systemctl;
     private final Consumer<String> notes;
+    private boolean fallbackReported;
 
     private NodeService(Installation installation, Systemctl systemctl, Consumer<String> notes) {
         this.installation = installation;
@@ -133,6 +140,10 @@ public final class NodeService {
         Files.createDirectories(installation.data());
         installation.giveDataToTheNode();
         settings.write(options);
+        if (!options.contains("--listen") && listenOptions().isEmpty()) {
+            LoopbackName.warning(Address.parse(plan.place().getAddress()).host(), "--listen")
+                    .ifPresent(warning -> notes.accept("kv: " + warning));
+        }
         systemctl.enable();
         try {
             systemctl.restart();
@@ -187,7 +198,36 @@ public final class NodeService {
         return ClusterNode.isNode(installation.data(), RealDisk.instance());
     }
 
+    /** Returns the checks for the running node. TLS verifies its advertised name, whichever address reaches it. */
     private RestartChecks node(Login login) throws IOException {
-        return new RestartChecks(ClusterNode.selfOf(installation.data(), RealDisk.instance()), login);
+        Member self = ClusterNode.selfOf(installation.data(), RealDisk.instance());
+        Address advertised = Address.parse(self.getAddress());
+        Address reachable =
+                advertised.takesConnections() ? advertised : boundAddress(self).orElse(advertised);
+        if (!reachable.equals(advertised) && !fallbackReported) {
+            fallbackReported = true;
+            notes.accept("kv: this machine cannot connect to its advertised address " + advertised
+                    + ", which is common behind NAT; checking the node at " + reachable);
+        }
+        return new RestartChecks(
+                self.toBuilder().setAddress(reachable.toString()).build(),
+                Login.of(login.encryption().withServerName(reachable, advertised.host())));
+    }
+
+    /** Returns the node's bind address, if it has one that accepts connections. */
+    private Optional<Address> boundAddress(Member self) throws IOException {
+        return listenOptions().stream()
+                .map(listen -> listen.forClients(self))
+                .map(bound -> bound.isWildcard() ? Sockets.loopback(bound.port()) : bound)
+                .filter(Address::takesConnections)
+                .findFirst();
+    }
+
+    /** Returns the configured and the remembered {@code --listen}, which differ until the next start completes. */
+    private List<BindAddress> listenOptions() throws IOException {
+        return Stream.of(settings.value("--listen"), PersistentOption.LISTEN.read(installation.data()))
+                .flatMap(Optional::stream)
+                .map(BindAddress::parse)
+                .toList();
     }
 }

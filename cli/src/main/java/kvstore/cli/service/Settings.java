@@ -55,9 +55,13 @@ final class Settings {
 
     /** Returns the value of the {@code --certs} option, if any. */
     Optional<Path> certificates() throws IOException {
+        return value("--certs").map(Path::of);
+    }
+
+    Optional<String> value(String option) throws IOException {
         List<String> options = List.of(options().split("[ =]+", -1));
-        int flag = options.indexOf("--certs");
-        return flag >= 0 && flag + 1 < options.size() ? Optional.of(Path.of(options.get(flag + 1))) : Optional.empty();
+        int flag = options.indexOf(option);
+        return flag >= 0 && flag + 1 < options.size() ? Optional.of(options.get(flag + 1)) : Optional.empty();
     }
 
     /** Returns the configured options. As in systemd, the last assignment wins. */

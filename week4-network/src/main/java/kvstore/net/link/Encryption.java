@@ -8,6 +8,7 @@ import java.net.Socket;
 import java.net.SocketAddress;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLEngine;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Any.
  */
 public final class Encryption {
-    public static final Encryption NONE = new Encryption(null, null, true);
+    public static final Encryption NONE = new Encryption(null, null, true, Map.of());
 
     /** The first byte of a TLS handshake. No other protocol served here starts with it. */
     static final int HANDSHAKE = 22;
@@ -42,26 +43,41 @@ public final class Encryption {
     private final @Nullable Certificates certificates;
     private final @Nullable Certificates clientCa;
     private final boolean takesPlain;
+    private final Map<Address, String> serverNames;
 
-    private Encryption(@Nullable Certificates certificates, @Nullable Certificates clientCa, boolean takesPlain) {
+    private Encryption(
+            @Nullable Certificates certificates,
+            @Nullable Certificates clientCa,
+            boolean takesPlain,
+            Map<Address, String> serverNames) {
         this.certificates = certificates;
         this.clientCa = clientCa;
         this.takesPlain = takesPlain;
+        this.serverNames = serverNames;
     }
 
     /** Requires TLS on all connections. */
     public static Encryption with(Certificates certificates) {
-        return new Encryption(certificates, null, false);
+        return new Encryption(certificates, null, false, Map.of());
     }
 
     /** Also allows plaintext, incoming and outgoing, while a running cluster migrates to TLS. */
     public Encryption andPlain() {
-        return new Encryption(certificates, clientCa, true);
+        return new Encryption(certificates, clientCa, true, serverNames);
     }
 
     /** Also accepts client certificates of other CAs. Their common name is a user, but never a node or the admin. */
     public Encryption andClientCa(Certificates authorities) {
-        return new Encryption(certificates, authorities, takesPlain);
+        return new Encryption(certificates, authorities, takesPlain, serverNames);
+    }
+
+    /** Verifies the certificate of the server at one address against {@code name}, instead of that address's host. */
+    public Encryption withServerName(Address server, String name) {
+        return new Encryption(certificates, clientCa, takesPlain, Map.of(server, name));
+    }
+
+    private String serverName(Address server) {
+        return HostResolver.withoutScope(serverNames.getOrDefault(server, server.host()));
     }
 
     public Optional<Certificates> certificates() {
@@ -108,7 +124,7 @@ public final class Encryption {
     }
 
     SSLEngine clientEngine(Address to, String... protocols) {
-        SSLEngine engine = loaded().context().createSSLEngine(to.host(), to.port());
+        SSLEngine engine = loaded().context().createSSLEngine(serverName(to), to.port());
         engine.setUseClientMode(true);
         engine.setSSLParameters(ofClient(engine.getSSLParameters(), protocols));
         return engine;
@@ -123,7 +139,7 @@ public final class Encryption {
 
     SSLSocket clientSocket(Socket socket, Address to) throws IOException {
         SSLSocket tls =
-                (SSLSocket) loaded().context().getSocketFactory().createSocket(socket, to.host(), to.port(), true);
+                (SSLSocket) loaded().context().getSocketFactory().createSocket(socket, serverName(to), to.port(), true);
         tls.setSSLParameters(ofClient(tls.getSSLParameters()));
         return tls;
     }

@@ -5,8 +5,11 @@ import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import kvstore.cluster.v1.Member;
 import kvstore.net.Address;
+import kvstore.net.link.HostResolver;
 import kvstore.net.link.Sockets;
 
 /** Chooses the advertised address of a node that listens on a wildcard address. */
@@ -23,13 +26,24 @@ public final class AdvertisedAddress {
     public static Address of(Address wildcard, List<String> others) throws IOException {
         if (!others.isEmpty()) {
             Address there = Address.parse(others.get(0));
-            return new Address(Sockets.sourceFor(there).getHostAddress(), wildcard.port());
+            return new Address(hostOf(Sockets.sourceFor(there)), wildcard.port());
         }
         return of(
                 wildcard,
                 NetworkInterface.networkInterfaces()
                         .filter(AdvertisedAddress::isUp)
                         .flatMap(NetworkInterface::inetAddresses));
+    }
+
+    /** Returns the stored address if it differs from the chosen one only by an IPv6 scope, so that an upgrade from 0.5.0 is not an address change. Otherwise returns the chosen one. */
+    public static Address keepingStored(Address chosen, Optional<Member> stored) {
+        return stored.map(member -> Address.parse(member.getAddress()))
+                .filter(old -> chosen.equals(new Address(HostResolver.withoutScope(old.host()), old.port())))
+                .orElse(chosen);
+    }
+
+    private static String hostOf(InetAddress address) {
+        return HostResolver.withoutScope(address.getHostAddress());
     }
 
     private static boolean isUp(NetworkInterface network) {
@@ -45,7 +59,8 @@ public final class AdvertisedAddress {
         List<String> hosts = ofMachine
                 .filter(address -> !address.isLoopbackAddress() && !address.isLinkLocalAddress())
                 .filter(address -> address instanceof Inet6Address == version6)
-                .map(InetAddress::getHostAddress)
+                .map(AdvertisedAddress::hostOf)
+                .distinct()
                 .toList();
         if (hosts.size() > 1) {
             throw new IllegalArgumentException("this machine has several addresses (" + String.join(", ", hosts)

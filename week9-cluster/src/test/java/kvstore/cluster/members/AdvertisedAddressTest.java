@@ -7,7 +7,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import kvstore.cluster.v1.Member;
 import kvstore.net.Address;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +30,7 @@ class AdvertisedAddressTest {
     @CsvSource({
         "0.0.0.0:7401, 127.0.0.1 10.0.0.1 fe80::1 fd00::1, 10.0.0.1:7401",
         "[::]:7401, 127.0.0.1 10.0.0.1 fe80::1 fd00::1, [fd00:0:0:0:0:0:0:1]:7401",
+        "[::]:7401, fe80::1%2 fd00::1%2, [fd00:0:0:0:0:0:0:1]:7401",
         "0.0.0.0:7401, 127.0.0.1 ::1, 127.0.0.1:7401"
     })
     void aMachineInOneNetworkHasOneAddressForOthers(String wildcard, String ofMachine, String expected) {
@@ -46,5 +49,16 @@ class AdvertisedAddressTest {
     @Test
     void peerAddressesSelectTheNetwork() throws IOException {
         assertThat(AdvertisedAddress.of(ALL, List.of("127.0.0.1:7402"))).hasToString("127.0.0.1:7401");
+    }
+
+    @Test
+    void storedAddressIsKeptIfOnlyItsScopeDiffers() {
+        Optional<Member> stored = Optional.of(
+                Member.newBuilder().setAddress("[fd00::1%eth0]:7401").build());
+
+        assertThat(AdvertisedAddress.keepingStored(Address.parse("[fd00::1]:7401"), stored))
+                .hasToString("[fd00::1%eth0]:7401");
+        assertThat(AdvertisedAddress.keepingStored(Address.parse("[fd00::2]:7401"), stored))
+                .hasToString("[fd00::2]:7401");
     }
 }
