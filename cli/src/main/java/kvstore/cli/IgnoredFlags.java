@@ -61,6 +61,11 @@ final class IgnoredFlags {
         return warnings;
     }
 
+    /** Returns whether the command uses a global option when it runs without a server. */
+    static boolean usesLocally(ParseResult parsed, String flag) {
+        return new IgnoredFlags(parsed).isUsed(flag, false);
+    }
+
     private Optional<String> firstRejection() {
         if (given.contains("--mine") && !isUsed("--mine", false)) {
             return Optional.of(

@@ -2,14 +2,14 @@ package kvstore.cli.service;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
+import kvstore.cli.owner.UserDirectory;
 import kvstore.net.link.Certificates;
 
 /**
@@ -76,14 +76,9 @@ record Installation(Path root) {
      * service user. Systemd does this only if the directory itself has a different owner.
      */
     void giveDataToTheNode() throws IOException {
-        PosixFileAttributes wanted = Files.readAttributes(data(), PosixFileAttributes.class);
-        try (Stream<Path> files = Files.walk(data().toRealPath())) {
-            for (Path file : files.toList()) {
-                PosixFileAttributeView view =
-                        Files.getFileAttributeView(file, PosixFileAttributeView.class, LinkOption.NOFOLLOW_LINKS);
-                view.setOwner(wanted.owner());
-                view.setGroup(wanted.group());
-            }
+        Optional<UserDirectory> directory = UserDirectory.at(data());
+        if (directory.isPresent()) {
+            directory.get().transferAll();
         }
     }
 }

@@ -12,6 +12,7 @@ import kvstore.cli.cluster.ConnectedNodes;
 import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.cluster.RestartChecks;
 import kvstore.cli.server.LoopbackName;
+import kvstore.cli.owner.UserDirectory;
 import kvstore.cli.terminal.Environment;
 import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.node.ClusterNode;
@@ -72,6 +73,9 @@ public final class NodeService {
             throw new IOException(
                     "this machine had a node, but its data is gone;" + " use 'kv service join ADDRESS --replaces NODE',"
                             + " or, to create a new cluster, delete " + settings.file());
+        }
+        if (!hasNode()) {
+            var unused = UserDirectory.withoutLinks(installation.data());
         }
         ClusterBootstrap.in(installation.data(), plan.name(), plan.place());
         start(optionsOf(plan), plan);
