@@ -13,6 +13,7 @@ import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.placement.PlacementSettings;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.v1.BalanceRequest;
+import kvstore.cluster.v1.MoveLeaderRequest;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
@@ -59,7 +60,13 @@ class LaggingShardsIT extends ShardFixture {
         String coordinator = nodeWithout(shard);
         String outdated = nodesOf(shard).get(1);
         cluster.set(PlacementSettings.REPLICAS, "3"); // the first setting needs all nodes
-        cluster.moveLeader(coordinator);
+        // Moves only the first group. A node's moveLeader also transfers its shards, possibly to the node that is
+        // about to be partitioned, which could then add no replica.
+        cluster.node(cluster.leader())
+                .groups()
+                .first()
+                .membership()
+                .moveLeader(MoveLeaderRequest.newBuilder().setNode(coordinator).build());
         cluster.node(outdated).allowExperiments(List.of(idOf(coordinator)));
         cluster.node(coordinator).allowExperiments(List.of(idOf(outdated)));
         cluster.set(PlacementSettings.REPLICAS, "5");
