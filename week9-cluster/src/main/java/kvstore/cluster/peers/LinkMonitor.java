@@ -2,12 +2,13 @@ package kvstore.cluster.peers;
 
 import java.io.Closeable;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -47,7 +48,7 @@ public final class LinkMonitor implements Closeable {
     private volatile long responsiveSinceNanos = System.nanoTime();
 
     // Guarded by this.
-    private List<String> logged = List.of();
+    private final Set<String> loggedAddresses = new HashSet<>();
     private boolean closed;
 
     LinkMonitor(Contacts contacts) {
@@ -110,20 +111,19 @@ public final class LinkMonitor implements Closeable {
         });
     }
 
-    /** Omits the faults that a stopped or starting peer would explain. */
+    /** Logs each fault once, unless a stopped or starting peer would explain it. */
     private void logNewFaults() {
-        List<String> current = new ArrayList<>();
+        loggedAddresses.retainAll(faults().stream().map(LinkFault::getAddress).toList());
         for (List<LinkProbe> ports : probes.values()) {
             for (LinkProbe probe : ports) {
                 probe.fault()
                         .filter(fault -> LinkFaults.suggestsNetwork(fault)
                                 || (fault.getCause() != LinkFault.Cause.REFUSED
                                         && !ports.stream().allMatch(LinkProbe::isFailing)))
-                        .ifPresent(fault -> current.addAll(LinkFaults.describe(List.of(fault))));
+                        .filter(fault -> loggedAddresses.add(fault.getAddress()))
+                        .ifPresent(fault -> LinkFaults.describe(List.of(fault)).forEach(LOG::warn));
             }
         }
-        current.stream().filter(message -> !logged.contains(message)).forEach(LOG::warn);
-        logged = current;
     }
 
     /** Returns the ports that this node persistently fails to reach, including those of nodes that are down. */

@@ -7,6 +7,7 @@ import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +38,9 @@ final class LinkProbe implements Closeable {
     private static final int MIN_FAILURES = 3;
     private static final Duration INTERVAL = Duration.ofSeconds(5);
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
+
+    /** Slightly less than the time after which the peer closes a connection whose TLS handshake has stalled. */
+    private static final Duration STALLED_HANDSHAKE = Duration.ofMillis(1_800);
 
     /** A reconnection every five minutes reveals certificates that are no longer accepted. */
     private static final int ATTEMPTS_PER_CONNECTION = 60;
@@ -85,7 +89,7 @@ final class LinkProbe implements Closeable {
                 echo.exchangeSmall(fresh);
             }
             ofTimeout = Cause.LARGE_PACKETS;
-            echo.exchangeLarge();
+            exchangeLarge();
             failures = 0;
             failing = false;
             losesLargePackets = false;
@@ -93,6 +97,22 @@ final class LinkProbe implements Closeable {
         } catch (IOException | RuntimeException e) {
             disconnect();
             recordFailure(causeOf(e, ofTimeout), Encryption.explain(e).orElse(String.valueOf(e.getMessage())));
+        }
+    }
+
+    /** Reports a stall as a timeout even if the peer gives up first, which would look like a TLS failure. */
+    private void exchangeLarge() throws IOException {
+        long beforeNanos = nanoTime.getAsLong();
+        try {
+            echo.exchangeLarge();
+        } catch (IOException e) {
+            if (nanoTime.getAsLong() - beforeNanos < STALLED_HANDSHAKE.toNanos()
+                    || e.getCause() instanceof CertificateException) {
+                throw e;
+            }
+            IOException timeout = new SocketTimeoutException(e.getMessage());
+            timeout.initCause(e);
+            throw timeout;
         }
     }
 

@@ -37,9 +37,10 @@ class LinkProbeTest {
     private final ScriptedEcho echo = new ScriptedEcho();
     private long nanos;
 
-    private static final class ScriptedEcho implements Echo {
+    private final class ScriptedEcho implements Echo {
         IOException smallFailure;
         IOException largeFailure;
+        Duration largeDelay = Duration.ZERO;
         int exchanges;
         int disconnects;
 
@@ -53,6 +54,7 @@ class LinkProbeTest {
         @Override
         public void exchangeLarge() throws IOException {
             exchanges++;
+            nanos += largeDelay.toNanos();
             if (largeFailure != null) {
                 throw largeFailure;
             }
@@ -127,6 +129,13 @@ class LinkProbeTest {
         assertThat(causeAfter(1, probe)).contains(Cause.TLS);
         echo.largeFailure = new UnknownHostException();
         assertThat(causeAfter(1, probe)).contains(Cause.UNRESOLVED);
+    }
+
+    @Test
+    void stalledHandshakeThatThePeerAbandonsIsNotBlamedOnCertificates() {
+        echo.largeDelay = Duration.ofSeconds(2);
+        echo.largeFailure = new SSLHandshakeException("Remote host terminated the handshake");
+        assertThat(causeAfter(13, probe(echo))).contains(Cause.LARGE_PACKETS);
     }
 
     @Test
