@@ -43,7 +43,8 @@ public final class ResultsPage {
 
     private String write(String made, String parts) {
         Plan plan = results.plan();
-        page.paragraph("All results on this page come from one run: " + made + ". [How they are measured](README.md).");
+        page.paragraph("Unless a table names another, all results come from one run: " + made
+                + ". [How they are measured](README.md).");
         page.paragraph("**Machine:** " + results.machine().describe() + ".");
         page.paragraph(String.format(
                 Locale.ROOT,
@@ -76,7 +77,7 @@ public final class ResultsPage {
         page.table(columns.coldStart());
         space();
         largeStores();
-        page.paragraph(parts);
+        page.paragraph("<!-- benchmarks/publish parts: begin -->\n" + parts + "<!-- benchmarks/publish parts: end -->");
         columns.describeStores(page);
         return page.end();
     }

@@ -6,20 +6,25 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.util.Locale;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kvstore.Limits;
 import kvstore.StoreOptions;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Checks that numbers in the documentation match the constants in the code. When a constant changes, this test names
  * the sentences that cite it. Add each new sentence that cites one.
  */
 class FiguresTest {
-    private static final Pattern RUN = Pattern.compile("`benchmarks/run (publish|readme)`, commit [^,]+, [0-9-]+");
+    private static final Pattern RUN = Pattern.compile("`benchmarks/[^`]+`, commit [0-9a-f]{7,}, \\d{4}-\\d\\d-\\d\\d");
+
+    /** A table with a numeric column, and the text up to the end of its generated block or section. */
+    private static final Pattern RESULTS = Pattern.compile("(?s)---:\\|\\R.*?(?=<!--|\\n## |\\z)");
 
     /** @param phrase the page's wording, with {@code %s} in place of the number */
     record Statement(String page, String phrase, String figure) {}
@@ -151,10 +156,28 @@ class FiguresTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"README.md", "docs/benchmarks/report.md"})
-    void aPageWithResultsNamesTheCommitAndTheDateOfItsRun(String page) throws IOException {
-        assertThat(Files.readString(Documentation.root().resolve(page)).replaceAll("\\s+", " "))
-                .containsPattern(RUN);
+    @CsvSource({
+        "README.md, ## Performance",
+        "docs/benchmarks/README.md, # Benchmarks",
+        "docs/benchmarks/clusters.md, # Cluster and server",
+        "docs/benchmarks/report.md, ## Parts"
+    })
+    void eachGeneratedTableNamesTheCommitAndTheDateOfItsRun(String page, String firstHeading) throws IOException {
+        String text = Files.readString(Documentation.root().resolve(page));
+
+        assertThat(text).contains(firstHeading);
+        assertThat(RESULTS.matcher(text.substring(text.indexOf(firstHeading)))
+                        .results()
+                        .map(MatchResult::group))
+                .isNotEmpty()
+                .allSatisfy(table -> assertThat(table).containsPattern(RUN));
+    }
+
+    @Test
+    void theReportNamesTheRunOfItsOtherTablesAtTheTop() throws IOException {
+        String text = Files.readString(Documentation.root().resolve("docs/benchmarks/report.md"));
+
+        assertThat(text.substring(0, text.indexOf("\n## "))).containsPattern(RUN);
     }
 
     private static long kibi(long bytes) {

@@ -34,6 +34,7 @@ final class EtcdApiClient implements Closeable {
     static final int KEYS = 100_000;
 
     static final String PREFIX = "/read/";
+    private static final int KEYS_PER_TRANSACTION = 100;
     private static final int PAGE_KEYS = 500;
     private static final int WATCH_STREAMS = 10;
 
@@ -85,6 +86,14 @@ final class EtcdApiClient implements Closeable {
                             PutRequest.newBuilder().setKey(key(prefix, i)).setValue(values.get())));
         }
         return txn.build();
+    }
+
+    /** Puts all keys from the given number on. */
+    void loadFrom(int number) {
+        for (int first = number; first < KEYS; first += KEYS_PER_TRANSACTION) {
+            var unused = leader().txn(
+                            puts(PREFIX, first, Math.min(KEYS_PER_TRANSACTION, KEYS - first), () -> randomBytes(100)));
+        }
     }
 
     /** Releases a permit for each response. */

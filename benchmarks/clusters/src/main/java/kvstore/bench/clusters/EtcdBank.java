@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.Channel;
 import java.util.List;
+import kvstore.bench.workload.Keys;
 import kvstore.bench.workload.Transfers;
 import kvstore.etcd.v3.Compare;
 import kvstore.etcd.v3.KVGrpc;
@@ -59,7 +60,7 @@ final class EtcdBank implements Transfers.Bank {
     public List<byte[]> balances() {
         ByteString unbounded = ByteString.copyFrom(new byte[] {0});
         RangeRequest all = RangeRequest.newBuilder()
-                .setKey(unbounded)
+                .setKey(ByteString.copyFrom(Keys.inOrder(0))) // sorts after the keys of the other workloads
                 .setRangeEnd(unbounded)
                 .build();
         return etcd.withMaxInboundMessageSize(Integer.MAX_VALUE).range(all).getKvsList().stream()

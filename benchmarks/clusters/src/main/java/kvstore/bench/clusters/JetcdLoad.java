@@ -57,18 +57,24 @@ final class JetcdLoad implements Closeable {
 
     /** Puts every key once. */
     void load() throws InterruptedException {
-        var unused = ClosedLoop.run(
-                LOAD_IN_FLIGHT,
-                number -> number < EtcdApiClient.KEYS,
-                number -> keys.put(key(EtcdApiClient.PREFIX, number), randomValue()));
+        var unused = ClosedLoop.run(LOAD_IN_FLIGHT, number -> number < EtcdApiClient.KEYS, this::put);
     }
 
     CompletableFuture<?> put() {
-        return keys.put(randomKey(), randomValue());
+        return put(ThreadLocalRandom.current().nextInt(EtcdApiClient.KEYS));
+    }
+
+    CompletableFuture<?> put(long number) {
+        return keys.put(key(EtcdApiClient.PREFIX, number), randomValue());
     }
 
     CompletableFuture<?> get() {
-        return keys.get(randomKey()).thenAccept(found -> require(found.getCount() == 1, "a key is missing"));
+        return get(ThreadLocalRandom.current().nextInt(EtcdApiClient.KEYS));
+    }
+
+    CompletableFuture<?> get(long number) {
+        return keys.get(key(EtcdApiClient.PREFIX, number))
+                .thenAccept(found -> require(found.getCount() == 1, "a key is missing"));
     }
 
     CompletableFuture<?> range() {

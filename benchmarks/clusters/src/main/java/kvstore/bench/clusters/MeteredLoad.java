@@ -37,7 +37,10 @@ final class MeteredLoad {
         random.nextBytes(value);
     }
 
-    /** Puts every key once, and alternates puts and gets for the remaining time. */
+    /**
+     * Puts every key once, and alternates puts and gets for the remaining time. Half of that time has only one request in
+     * flight: most of a node's code runs once per log entry, and large batches make too few entries to get it compiled.
+     */
     void warmUp(Duration time) throws IOException, InterruptedException {
         long started = System.nanoTime();
         var unused = ClosedLoop.run(
@@ -46,9 +49,11 @@ final class MeteredLoad {
             // Status requests are part of the warm-up, because the first ones would deoptimize the compiled code.
             System.err.printf(
                     Locale.ROOT,
-                    "%s, warm-up: %.0f puts/s, %.0f gets/s, %d log entries%n",
+                    "%s, warm-up: %.0f single puts/s, %.0f single gets/s, %.0f puts/s, %.0f gets/s, %d log entries%n",
                     column,
-                    ClosedLoop.rate(inFlight, Duration.ofSeconds(3), this::put),
+                    ClosedLoop.rate(1, Duration.ofSeconds(2), this::put),
+                    ClosedLoop.rate(1, Duration.ofSeconds(1), this::get),
+                    ClosedLoop.rate(inFlight, Duration.ofSeconds(2), this::put),
                     ClosedLoop.rate(inFlight, Duration.ofSeconds(1), this::get),
                     cluster.committedEntries());
         }

@@ -26,7 +26,7 @@ import kvstore.net.KvClient;
 public final class MovesMain {
     private static final int PER_SECOND = 400;
 
-    private static final int ROUNDS = 3;
+    private static final int ROUNDS = 2;
     private static final int KEYS = 100_000;
     private static final int VALUE_BYTES = 100;
     private static final String SHARDING = "initial sharding (once)";

@@ -23,7 +23,7 @@ public final class ScaleOutMain {
     /** The most that a node accepts on one connection. Deeper queues give larger batches, and so higher rates. */
     private static final int MAX_IN_FLIGHT = 4_096;
 
-    private static final Duration MEASUREMENT = Duration.ofSeconds(4);
+    private static final Duration MEASUREMENT = Duration.ofSeconds(3);
 
     /** The share of the machine for six nodes. The rest is for the client, the compilers and the kernel. */
     private static final double MACHINE_SHARE = 0.6;

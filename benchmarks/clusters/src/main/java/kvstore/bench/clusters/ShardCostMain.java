@@ -3,13 +3,15 @@ package kvstore.bench.clusters;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.ExecutionException;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.RatioTable;
 
 /**
  * {@code benchmarks/run shard-cost [ROUNDS] [WARM_UP]}: measures the CPU time and context switches of four nodes before and
- * after sharding, and prints a Markdown table. The warm-up is in seconds per node.
+ * after sharding, and then runs {@link ShardsMain} on the warm nodes. Prints Markdown tables. The warm-up is in seconds
+ * per node.
  */
 public final class ShardCostMain {
     private static final int NODES = 4;
@@ -21,7 +23,7 @@ public final class ShardCostMain {
 
     private ShardCostMain() {}
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
+    public static void main(String[] arguments) throws IOException, InterruptedException, ExecutionException {
         int rounds = arguments.length > 0 ? Integer.parseInt(arguments[0]) : 3;
         long warmUpSeconds = arguments.length > 1 ? Long.parseLong(arguments[1]) : 13;
         Duration warmUp = Duration.ofSeconds(NODES * warmUpSeconds);
@@ -34,9 +36,11 @@ public final class ShardCostMain {
             measure(new MeteredLoad(cluster, IN_FLIGHT, table, UNSHARDED), warmUp, rounds);
             cluster.balance(SHARDS);
             measure(new MeteredLoad(cluster, IN_FLIGHT, table, SHARDED), warmUp, rounds);
+            System.out.println(table.markdown("Transactions and snapshots on the same sharded nodes:"));
+            String caption =
+                    RatioTable.caption(rounds, machine, "benchmarks/run shard-cost " + rounds + " " + warmUpSeconds);
+            System.out.print(ShardsMain.measure(cluster, rounds, (int) MEASUREMENT.toSeconds(), caption));
         }
-        System.out.print(table.markdown(
-                RatioTable.caption(rounds, machine, "benchmarks/run shard-cost " + rounds + " " + warmUpSeconds)));
     }
 
     private static void measure(MeteredLoad load, Duration warmUp, int rounds)

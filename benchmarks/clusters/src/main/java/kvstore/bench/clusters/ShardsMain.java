@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
-import kvstore.bench.report.Provenance;
 import kvstore.bench.report.RatioTable;
 import kvstore.bench.report.Sample;
 import kvstore.bench.workload.Transfers;
@@ -51,21 +50,28 @@ public final class ShardsMain {
         MachineInfo machine = MachineInfo.look(parent);
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "shards");
                 OurCluster cluster = new OurCluster(scratch.path().resolve("ours"), OurCluster.Kind.STANDARD)) {
-            ShardsMain benchmark = new ShardsMain(cluster, seconds);
-            RatioTable table = new RatioTable(MEASURED, BASELINE);
             cluster.start(NODES);
             cluster.balance(SHARDS);
-            benchmark.measureTransfers(cluster.shards(), rounds, table);
-            benchmark.measurePuts(rounds, table);
-            System.out.print(table.markdown(String.format(
-                    Locale.ROOT,
-                    "The median snapshot took %.0f ms. Median of %d rounds, ± half their range. %s.%s%nMade by %s.",
-                    Sample.median(benchmark.snapshotMillis, Double::doubleValue),
+            System.out.print(measure(
+                    cluster,
                     rounds,
-                    machine.describe(),
-                    machine.warning(),
-                    Provenance.by("benchmarks/run shards " + rounds + " " + seconds))));
+                    seconds,
+                    RatioTable.caption(rounds, machine, "benchmarks/run shards " + rounds + " " + seconds)));
         }
+    }
+
+    /** Measures a sharded cluster, and returns the table. Any keys in the cluster must be among the accounts' keys. */
+    static String measure(OurCluster cluster, int rounds, int seconds, String caption)
+            throws IOException, InterruptedException, ExecutionException {
+        ShardsMain benchmark = new ShardsMain(cluster, seconds);
+        RatioTable table = new RatioTable(MEASURED, BASELINE);
+        benchmark.measureTransfers(cluster.shards(), rounds, table);
+        benchmark.measurePuts(rounds, table);
+        return table.markdown(String.format(
+                Locale.ROOT,
+                "The median snapshot took %.0f ms. %s",
+                Sample.median(benchmark.snapshotMillis, Double::doubleValue),
+                caption));
     }
 
     private void measureTransfers(SlotMap shards, int rounds, RatioTable table) throws IOException {

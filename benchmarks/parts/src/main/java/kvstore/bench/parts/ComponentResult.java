@@ -8,9 +8,4 @@ package kvstore.bench.parts;
  * @param allocated bytes allocated per operation or entry
  */
 record ComponentResult(
-        String part, long entries, int threads, double score, double error, String unit, double allocated) {
-    /** Returns whether the error is at most half the score, which a published result requires. */
-    boolean isPrecise() {
-        return error <= score / 2;
-    }
-}
+        String part, long entries, int threads, double score, double error, String unit, double allocated) {}

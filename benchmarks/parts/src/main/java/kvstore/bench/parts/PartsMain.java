@@ -12,7 +12,9 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.LargePages;
+import kvstore.bench.process.MachineInfo;
 import kvstore.bench.report.Json;
+import kvstore.bench.report.Provenance;
 import kvstore.bench.report.ShellWords;
 import org.jspecify.annotations.Nullable;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -47,7 +49,7 @@ public final class PartsMain implements Callable<Integer> {
 
     private static final long PUBLISHED_MILLIS = 200;
 
-    /** With five iterations, the confidence interval is 3.5 times as wide, and many rows are too imprecise to publish. */
+    /** With five iterations, the confidence interval is 3.5 times as wide. */
     private static final int PUBLISHED_ITERATIONS = 15;
 
     @Parameters(paramLabel = "PATTERN", description = "Which benchmarks, by a part of their names; default all.")
@@ -97,7 +99,8 @@ public final class PartsMain implements Callable<Integer> {
             ExternalCpuLoad.requireNone();
             patterns = PUBLISHED;
             millis = PUBLISHED_MILLIS;
-            Files.writeString(section, measure().section());
+            MachineInfo machine = MachineInfo.look(Path.of(System.getProperty("kvstore.bench.directory", ".")));
+            Files.writeString(section, measure().section(Provenance.of(machine, "benchmarks/publish parts")));
             return 0;
         }
         PartsReport parts = render && report != null
@@ -131,6 +134,7 @@ public final class PartsMain implements Callable<Integer> {
         OptionsBuilder options = new OptionsBuilder();
         patterns.forEach(options::include);
         options.forks(1)
+                .shouldFailOnError(true) // by default, JMH omits a benchmark that throws or crashes
                 .warmupIterations(3)
                 .warmupTime(TimeValue.milliseconds(millis))
                 .measurementIterations(section == null ? 5 : PUBLISHED_ITERATIONS)

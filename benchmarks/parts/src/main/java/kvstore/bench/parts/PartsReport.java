@@ -34,17 +34,18 @@ record PartsReport(String command, String machine, List<ComponentResult> figures
     }
 
     /** Renders the results as a section of the published results page. */
-    String section() {
+    String section(String caption) {
         StringBuilder page = new StringBuilder("## Parts\n\n");
         page.append(
                 "Single parts of the engines, measured with JMH. Keys have 16 bytes, values 100. \"Bytes allocated\" are those of one"
-                        + " operation or entry. Results whose error exceeds half the score are omitted; `benchmarks/run parts` prints all.\n\n");
-        rows(page, figures.stream().filter(ComponentResult::isPrecise).toList());
+                        + " operation or entry. The error is half the width of the 99.9 % confidence interval."
+                        + " An iteration ends before the first periodic fsync, so the `Interval` rows exclude its cost.\n\n");
+        rows(page, figures);
         page.append("\n### Bytes of an entry\n\n");
         page.append(
                 "Memory of an entry in a full memtable, and in the JDK's map. Its key and value are 116 bytes of it.\n\n");
         retained(page);
-        return page.toString();
+        return page.append('\n').append(caption).append('\n').toString();
     }
 
     private void retained(StringBuilder page) {
