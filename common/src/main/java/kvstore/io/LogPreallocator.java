@@ -16,12 +16,10 @@ import org.jspecify.annotations.Nullable;
  * size. While the log fills one extent, a background thread prepares the next, so that appends need not wait.
  *
  * <p>Extents are memory-mapped only on {@link OverwritingFileSystems}. The first write to each mapped page causes a
- * page fault of a microsecond or more, so the background thread touches the pages in advance. This made filling a store
- * a fifth faster, and a quarter faster with 1 KB values in random order.
+ * page fault of a microsecond or more, so the background thread touches the pages in advance.
  *
  * <p>Linux can cache zeros written in a single call in one 2 MB huge page, which takes one fault instead of 512 (on
- * ext4 since 6.16). Large extents are therefore written in pieces of that size, which made filling a store with 1 KB
- * values at least 50% faster.
+ * ext4 since 6.16). Large extents are therefore written in pieces of that size.
  *
  * <p><b>Threads.</b> Not thread-safe. The background thread is an internal detail.
  */

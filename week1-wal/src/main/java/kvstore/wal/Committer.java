@@ -426,8 +426,7 @@ public final class Committer {
         /**
          * Blocks until another thread finishes this waiter's batch or makes this thread the leader.
          *
-         * @param yields how many times to yield before parking. With quick groups, yielding avoids wake-ups and triples
-         *     the write throughput of four or more threads on two cores
+         * @param yields how many times to yield before parking. With quick groups, yielding avoids wake-ups
          */
         State await(int yields, AdaptiveYield yielder) {
             // exercise week1/wait

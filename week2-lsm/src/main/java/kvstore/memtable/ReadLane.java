@@ -10,8 +10,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * one key in four. After many reads without a write, they use a complete lane of all keys. A search then ends in the
  * lane, with one cache miss instead of several, and a scan knows its nodes in advance.
  *
- * <p>With a memtable of 87,000 keys above two tables, this increased the throughput of gets by a sixth, and of 51-entry
- * seeks by a fifth. It costs 16 bytes per key.
+ * <p>The lane costs 16 bytes per key.
  *
  * <p>A complete lane is expensive to build, so reads are sampled at random: if nothing has been written since the
  * previous sampled read, the lane is built in the background. The sampling rate falls as the key count grows. Reads
