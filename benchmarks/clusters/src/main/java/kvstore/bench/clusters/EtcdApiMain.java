@@ -79,7 +79,7 @@ public final class EtcdApiMain {
         try (ScratchDirectory scratch = ScratchDirectory.in(parent, "clusters");
                 LaunchedCluster ourNodes = new LaunchedCluster(scratch.path().resolve("ours"));
                 EtcdCluster etcdNodes = new EtcdCluster(scratch.path().resolve("etcd"))) {
-            warmUpClient(scratch.path().resolve("temporary"), turn);
+            warmUpClient(scratch.path().resolve("temporary"), turn.multipliedBy(2));
             etcdNodes.start();
             List<Address> ourEndpoints = ourNodes.startWithEtcd();
             try (JetcdLoad ours = new JetcdLoad(ourEndpoints);

@@ -19,6 +19,9 @@ final class MeteredLoad {
     private static final int VALUE_BYTES = 100;
     private static final int FILL_IN_FLIGHT = 256;
 
+    /** The log entries that a warm-up must commit for each second of its nominal duration. */
+    private static final int WARM_UP_ENTRIES_PER_SECOND = 150;
+
     /** Keeps the last commit notifications out of the idle measurement. */
     private static final long SETTLE_MILLIS = 1_000;
 
@@ -38,14 +41,16 @@ final class MeteredLoad {
     }
 
     /**
-     * Puts every key once, and alternates puts and gets for the remaining time. Half of that time has only one request in
-     * flight: most of a node's code runs once per log entry, and large batches make too few entries to get it compiled.
+     * Puts every key once, and then alternates puts and gets for at least the remaining time. Most of a node's code runs
+     * once per log entry, so its compilation depends on the number of entries. Half of the time therefore has only one
+     * request in flight, and a slow machine gets more time.
      */
     void warmUp(Duration time) throws IOException, InterruptedException {
         long started = System.nanoTime();
+        long minEntries = cluster.committedEntries() + WARM_UP_ENTRIES_PER_SECOND * time.toSeconds();
         var unused = ClosedLoop.run(
                 FILL_IN_FLIGHT, number -> number < KEYS, number -> cluster.put(Keys.inOrder(number), value));
-        while (System.nanoTime() - started < time.toNanos()) {
+        while (System.nanoTime() - started < time.toNanos() || cluster.committedEntries() < minEntries) {
             // Status requests are part of the warm-up, because the first ones would deoptimize the compiled code.
             System.err.printf(
                     Locale.ROOT,
