@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * Checks that a paragraph that links to benchmark results names only rows or columns of the linked sections. Any new
- * run can drop a row, because imprecise results are not published.
+ * Checks that a paragraph that links to benchmark results names only rows or columns of the linked sections. A new
+ * run can rename or remove a row if its benchmark has changed.
  */
 class BenchmarkCitationsTest {
     private static final Pattern LINK = Pattern.compile("\\]\\([./a-z]*benchmarks/(\\w+\\.md)#?([^)]*)\\)");
