@@ -29,11 +29,16 @@ public final class Programs {
 
     /** Returns the path of {@code etcd}, {@code etcdctl} or {@code etcdutl} 3.5, or skips the calling test. */
     public static String etcd(String program) {
-        Path path = Path.of(System.getProperty("user.home"), ".cache/kvstore/etcd/bin", program);
-        if (!Files.isExecutable(path)) {
-            skip("the test with " + program, "there is no " + path + "; integration-tests/install-tools installs it");
+        return cached("etcd/bin/" + program, "the test with " + program).toString();
+    }
+
+    /** Returns a file or directory in the cache of integration-tests/install-tools, or skips the calling test. */
+    public static Path cached(String name, String test) {
+        Path path = Path.of(System.getProperty("user.home"), ".cache/kvstore", name);
+        if (!Files.exists(path)) {
+            skip(test, "there is no " + path + "; integration-tests/install-tools installs it");
         }
-        return path.toString();
+        return path;
     }
 
     public static void skip(String test, String why) {
