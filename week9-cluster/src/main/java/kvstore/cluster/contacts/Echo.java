@@ -11,7 +11,7 @@ import java.net.Socket;
  * <p>Not thread-safe.
  */
 public interface Echo extends Closeable {
-    /** The size of a large message. It exceeds a jumbo frame, so it fills a packet on any Ethernet link. */
+    /** The size of a large message. It exceeds a jumbo frame, but fits into TCP's initial window. */
     int PADDING_BYTES = 10_000;
 
     /**

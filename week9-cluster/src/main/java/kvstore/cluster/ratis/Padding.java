@@ -1,5 +1,6 @@
 package kvstore.cluster.ratis;
 
+import kvstore.cluster.contacts.Echo;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.thirdparty.com.google.protobuf.Message;
 import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
@@ -11,9 +12,6 @@ import org.apache.ratis.thirdparty.com.google.protobuf.UnknownFieldSet;
  * of each {@link ReplicationStream} are padded, so that such a link acts as a network partition, which Raft handles.
  */
 final class Padding {
-    /** Exceeds a jumbo frame, but fits into TCP's initial window and therefore costs no round trip. */
-    private static final int BYTES = 10_000;
-
     /** Unused by Ratis, so that every release ignores the field. */
     private static final int FIELD_NUMBER = 2_000;
 
@@ -21,7 +19,7 @@ final class Padding {
             .addField(
                     FIELD_NUMBER,
                     UnknownFieldSet.Field.newBuilder()
-                            .addLengthDelimited(ByteString.copyFrom(new byte[BYTES]))
+                            .addLengthDelimited(ByteString.copyFrom(new byte[Echo.PADDING_BYTES]))
                             .build())
             .build();
 
