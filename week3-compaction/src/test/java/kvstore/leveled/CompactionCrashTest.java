@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import kvstore.CompactionStrategy;
@@ -59,11 +61,12 @@ class CompactionCrashTest {
     @Test
     @DisplayName("P6: a compaction that lacks disk space is aborted; its files are deleted, and writes continue")
     void fullDiskAbortsOnlyTheCompaction() throws IOException {
-        // The first flush of a JVM loads the cache's classes, which could take until the idle compaction starts.
-        try (KeyValueStore warmUp = open(new SimulatedDisk(), CompactionStrategy.LEVELED)) {
-            fill(warmUp, 1);
-        }
         try (KeyValueStore store = open(disk, CompactionStrategy.LEVELED)) {
+            // Above a much larger last level, the new tables are not merged, however long the store is idle.
+            String large = new BigInteger(100_000, new Random(1)).toString(Character.MAX_RADIX);
+            store.put("large".getBytes(UTF_8), large.getBytes(UTF_8));
+            model.put("large", large);
+            store.compact(KeyRange.all());
             fill(store, 3);
             while (store.stats().value("background_work").orElse(0) != 0) {
                 LockSupport.parkNanos(100_000); // the last flush has yet to delete its log
