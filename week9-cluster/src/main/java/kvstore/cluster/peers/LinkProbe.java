@@ -36,13 +36,17 @@ final class LinkProbe implements Closeable {
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkProbe.class);
     private static final int MIN_FAILURES = 3;
-    private static final Duration INTERVAL = Duration.ofSeconds(5);
+    private static final Duration RAFT_INTERVAL = Duration.ofSeconds(5);
+
+    /** Longer, because a gRPC server needs more CPU time to accept a connection. */
+    private static final Duration CLIENT_INTERVAL = Duration.ofSeconds(10);
+
     private static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
     /** Slightly less than the time after which the peer closes a connection whose TLS handshake has stalled. */
     private static final Duration STALLED_HANDSHAKE = Duration.ofMillis(1_800);
 
-    /** A reconnection every five minutes reveals certificates that are no longer accepted. */
+    /** An occasional reconnection reveals certificates that are no longer accepted. */
     private static final int ATTEMPTS_PER_CONNECTION = 60;
 
     private final LinkFault link;
@@ -71,7 +75,8 @@ final class LinkProbe implements Closeable {
     /** Starts an attempt on a thread that may block, unless the previous one is recent or still in progress. */
     void runIfDue(Executor executor) {
         long now = nanoTime.getAsLong();
-        if (running.isDone() && now - startedNanos >= (failing ? RETRY_INTERVAL : INTERVAL).toNanos()) {
+        Duration interval = link.getPort() == LinkFault.Port.RAFT ? RAFT_INTERVAL : CLIENT_INTERVAL;
+        if (running.isDone() && now - startedNanos >= (failing ? RETRY_INTERVAL : interval).toNanos()) {
             startedNanos = now;
             running = CompletableFuture.runAsync(this::attempt, executor);
         }

@@ -81,7 +81,13 @@ class LinkProbeTest {
 
     private LinkProbe probe(Echo through) {
         return new LinkProbe(
-                LinkFault.newBuilder().setAddress(address()).build(), through, Duration.ofMinutes(1), () -> nanos);
+                LinkFault.newBuilder()
+                        .setPort(LinkFault.Port.RAFT)
+                        .setAddress(address())
+                        .build(),
+                through,
+                Duration.ofMinutes(1),
+                () -> nanos);
     }
 
     private Optional<Cause> causeAfter(int seconds, LinkProbe probe) {
