@@ -35,6 +35,7 @@ final class AvailabilityProbe implements Closeable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final KvClient client;
     private final int shards;
+private volatile String slowest = "";
 
     AvailabilityProbe(KvClient client, boolean sharded) {
         this.client = client;
@@ -53,6 +54,11 @@ final class AvailabilityProbe implements Closeable {
             }
         }
         return failures;
+    }
+
+    /** Returns the request that succeeded last. */
+    String slowest() {
+        return slowest;
     }
 
     private Map<String, Request> requests(List<Integer> nodes) {
@@ -87,7 +93,7 @@ final class AvailabilityProbe implements Closeable {
     }
 
     /** Repeats a request until it succeeds or the thread is interrupted. */
-    private static final class Retry implements Callable<Boolean> {
+    private final class Retry implements Callable<Boolean> {
         private final String name;
         private final Request request;
         private volatile String lastError = "no response";
@@ -102,6 +108,7 @@ final class AvailabilityProbe implements Closeable {
             while (!Thread.currentThread().isInterrupted()) {
                 try {
                     request.send();
+slowest = name;
                     return true;
                 } catch (IOException e) {
                     if (!Thread.currentThread().isInterrupted()) {

@@ -1,6 +1,10 @@
 package kvstore.outages;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
+import java.io.PrintStream;
+import java.util.stream.IntStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,12 +22,10 @@ import kvstore.repeat.Setting;
 import kvstore.waiting.Eventually;
 
 /**
- * Three node processes that know each other by DNS name, each on a host of the {@link PrivateNetwork} in which this JVM
+ * Node processes that know each other by DNS name, each on a host of the {@link PrivateNetwork} in which this JVM
  * runs. They end with that network.
  */
 final class HostCluster {
-    static final List<Integer> NODES = List.of(1, 2, 3);
-
     /** The host number of the switch, on which the clients and the name server run. */
     static final int CLIENTS = 254;
 
@@ -34,25 +36,43 @@ final class HostCluster {
     /** Shortens the JVM's DNS cache from 30 seconds to one, so that a short DNS outage has an effect. */
     static final String SHORT_DNS_CACHE = "-Dsun.net.inetaddr.ttl=1";
 
-    private static final String ADDRESSES =
-            NODES.stream().map(HostCluster::addressOf).collect(Collectors.joining(","));
+    private final List<Integer> nodes;
+    private final String addresses;
 
-    private HostCluster() {}
+    private HostCluster(List<Integer> nodes) {
+        this.nodes = nodes;
+        this.addresses = nodes.stream().map(HostCluster::addressOf).collect(Collectors.joining(","));
+    }
 
-    static HostCluster start(Path data, Path logs) throws Exception {
-        for (int node : NODES) {
+    static HostCluster start(int size, Path data, Path logs) throws Exception {
+        List<Integer> nodes = IntStream.rangeClosed(1, size).boxed().toList();
+        for (int node : nodes) {
             List<String> command = kv("node", "--insecure", "--address", addressOf(node));
             command.addAll(List.of("--data", data.resolve("n" + node).toString(), "--redis-port=" + REDIS_PORT));
             command.add(node == 1 ? "--new" : "--join=" + addressOf(1));
             Setting.ELECTION_TIMEOUT.text().ifPresent(timeout -> command.add("--election-timeout=" + timeout));
             Path log = logs.resolve("n" + node + ".log");
-            Process process = ChildProcess.start(new ProcessBuilder(PrivateNetwork.onHost(node, command)), log);
+            Process process = new ProcessBuilder(PrivateNetwork.onHost(node, command)).redirectErrorStream(true).start();
+copyWithTimes(process, log);
             Eventually.isTrue(() -> !process.isAlive() || Files.readString(log).contains(" leads"));
             if (!process.isAlive()) {
                 throw new IOException("n" + node + " did not start: " + Files.readString(log));
             }
         }
-        return new HostCluster();
+        return new HostCluster(nodes);
+    }
+
+    private static void copyWithTimes(Process process, Path log) throws IOException {
+        PrintStream file = new PrintStream(log.toFile(), UTF_8);
+        new Thread(() -> {
+            try (file) {
+                process.inputReader(UTF_8).lines().forEach(line -> file.printf("%tT %s%n", System.currentTimeMillis(), line));
+            }
+        }, "node-log").start();
+    }
+
+    List<Integer> nodes() {
+        return nodes;
     }
 
     private static String addressOf(int node) {
@@ -70,11 +90,11 @@ final class HostCluster {
     }
 
     void shard() throws IOException {
-        ChildProcess.require(kv("cluster", "balance", "--connect", ADDRESSES).toArray(String[]::new));
+        ChildProcess.require(kv("cluster", "balance", "--connect", addresses).toArray(String[]::new));
     }
 
     ChildProcess status() throws IOException {
-        return ChildProcess.run(new ProcessBuilder(kv("cluster", "status", "--connect", ADDRESSES)), Workload.PATIENT);
+        return ChildProcess.run(new ProcessBuilder(kv("cluster", "status", "--connect", addresses)), Workload.PATIENT);
     }
 
     /** Returns the leader of the first group, waiting for an election if necessary. */
@@ -88,6 +108,6 @@ final class HostCluster {
     }
 
     KvClient client(Duration timeout) throws IOException {
-        return KvClient.connect(ADDRESSES, timeout);
+        return KvClient.connect(addresses, timeout);
     }
 }

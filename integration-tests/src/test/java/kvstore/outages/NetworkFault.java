@@ -1,7 +1,6 @@
 package kvstore.outages;
 
 import static kvstore.outages.HostCluster.CLIENTS;
-import static kvstore.outages.HostCluster.NODES;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,11 +37,11 @@ record NetworkFault(Kind kind, Scope scope, Direction direction) {
     enum Scope {
         /** Between the leader and one follower. */
         LINK,
-        /** Between the leader and both followers. */
+        /** Between the leader and all other nodes. */
         LEADER,
         /** Between the leader and all other hosts, including the clients' host. */
         LEADER_AND_CLIENTS,
-        /** Between a follower and both other nodes. */
+        /** Between a follower and all other nodes. */
         FOLLOWER,
         /** Between all nodes. */
         ALL,
@@ -80,21 +79,21 @@ record NetworkFault(Kind kind, Scope scope, Direction direction) {
         };
     }
 
-    List<Link> links(int leader) {
+    List<Link> links(int leader, List<Integer> nodes) {
         List<Integer> allHosts =
-                Stream.concat(NODES.stream(), Stream.of(CLIENTS)).toList();
+                Stream.concat(nodes.stream(), Stream.of(CLIENTS)).toList();
         return switch (scope) {
-            case LINK -> between(List.of(leader), List.of(followerOf(leader)));
-            case LEADER -> between(List.of(leader), NODES);
+            case LINK -> between(List.of(leader), List.of(followerOf(leader, nodes)));
+            case LEADER -> between(List.of(leader), nodes);
             case LEADER_AND_CLIENTS -> between(List.of(leader), allHosts);
-            case FOLLOWER -> between(List.of(followerOf(leader)), NODES);
-            case ALL -> between(NODES, NODES);
-            case ALL_AND_CLIENTS -> between(NODES, allHosts);
+            case FOLLOWER -> between(List.of(followerOf(leader, nodes)), nodes);
+            case ALL -> between(nodes, nodes);
+            case ALL_AND_CLIENTS -> between(nodes, allHosts);
         };
     }
 
-    private static int followerOf(int leader) {
-        return leader % NODES.size() + 1;
+    private static int followerOf(int leader, List<Integer> nodes) {
+        return leader % nodes.size() + 1;
     }
 
     private List<Link> between(List<Integer> nodes, List<Integer> peers) {
@@ -112,18 +111,18 @@ record NetworkFault(Kind kind, Scope scope, Direction direction) {
         return links.stream().filter(link -> link.from != link.to).distinct().toList();
     }
 
-    /** Returns the nodes that belong to every quorum that can still communicate; empty if there is no such quorum. */
-    List<Integer> servingNodes(int leader) {
+    /** Returns the nodes that must serve requests; empty if no quorum can communicate. */
+    List<Integer> servingNodes(int leader, List<Integer> nodes) {
         if (kind.allowsReconnect()) {
-            return NODES;
+            return nodes;
         }
         List<Integer> faulty = switch (scope) {
-            case LINK -> List.of(leader, followerOf(leader));
+            case LINK -> List.of(leader, followerOf(leader, nodes));
             case LEADER, LEADER_AND_CLIENTS -> List.of(leader);
-            case FOLLOWER -> List.of(followerOf(leader));
-            case ALL, ALL_AND_CLIENTS -> NODES;
+            case FOLLOWER -> List.of(followerOf(leader, nodes));
+            case ALL, ALL_AND_CLIENTS -> nodes;
         };
-        return NODES.stream().filter(node -> !faulty.contains(node)).toList();
+        return nodes.stream().filter(node -> !faulty.contains(node)).toList();
     }
 
     /** Returns a regular expression for the cause that {@code kv cluster status} must name if there is no quorum. */

@@ -1,6 +1,5 @@
 package kvstore.outages;
 
-import static kvstore.outages.HostCluster.NODES;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,7 +36,12 @@ final class NetworkFaultRun {
     enum Scenario {
         FIXED,
         UNSHARDED,
-        SHARDED
+        SHARDED;
+
+        /** Sharding needs four nodes. */
+        int nodes() {
+            return this == SHARDED ? 4 : 3;
+        }
     }
 
     private final HostCluster cluster;
@@ -64,7 +68,7 @@ final class NetworkFaultRun {
     private static void run(Scenario scenario, Path data, Path logs) throws Exception {
         long seed = Setting.seed();
         print("%s, seed %d, logs in %s", scenario, seed, logs);
-        HostCluster cluster = HostCluster.start(data, logs);
+        HostCluster cluster = HostCluster.start(scenario.nodes(), data, logs);
         if (scenario == Scenario.SHARDED) {
             cluster.shard();
         }
@@ -74,7 +78,7 @@ final class NetworkFaultRun {
                         new TransactionClients("list", seed, cluster::client, PROBE_INTERVAL)) {
             transactions.awaitFirstWrite();
             NetworkFaultRun run = new NetworkFaultRun(cluster, probe);
-            run.awaitWrites(NODES, RULE);
+            run.awaitWrites(cluster.nodes(), RULE);
             run.awaitHealthyStatus();
             if (scenario == Scenario.FIXED) {
                 for (NetworkFault fault : NetworkFault.matching(
@@ -114,31 +118,30 @@ final class NetworkFaultRun {
 
     /** Injects and heals one fault. The run continues after a violation, unless healing does not restore the cluster. */
     private void check(NetworkFault fault, Duration bound) throws Exception {
-        if (fault.servingNodes(cluster.leader()).isEmpty()) {
+        if (fault.servingNodes(cluster.leader(), cluster.nodes()).isEmpty()) {
             awaitHealthyStatus(); // otherwise it might still report the previous fault
         }
         int leader = cluster.leader();
-        List<Integer> serving = fault.servingNodes(leader);
+        List<Integer> serving = fault.servingNodes(leader, cluster.nodes());
         print("%s, while n%d leads", fault, leader);
         try {
-            firewalls.inject(fault.kind(), fault.links(leader));
+            firewalls.inject(fault.kind(), fault.links(leader, cluster.nodes()));
             if (fault.kind().isDns()) { // a name is resolved only for a new connection
                 hold(serving, bound);
-                firewalls.resetOpenConnections(fault.links(leader));
+                firewalls.resetOpenConnections(fault.links(leader, cluster.nodes()));
             }
             if (serving.isEmpty()) {
                 print("    status named the cause after %.1f s", awaitDiagnosis(fault));
             } else {
-                print(
-                        "    writes resumed after %.1f s; longest later wait %.1f s",
-                        awaitWrites(serving, bound), hold(serving, bound));
+                print("    writes resumed after %.1f s; slowest: %s", awaitWrites(serving, bound), probe.slowest());
+print("    longest later wait: %.1f s", hold(serving, bound));
             }
         } catch (AssertionError violation) {
             violations.add(fault);
             print("    VIOLATION: %s", violation.getMessage());
         }
         firewalls.heal();
-        print("    healed; all nodes served after %.1f s", awaitWrites(NODES, RULE));
+        print("    healed; all nodes served after %.1f s", awaitWrites(cluster.nodes(), RULE));
     }
 
     /** Returns the seconds until all requests of the probe had succeeded. */
@@ -169,7 +172,7 @@ final class NetworkFaultRun {
 
     private double awaitDiagnosis(NetworkFault fault) throws Exception {
         long start = System.nanoTime();
-        var unused = probe.failuresAfter(HOLD, NODES); // sends the large packets
+        var unused = probe.failuresAfter(HOLD, cluster.nodes()); // sends the large packets
         Predicate<String> namesCause = Pattern.compile(fault.cause()).asPredicate();
         awaitStatus(
                 start,
@@ -208,6 +211,6 @@ final class NetworkFaultRun {
     @SuppressWarnings("AnnotateFormatMethod")
     private static void print(String format, Object... arguments) {
         System.out.printf(
-                "%tT %s%n", LocalTime.now(ZoneId.systemDefault()), String.format(Locale.ROOT, format, arguments));
+                "%tT %s%n", System.currentTimeMillis(), String.format(Locale.ROOT, format, arguments));
     }
 }

@@ -64,7 +64,7 @@ class NetworkFaultsIT {
         for (Setting setting : Setting.values()) {
             setting.text().ifPresent(value -> java.add(1, "-D" + setting.property() + "=" + value));
         }
-        try (PrivateNetwork network = new PrivateNetwork(HostCluster.NODES.size())) {
+        try (PrivateNetwork network = new PrivateNetwork(scenario.nodes())) {
             Process process = new ProcessBuilder(network.command(java))
                     .redirectErrorStream(true)
                     .start();
