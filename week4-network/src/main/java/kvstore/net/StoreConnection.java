@@ -170,12 +170,12 @@ public final class StoreConnection implements Closeable, ReadConnection {
                         stream.heard();
                         silent = false;
                     });
-                case VANISHED -> {
-                    silent = true;
-                    stream.sendElsewhere(noSignOfLife());
-                    begun.values().forEach(this::failForSilence);
-                }
+                case VANISHED -> silent = true;
                 case NOTHING -> {}
+            }
+            if (silent) { // on every tick, because a request that arrives while others are rejected is still sent
+                stream.sendElsewhere(noSignOfLife());
+                begun.values().forEach(this::failForSilence);
             }
             if (blackHole.tick(silent)) {
                 stream.end(Status.UNAVAILABLE.withDescription(

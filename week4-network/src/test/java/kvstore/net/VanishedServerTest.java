@@ -97,6 +97,26 @@ class VanishedServerTest {
     }
 
     @Test
+    void requestSubmittedDuringARejectionDoesNotWaitForTheKeepalive() throws Exception {
+        Request get = Request.newBuilder().setGet(Get.getDefaultInstance()).build();
+        try (StoreConnection connection = StoreConnection.open(cable.address())) {
+            connection.ask(get).get();
+            connection.noticeSilence();
+            cable.holdRequests();
+
+            CompletableFuture<Reply> read = connection.ask(get);
+            for (int retry = 0; retry < 3; retry++) {
+                read = read.exceptionallyCompose(rejected -> connection.ask(get));
+            }
+
+            assertThat(read)
+                    .failsWithin(SOON_SECONDS, TimeUnit.SECONDS)
+                    .withThrowableThat()
+                    .withCauseInstanceOf(ConnectionLostException.class);
+        }
+    }
+
+    @Test
     void aRequestDoesNotWaitForAServerThatOnlyAcceptsConnections() {
         cable.holdReplies();
         try (StoreConnection connection = StoreConnection.open(cable.address())) {
