@@ -112,7 +112,7 @@ public final class StoreConnection implements Closeable, ReadConnection {
                 loop.execute(work);
             }
         };
-        this.options = CallOptions.DEFAULT.withExecutor(inLoop);
+        this.options = CallOptions.DEFAULT.withExecutor(inLoop).withStreamTracerFactory(blackHole);
         this.stream = RequestStream.open(channel, options, loop, this::lose);
         repeat(Math.max(1, timeout.toMillis() / 4), () -> {
             stream.endIfSilent(timeout);

@@ -3,6 +3,7 @@ package kvstore.net;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Cluster servers that stop responding while their connections stay open. */
 @Timeout(300)
@@ -113,6 +116,26 @@ class VanishedServerTest {
                     .failsWithin(SOON_SECONDS, TimeUnit.SECONDS)
                     .withThrowableThat()
                     .withCauseInstanceOf(ConnectionLostException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void largeMessageOnASlowLinkKeepsItsConnection(boolean upload) throws Exception {
+        ByteString large = ByteString.copyFrom(new byte[600_000]);
+        ScriptedService service = new ScriptedService(
+                VanishedServerTest::hello,
+                request -> Reply.newBuilder().setShardResult(upload ? ByteString.EMPTY : large));
+        Request.Builder write = Request.newBuilder(); // without a client ID, it cannot move to another server
+        write.getWriteBuilder().addChangesBuilder().setValue(upload ? large : ByteString.EMPTY);
+        try (KvServer server = KvServer.start(service, "127.0.0.1", 0);
+                TcpProxy link = TcpProxy.to(server.port());
+                StoreConnection connection = StoreConnection.open(link.address())) {
+            link.throttle(100_000);
+            connection.hello(HelloRequest.getDefaultInstance()).get();
+            connection.noticeSilence();
+
+            assertThat(connection.ask(write.build()).get().hasShardResult()).isTrue();
         }
     }
 

@@ -1,6 +1,9 @@
 package kvstore.net.client;
 
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -9,14 +12,22 @@ import org.jspecify.annotations.Nullable;
  * dies silently if a firewall forgets it, or if a link drops its large packets. gRPC's keepalive needs 15 seconds to
  * detect that. The connection to a paused server is kept, because its snapshots and pending writes may still succeed.
  *
- * <p><b>Threads.</b> Confined to the connection's event loop, except for {@link #cancel}.
+ * <p>The detector traces the calls, so that a large message on a slow link is not mistaken for silence.
+ *
+ * <p><b>Threads.</b> Confined to the connection's event loop, except for the tracers and {@link #cancel}.
  */
-public final class BlackHoleDetector {
+public final class BlackHoleDetector extends ClientStreamTracer.Factory {
     private static final int MIN_GRACE_TICKS = 10;
 
     /** On a congested link, the old connection has queued data, and so responds later than the new one. */
     private static final int GRACE_TICKS_PER_PING_TICK = 3;
 
+    private static final int LARGE_MESSAGE_BYTES = 64 << 10;
+
+    /** The progress of an upload is hidden in socket buffers, so it gets as long as gRPC's keepalive allows. */
+    private static final int UPLOAD_TICKS = 60;
+
+    private final AtomicInteger exemptTicks = new AtomicInteger();
     private final Supplier<CompletableFuture<?>> pings;
     private volatile @Nullable CompletableFuture<?> ping;
     private int graceTicks;
@@ -33,7 +44,8 @@ public final class BlackHoleDetector {
      */
     public boolean tick(boolean silent) {
         CompletableFuture<?> current = ping;
-        if (!silent) {
+        boolean isExempt = exemptTicks.getAndUpdate(ticks -> Math.max(0, ticks - 1)) > 0;
+        if (!silent || isExempt) {
             cancel();
         } else if (current == null || current.isCompletedExceptionally()) {
             graceTicks = MIN_GRACE_TICKS;
@@ -44,6 +56,23 @@ public final class BlackHoleDetector {
             return --graceTicks <= 0;
         }
         return false;
+    }
+
+    @Override
+    public ClientStreamTracer newClientStreamTracer(ClientStreamTracer.StreamInfo info, Metadata headers) {
+        return new ClientStreamTracer() {
+            @Override
+            public void inboundWireSize(long bytes) { // also called for a part of a message
+                exemptTicks.compareAndSet(0, 1);
+            }
+
+            @Override
+            public void outboundWireSize(long bytes) {
+                if (bytes >= LARGE_MESSAGE_BYTES) {
+                    exemptTicks.set(UPLOAD_TICKS);
+                }
+            }
+        };
     }
 
     /** Abandons the current ping, if there is one. */
