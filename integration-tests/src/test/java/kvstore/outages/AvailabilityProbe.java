@@ -35,7 +35,7 @@ final class AvailabilityProbe implements Closeable {
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private final KvClient client;
     private final int shards;
-private volatile String slowest = "";
+    private volatile String slowest = "";
 
     AvailabilityProbe(KvClient client, boolean sharded) {
         this.client = client;
@@ -108,7 +108,7 @@ private volatile String slowest = "";
             while (!Thread.currentThread().isInterrupted()) {
                 try {
                     request.send();
-slowest = name;
+                    slowest = name;
                     return true;
                 } catch (IOException e) {
                     if (!Thread.currentThread().isInterrupted()) {

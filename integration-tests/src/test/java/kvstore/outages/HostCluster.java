@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.util.stream.IntStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
 import kvstore.net.KvClient;
@@ -52,8 +52,10 @@ final class HostCluster {
             command.add(node == 1 ? "--new" : "--join=" + addressOf(1));
             Setting.ELECTION_TIMEOUT.text().ifPresent(timeout -> command.add("--election-timeout=" + timeout));
             Path log = logs.resolve("n" + node + ".log");
-            Process process = new ProcessBuilder(PrivateNetwork.onHost(node, command)).redirectErrorStream(true).start();
-copyWithTimes(process, log);
+            Process process = new ProcessBuilder(PrivateNetwork.onHost(node, command))
+                    .redirectErrorStream(true)
+                    .start();
+            copyWithTimes(process, log);
             Eventually.isTrue(() -> !process.isAlive() || Files.readString(log).contains(" leads"));
             if (!process.isAlive()) {
                 throw new IOException("n" + node + " did not start: " + Files.readString(log));
@@ -64,11 +66,16 @@ copyWithTimes(process, log);
 
     private static void copyWithTimes(Process process, Path log) throws IOException {
         PrintStream file = new PrintStream(log.toFile(), UTF_8);
-        new Thread(() -> {
-            try (file) {
-                process.inputReader(UTF_8).lines().forEach(line -> file.printf("%tT %s%n", System.currentTimeMillis(), line));
-            }
-        }, "node-log").start();
+        new Thread(
+                        () -> {
+                            try (file) {
+                                process.inputReader(UTF_8)
+                                        .lines()
+                                        .forEach(line -> file.printf("%tT %s%n", System.currentTimeMillis(), line));
+                            }
+                        },
+                        "node-log")
+                .start();
     }
 
     List<Integer> nodes() {

@@ -1,11 +1,8 @@
 package kvstore.outages;
 
-
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.LocalTime;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -134,7 +131,7 @@ final class NetworkFaultRun {
                 print("    status named the cause after %.1f s", awaitDiagnosis(fault));
             } else {
                 print("    writes resumed after %.1f s; slowest: %s", awaitWrites(serving, bound), probe.slowest());
-print("    longest later wait: %.1f s", hold(serving, bound));
+                print("    longest later wait: %.1f s", hold(serving, bound));
             }
         } catch (AssertionError violation) {
             violations.add(fault);
@@ -210,7 +207,6 @@ print("    longest later wait: %.1f s", hold(serving, bound));
     /** Prints a line with the time of day, by which it can be matched with the nodes' logs. */
     @SuppressWarnings("AnnotateFormatMethod")
     private static void print(String format, Object... arguments) {
-        System.out.printf(
-                "%tT %s%n", System.currentTimeMillis(), String.format(Locale.ROOT, format, arguments));
+        System.out.printf("%tT %s%n", System.currentTimeMillis(), String.format(Locale.ROOT, format, arguments));
     }
 }

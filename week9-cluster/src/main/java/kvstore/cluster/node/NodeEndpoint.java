@@ -170,6 +170,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
             return groups.find(probe.getGroup())
                     .filter(group -> group.member().isAlive())
                     .map(group -> stateOf(group.member())
+                            .setQuorumUnreachable(group.neighbours().isQuorumUnreachable())
                             .setLeaderUnreachable(group.neighbours().isLeaderUnreachable())
                             .setRound(probe.getRound())
                             .build());

@@ -46,7 +46,7 @@ public final class IsolatedLeader {
         } else if (++isolatedChecks * Housekeeping.PERIOD_MILLIS > delayMillis()) {
             isolatedChecks = 0;
             transferToOneOf(voters.stream()
-                    .filter(id -> !connected.contains(id) && !neighbours.isDamaged(id))
+                    .filter(id -> !connected.contains(id) && !neighbours.isDamaged(id) && !neighbours.lacksQuorum(id))
                     .toList());
         }
     }

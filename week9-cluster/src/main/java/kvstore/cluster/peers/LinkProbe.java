@@ -58,7 +58,7 @@ final class LinkProbe implements Closeable {
     private long startedNanos;
     private long attempts;
     private long failingSinceNanos;
-    private int failures;
+    private volatile int failures;
     private volatile boolean failing;
     private volatile boolean losesLargePackets;
     private volatile @Nullable LinkFault fault;
@@ -122,7 +122,9 @@ final class LinkProbe implements Closeable {
     }
 
     private void recordFailure(Cause cause, String detail) {
-        if (failures++ == 0) {
+        int previous = failures; // only one attempt runs at a time
+        failures = previous + 1;
+        if (previous == 0) {
             failingSinceNanos = startedNanos;
         }
         failing = true;
@@ -155,8 +157,9 @@ final class LinkProbe implements Closeable {
         return failing;
     }
 
+    /** Needs two failures, by when the other nodes have probed their own links too. */
     boolean losesLargePackets() {
-        return losesLargePackets;
+        return losesLargePackets && failures > 1;
     }
 
     Optional<LinkFault> fault() {

@@ -2,6 +2,7 @@ package kvstore.cluster.peers;
 
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,12 @@ public final class Neighbour {
     private volatile boolean namesReceivers;
     private volatile boolean suspected;
     private volatile boolean leaderUnreachable;
+    private volatile boolean quorumUnreachable;
+
+    /** Whether a probe has been sent since the last reply. */
+    private volatile boolean waiting;
+
+    private volatile long waitingSinceNanos;
 
     /** Receives the peer's replies, on a network thread. */
     @FunctionalInterface
@@ -118,6 +125,15 @@ public final class Neighbour {
         return leaderUnreachable;
     }
 
+    boolean reportsQuorumUnreachable() {
+        return quorumUnreachable;
+    }
+
+    /** Measures from the probe, not from the last reply, because a slow disk delays this node's periodic probes. */
+    boolean isReplyOverdue(Duration timeout) {
+        return waiting && System.nanoTime() - waitingSinceNanos > timeout.toNanos();
+    }
+
     /** Returns the round-trip times of the probes. */
     public Durations roundTrips() {
         return roundTrips;
@@ -157,6 +173,10 @@ public final class Neighbour {
         if (partitions.has(member.getId())) {
             return;
         }
+        if (!waiting) {
+            waitingSinceNanos = System.nanoTime();
+            waiting = true;
+        }
         ProbeStream.Probe probe =
                 new ProbeStream.Probe(group, (used, reply, sentNanos) -> replied(round, used, reply, sentNanos));
         if (round < 0) {
@@ -174,6 +194,8 @@ public final class Neighbour {
         suspected = false;
         diskFull = reply.getDiskFull();
         leaderUnreachable = reply.getLeaderUnreachable();
+        quorumUnreachable = reply.getQuorumUnreachable();
+        waiting = false;
         health = reply.getHealth();
         namesReceivers = reply.getNamesReceivers();
         lastHeardNanos = System.nanoTime();

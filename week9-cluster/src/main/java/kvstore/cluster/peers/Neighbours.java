@@ -37,6 +37,7 @@ public final class Neighbours implements TermProbe, Closeable {
     private final PeerLinks links;
     private final Terms terms;
     private volatile boolean leaderUnreachable;
+    private volatile boolean quorumUnreachable;
     private volatile boolean closed;
 
     /** Listener for the terms that peers report. */
@@ -75,6 +76,8 @@ public final class Neighbours implements TermProbe, Closeable {
     /** Probes all peers for reachability and for this replica's staleness. Call periodically. */
     public void look() {
         ask(freshness.ask());
+        List<Neighbour> voters = circle().voters;
+        quorumUnreachable = voters.stream().filter(this::isUnreachable).count() > voters.size() / 2;
         leaderUnreachable = self.leader()
                 .map(leader -> neighbours.get(leader.getId()))
                 .filter(this::isUnreachable)
@@ -86,6 +89,19 @@ public final class Neighbours implements TermProbe, Closeable {
         return leaderUnreachable;
     }
 
+    /** Returns whether this voter could not use the client ports of a quorum at the last {@link #look}. */
+    public boolean isQuorumUnreachable() {
+        return quorumUnreachable;
+    }
+
+    /** Returns whether a peer still responds, and reports that it cannot reach a quorum. */
+    boolean lacksQuorum(String id) {
+        Neighbour peer = neighbours.get(id);
+        return peer != null
+                && peer.reportsQuorumUnreachable()
+                && !peer.isReplyOverdue(self.timing().unreachableTimeout());
+    }
+
     /** Returns whether this node cannot use a peer's client port, or the peer cannot use that of the leader. */
     public boolean isCutOff(String id) {
         Neighbour peer = neighbours.get(id);
@@ -93,8 +109,7 @@ public final class Neighbours implements TermProbe, Closeable {
     }
 
     private boolean isUnreachable(Neighbour peer) {
-        return !peer.wasHeardSince(
-                        System.nanoTime() - self.timing().unreachableTimeout().toNanos())
+        return peer.isReplyOverdue(self.timing().unreachableTimeout())
                 || linkMonitor().losesLargePackets(peer.member().getId());
     }
 
