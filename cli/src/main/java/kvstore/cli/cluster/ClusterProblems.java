@@ -16,6 +16,8 @@ import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
+import kvstore.net.Address;
+import kvstore.net.link.HostResolver;
 
 /** Describes a cluster's problems, each with a suggested action. */
 final class ClusterProblems {
@@ -169,6 +171,10 @@ final class ClusterProblems {
                         + name + "' and 'kv cluster restart " + name + "'";
             default ->
                 name + " is unreachable at " + node.address() + asOthersSee(node)
+                        + HostResolver.SYSTEM
+                                .problem(Address.parse(node.address()).host())
+                                .map(problem -> "; on this machine, " + problem)
+                                .orElse("")
                         + "; if it is not running there, start it with 'kv"
                         + " node --data DIR' or 'systemctl start kvstore'"
                         + learnerFor(node);

@@ -189,10 +189,13 @@ public final class Subchannel {
 
     private @Nullable Throwable problem(HelloReply reply, @Nullable Throwable failure) {
         if (failure instanceof TimeoutException) {
+            String dns = ConnectionProblem.dnsNote(address);
             return new ConnectionLostException(
-                    address
-                            + " accepts connections, but does not complete the handshake; its server is very busy or hangs, or the port"
-                            + " belongs to another program",
+                    dns.isEmpty()
+                            ? address
+                                    + " accepts connections, but does not complete the handshake; its server is very busy or hangs, or the port"
+                                    + " belongs to another program"
+                            : address + " does not answer" + dns,
                     false,
                     failure);
         }
