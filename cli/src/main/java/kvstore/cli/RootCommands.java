@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
@@ -62,12 +63,14 @@ final class RootCommands {
         lockout.ifPresent(text -> context.note("kv: warning: " + text));
         if (lockout.isEmpty() && !writesElsewhere()) {
             OwnerProcess process = new OwnerProcess(directory, parsed.originalArgs(), !LOCAL_CLUSTER.contains(name));
-            if (process.isPossible()) {
-                return process.run(context);
+            OptionalInt status = process.tryRun(context);
+            if (status.isPresent()) {
+                return status.getAsInt();
             }
         }
-        context.flags().useDisk(new OwnerDisk(path, directory));
-        try (Closeable transfer = directory::transferNew; // directories, and the files that bypass the disk
+        OwnerDisk disk = new OwnerDisk(path, directory, text -> context.note("kv: warning: " + text));
+        context.flags().useDisk(disk);
+        try (Closeable transfer = disk::transferNew;
                 ShutdownHook hook =
                         ShutdownHook.closes(transfer, context.environment().err())) {
             return command.getAsInt();

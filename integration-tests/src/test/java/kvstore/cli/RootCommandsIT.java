@@ -14,6 +14,7 @@ import kvstore.io.RealDisk;
 import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +54,47 @@ class RootCommandsIT {
 
         assertOwnerHasAllFiles();
         assertThat(run("find output copy ! -user root")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Xlog:gc:file=output", "-XX:StartFlightRecording=filename=output"})
+    void jvmOptionsWriteRootsFiles(String option) throws Exception {
+        run("KV_JAVA_OPTS=" + option + " \"$KV\" put a 1; test -s output");
+
+        assertOwnerHasAllFiles();
+    }
+
+    @Test
+    void commandNeedsNoTemporaryDirectory() throws Exception {
+        assertThat(run("KV_JAVA_OPTS=-Djava.io.tmpdir=missing \"$KV\" put a 1 2>&1"))
+                .contains("remains root");
+
+        assertOwnerHasAllFiles();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"root", "daemon"})
+    void storeKeepsItsOwnerInTheDirectoryOfAnotherUser(String user) throws Exception {
+        run("\"$KV\" put a 1; chown " + user + " data; \"$KV\" compact");
+
+        assertThat(run("find data/* ! -user nobody")).isEmpty();
+    }
+
+    @Test
+    void rootThatCannotChangeOwnersWarnsOnce() throws Exception {
+        assertThat(run("setpriv --bounding-set=-chown,-setuid \"$KV\" put a 1 2>&1"))
+                .containsOnlyOnce("cannot transfer files to nobody");
+    }
+
+    @Test
+    void optionsFromTheEnvironmentStayOffTheCommandLine() throws Exception {
+        assertThat(run("""
+                mkfifo input
+                JAVA_TOOL_OPTIONS=-Dpassword=secret "$KV" import input &
+                exec 3> input # blocks until the second JVM reads
+                pgrep --list-full --parent $!
+                exec 3>&-; wait $!
+                """)).contains("import input").doesNotContain("secret");
     }
 
     @Test
@@ -125,7 +167,7 @@ class RootCommandsIT {
     void linksPlacedAfterTheCheckAreNotFollowed() throws Exception {
         Path data = directory.resolve("data");
         UserDirectory checked = UserDirectory.withoutLinks(data).orElseThrow();
-        OwnerDisk disk = new OwnerDisk(data, checked);
+        OwnerDisk disk = new OwnerDisk(data, checked, Assertions::fail);
         Path link = Files.createSymbolicLink(data.resolve("LOCK"), directory.resolve("outside"));
         run("ln outside data/wal.log; ln -s .. data/replication");
 

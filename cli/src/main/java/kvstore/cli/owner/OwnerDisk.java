@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import kvstore.io.AppendFile;
 import kvstore.io.Closing;
 import kvstore.io.ForwardingDisk;
@@ -18,12 +20,31 @@ import kvstore.io.RealDisk;
 public final class OwnerDisk extends ForwardingDisk {
     private final Path given;
     private final UserDirectory directory;
+    private final Consumer<String> warnings;
+    private final AtomicBoolean warned = new AtomicBoolean();
 
     /** @param given the directory's path as the store spells it */
-    public OwnerDisk(Path given, UserDirectory directory) {
+    public OwnerDisk(Path given, UserDirectory directory, Consumer<String> warnings) {
         super(RealDisk.instance());
         this.given = given.toAbsolutePath().normalize();
         this.directory = directory;
+        this.warnings = warnings;
+    }
+
+    /** Transfers the new directories, and the new files that have bypassed this disk. */
+    public void transferNew() throws IOException {
+        try {
+            directory.transferNew();
+        } catch (UserDirectory.TransferRefusedException e) {
+            warnOnce(e);
+        }
+    }
+
+    private void warnOnce(IOException refusal) {
+        if (!warned.getAndSet(true)) {
+            warnings.accept(
+                    refusal.getMessage() + "; run 'chown -R' on " + directory.path() + " before that user opens it");
+        }
     }
 
     private boolean isInside(Path file) {
@@ -42,6 +63,9 @@ public final class OwnerDisk extends ForwardingDisk {
         NoFollowFile created = new NoFollowFile(real(file), 0, StandardOpenOption.CREATE_NEW);
         try {
             directory.transfer(real(file));
+            return created;
+        } catch (UserDirectory.TransferRefusedException e) {
+            warnOnce(e);
             return created;
         } catch (IOException e) {
             Closing.after(e, created);

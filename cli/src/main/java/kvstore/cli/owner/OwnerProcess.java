@@ -7,7 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import kvstore.cli.cluster.NodeProcesses;
@@ -28,11 +28,15 @@ public final class OwnerProcess {
 
     /** A child inherits only the standard descriptors, and cannot bind the port of this JVM's agent again. */
     private static final Pattern NOT_INHERITED =
-            Pattern.compile("(^|=)/(dev|proc/self)/fd/|^-(agentlib|javaagent|Dcom.sun.management)");
+            Pattern.compile("(^|=)/(dev|proc/self)/fd/|^-(agent(lib|path)|javaagent|Dcom.sun.management)");
+
+    /** The JVM options that write root's files, or would occupy the whole heap twice. */
+    private static final Pattern SINGLE_JVM = Pattern.compile("^-Xlog(gc:|:[^:]*:(?!stdout|stderr)[^:])"
+            + "|^-XX:\\+?(StartFlightRecording|HeapDump|LogFile|ErrorFile|AlwaysPreTouch)");
 
     /** The owner can read the environment of a process without capabilities. */
     private static final Pattern PUBLIC_VARIABLES =
-            Pattern.compile("PATH|TERM|TZ|NO_COLOR|LANG|LC_.*|KV_(?!PASSWORD).*");
+            Pattern.compile("PATH|TERM|TZ|NO_COLOR|LANG|LC_.*|KV_(?!PASSWORD).*|(JAVA_TOOL|JDK_JAVA)_OPTIONS");
 
     private final UserDirectory directory;
     private final List<String> arguments;
@@ -48,54 +52,73 @@ public final class OwnerProcess {
         this.privileged = privileged;
     }
 
+    /**
+     * Runs the command, and forwards signals to it. Killing this JVM kills the command.
+     *
+     * @return the exit status; empty if the command was not started, because it cannot run as the owner
+     */
+    public OptionalInt tryRun(CommandContext context) throws IOException, InterruptedException {
+        if (!isPossible()) {
+            return OptionalInt.empty();
+        }
+        if (!privileged) {
+            return OptionalInt.of(run(List.of(), context));
+        }
+        boolean prepared = false;
+        try (ScratchDirectory scratch = ScratchDirectory.create(context)) {
+            // The owner's other processes must not inject code, by attaching or through an unpacked native library.
+            Path temporary = Files.createDirectory(scratch.path().resolve("tmp"));
+            Files.setAttribute(temporary, "unix:uid", directory.uid());
+            List<String> options =
+                    List.of("-XX:+DisableAttachMechanism", "-XX:-UsePerfData", "-Djava.io.tmpdir=" + temporary);
+            prepared = true;
+            return OptionalInt.of(run(options, context));
+        } catch (IOException e) {
+            if (prepared) {
+                throw e;
+            }
+            context.note("kv: warning: the command remains root: " + e.getMessage());
+            return OptionalInt.empty();
+        }
+    }
+
     /** Returns whether the system permits the change of user, and the command would work afterwards. */
-    public boolean isPossible() throws IOException, InterruptedException {
+    private boolean isPossible() throws IOException, InterruptedException {
         if (!Files.isExecutable(SETPRIV)
+                || javaOptions.stream().anyMatch(SINGLE_JVM.asPredicate())
                 || Stream.concat(javaOptions.stream(), arguments.stream()).anyMatch(NOT_INHERITED.asPredicate())) {
             return false;
         }
         String program = classPath.split(File.pathSeparator, -1)[0];
-        return asOwner(List.of(
-                                "test",
-                                "-x",
-                                java(),
-                                "-a",
-                                "-r",
-                                program,
-                                "-a",
-                                "-d",
-                                directory.path().toString()))
-                        .redirectError(ProcessBuilder.Redirect.DISCARD)
-                        .start()
-                        .waitFor()
-                == 0;
+        String path = directory.path().toString();
+        // An owner must not be able to keep the command privileged by making their own directory read-only.
+        String access = Inode.of(directory.path()).uid() == directory.uid() ? "-d" : "-w";
+        Process test = asOwner(List.of("test", "-x", java(), "-a", "-r", program, "-a", access, path))
+                .redirectError(ProcessBuilder.Redirect.DISCARD)
+                .start();
+        return test.waitFor() == 0;
     }
 
-    /** Runs the command, forwards signals to it, and returns its exit status. Killing this JVM kills the command. */
-    public int run(CommandContext context) throws IOException, InterruptedException {
-        try (ScratchDirectory scratch = ScratchDirectory.create(context)) {
-            List<String> command = new ArrayList<>(List.of(java()));
-            javaOptions.stream()
-                    .filter(option -> !option.startsWith("-Duser.name="))
-                    .forEach(command::add);
-            if (privileged) {
-                // The owner's other processes must not inject code, by attaching or through an unpacked native library.
-                Path temporary = Files.createDirectory(scratch.path().resolve("tmp"));
-                Files.setAttribute(temporary, "unix:uid", directory.uid());
-                command.addAll(
-                        List.of("-XX:+DisableAttachMechanism", "-XX:-UsePerfData", "-Djava.io.tmpdir=" + temporary));
-            }
-            command.addAll(
-                    classPath.contains(File.pathSeparator)
-                            ? List.of("-cp", classPath, "kvstore.cli.Main")
-                            : List.of("-jar", classPath));
-            command.addAll(arguments);
-            Process child = asOwner(command).inheritIO().start();
-            for (String signal : List.of("HUP", "INT", "TERM")) {
-                Signals.register(signal, () -> forward(signal, child, context));
-            }
-            return child.waitFor();
+    private int run(List<String> extraOptions, CommandContext context) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(java()));
+        command.addAll(javaOptions);
+        command.removeIf(option -> option.startsWith("-Duser.name="));
+        // These variables are inherited. They may hold passwords, and every user can read a command line.
+        Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
+                .flatMap(
+                        name -> Stream.of(System.getenv().getOrDefault(name, "").split("\\s+", -1)))
+                .forEach(command::remove);
+        command.addAll(extraOptions);
+        command.addAll(
+                classPath.contains(File.pathSeparator)
+                        ? List.of("-cp", classPath, "kvstore.cli.Main")
+                        : List.of("-jar", classPath));
+        command.addAll(arguments);
+        Process child = asOwner(command).inheritIO().start();
+        for (String signal : List.of("HUP", "INT", "TERM")) {
+            Signals.register(signal, () -> forward(signal, child, context));
         }
+        return child.waitFor();
     }
 
     private static void forward(String signal, Process child, CommandContext context) {
@@ -122,8 +145,6 @@ public final class OwnerProcess {
                 "--clear-groups",
                 "--no-new-privs",
                 "--pdeathsig=KILL");
-        Set<String> variables = process.environment().keySet();
-        variables.removeAll(Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")); // already among the JVM's options
         if (privileged) {
             // Without the secure bit, access(2), and therefore Files.exists, would ignore the capabilities.
             process.command()
@@ -132,7 +153,9 @@ public final class OwnerProcess {
                             "--inh-caps=" + CAPABILITIES,
                             "--ambient-caps=" + CAPABILITIES));
         } else {
-            variables.removeIf(PUBLIC_VARIABLES.asMatchPredicate().negate());
+            process.environment()
+                    .keySet()
+                    .removeIf(PUBLIC_VARIABLES.asMatchPredicate().negate());
         }
         process.command().addAll(command);
         return process;

@@ -2,6 +2,7 @@ package kvstore.cli.owner;
 
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -45,6 +46,11 @@ public final class UserDirectory {
 
     /** Lists a directory. Returns empty if it does not exist, or if root owns both the directory and its store. */
     public static Optional<UserDirectory> at(Path given) throws IOException {
+        return at(given, false);
+    }
+
+    /** @param preferStore whether the store's owner counts if the directory belongs to a third user */
+    private static Optional<UserDirectory> at(Path given, boolean preferStore) throws IOException {
         if (OperatingSystem.isWindows() || !Files.isDirectory(given)) {
             return Optional.empty();
         }
@@ -55,7 +61,8 @@ public final class UserDirectory {
                 .filter(Files::isRegularFile)
                 .findFirst()
                 .orElse(path));
-        Inode owner = directory.uid() == Inode.ROOT ? marker : directory;
+        boolean byStore = preferStore && marker.uid() != Inode.ROOT && marker.links() == 1;
+        Inode owner = directory.uid() == Inode.ROOT || byStore ? marker : directory;
         return owner.uid() == Inode.ROOT ? Optional.empty() : Optional.of(new UserDirectory(path, owner, marker));
     }
 
@@ -66,7 +73,7 @@ public final class UserDirectory {
             existing = existing.getParent();
         }
         requireNoRedirection(existing, existing);
-        Optional<UserDirectory> found = at(given);
+        Optional<UserDirectory> found = at(given, true);
         if (found.isPresent()) {
             found.get().requireNoLinks();
         }
@@ -208,8 +215,21 @@ public final class UserDirectory {
         PosixFileAttributes wanted =
                 Files.readAttributes(owner.path(), PosixFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
         if (!file.readAttributes().owner().equals(wanted.owner())) {
-            file.setOwner(wanted.owner());
-            file.setGroup(wanted.group());
+            try {
+                file.setOwner(wanted.owner());
+                file.setGroup(wanted.group());
+            } catch (FileSystemException e) {
+                throw new TransferRefusedException(wanted.owner().getName(), e);
+            }
+        }
+    }
+
+    /** Root may not change a file's owner, as in a container without {@code CAP_CHOWN}, or on NFS. */
+    static final class TransferRefusedException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        private TransferRefusedException(String user, IOException cause) {
+            super("cannot transfer files to " + user + " (" + cause.getMessage() + ")", cause);
         }
     }
 }
