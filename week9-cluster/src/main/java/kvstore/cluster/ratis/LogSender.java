@@ -44,6 +44,9 @@ final class LogSender extends LogAppenderBase {
 
     private static final long PAUSE_MILLIS = 100;
 
+    /** After this many refusals, retries are ten times less frequent, because each sends {@link Padding}. */
+    private static final int MAX_FAST_RETRIES = 50;
+
     private static final long FEW_ENTRIES = 64;
 
     /** Exceeds the size of any entry. */
@@ -59,6 +62,7 @@ final class LogSender extends LogAppenderBase {
     private volatile @Nullable ReplicationStream connection;
     private volatile AppendWindow window = new AppendWindow(System::nanoTime);
     private boolean away;
+    private long refusals;
     private String lastFailure = "";
 
     /** Whether an established connection has stalled, and no entry has been delivered since. */
@@ -167,7 +171,7 @@ final class LogSender extends LogAppenderBase {
 
     private void rest() throws InterruptedException {
         if (away) {
-            TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
+            TimeUnit.MILLISECONDS.sleep(refusals > MAX_FAST_RETRIES ? 10 * PAUSE_MILLIS : PAUSE_MILLIS);
         } else {
             schedule.awaitNextRequest();
         }
@@ -419,6 +423,7 @@ final class LogSender extends LogAppenderBase {
 
     /** Handles an unreachable follower. Logs one line per outage, regardless of the number of retries. */
     private void lost(IOException e) {
+        refusals = away && connection != null ? refusals + 1 : 0;
         order.left(this);
         if (isDown(e)) {
             transport.catchingUp().remove(this);
