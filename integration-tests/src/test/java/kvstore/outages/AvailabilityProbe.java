@@ -7,6 +7,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,9 +72,13 @@ final class AvailabilityProbe implements Closeable {
                 requests.put("SET " + key + " on n" + node, () -> RedisCall.send(address, "SET " + key + " " + VALUE));
             }
         }
-        WriteBatch batch = new WriteBatch();
-        keys("batch").forEach(key -> batch.put(key.getBytes(UTF_8), key.getBytes(UTF_8)));
-        requests.put("a batch for all shards", () -> client.write(batch));
+        for (int coordinator = 0; coordinator < shards; coordinator++) {
+            List<String> keys = new ArrayList<>(keys("batch" + coordinator + "-"));
+            Collections.rotate(keys, -coordinator); // the shard of the first key coordinates the commit
+            WriteBatch batch = new WriteBatch();
+            keys.forEach(key -> batch.put(key.getBytes(UTF_8), key.getBytes(UTF_8)));
+            requests.put("a batch from shard " + coordinator + " to all shards", () -> client.write(batch));
+        }
         return requests;
     }
 
