@@ -185,12 +185,16 @@ final class NetworkFaultRun {
     private void awaitStatus(long startNanos, String expectation, Predicate<ChildProcess> isExpected) throws Exception {
         Overload overload = new Overload();
         long start = startNanos;
-        for (ChildProcess status = cluster.status(); !isExpected.test(status); status = cluster.status()) {
+        while (true) {
+            ChildProcess status = cluster.status();
             if (secondsSince(start) > RULE.toSeconds()) {
                 if (!overload.allowsRetry()) {
-                    throw new AssertionError("status should " + expectation + ", but " + describe(status));
+                    throw new AssertionError("status did not " + expectation + " in time; now " + describe(status));
                 }
                 start = System.nanoTime();
+            }
+            if (isExpected.test(status)) {
+                return;
             }
             LockSupport.parkNanos(PROBE_INTERVAL.toNanos());
         }
@@ -207,6 +211,7 @@ final class NetworkFaultRun {
     /** Prints a line with the time of day, by which it can be matched with the nodes' logs. */
     @SuppressWarnings("AnnotateFormatMethod")
     private static void print(String format, Object... arguments) {
-        System.out.printf("%tT %s%n", System.currentTimeMillis(), String.format(Locale.ROOT, format, arguments));
+        System.out.println(
+                "%tT %s".formatted(System.currentTimeMillis(), String.format(Locale.ROOT, format, arguments)));
     }
 }
