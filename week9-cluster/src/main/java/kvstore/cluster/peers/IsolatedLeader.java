@@ -46,7 +46,7 @@ public final class IsolatedLeader {
         } else if (++isolatedChecks * Housekeeping.PERIOD_MILLIS > delayMillis()) {
             isolatedChecks = 0;
             transferToOneOf(voters.stream()
-                    .filter(id -> !connected.contains(id) && !neighbours.isDamaged(id) && !neighbours.lacksQuorum(id))
+                    .filter(id -> !connected.contains(id) && !neighbours.isDamaged(id) && neighbours.couldLead(id))
                     .toList());
         }
     }
@@ -55,7 +55,7 @@ public final class IsolatedLeader {
         return member.timing().failoverTimeout().toMillis() << Math.min(attempts, MAX_DOUBLINGS);
     }
 
-    /** Tries the candidates in turn, because this node cannot tell which of them are running. */
+    /** Tries the candidates in turn, because this node cannot tell whether a silent one reaches a quorum. */
     private void transferToOneOf(List<String> candidates) throws IOException {
         if (!candidates.isEmpty()) {
             String next = candidates.get(attempts++ % candidates.size());

@@ -145,6 +145,10 @@ public final class LinkMonitor implements Closeable {
         return probesTo(id).anyMatch(LinkProbe::losesLargePackets);
     }
 
+    boolean isRaftPortFailing(String id) {
+        return probesTo(id).anyMatch(probe -> probe.port() == Port.RAFT && probe.isFailing());
+    }
+
     private Stream<LinkProbe> probesTo(String id) {
         return probes.entrySet().stream()
                 .filter(target -> target.getKey().getId().equals(id))

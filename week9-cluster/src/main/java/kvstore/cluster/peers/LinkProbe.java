@@ -162,6 +162,10 @@ final class LinkProbe implements Closeable {
         return losesLargePackets && failures > 1;
     }
 
+    LinkFault.Port port() {
+        return link.getPort();
+    }
+
     Optional<LinkFault> fault() {
         return Optional.ofNullable(fault);
     }

@@ -77,7 +77,12 @@ public final class Neighbours implements TermProbe, Closeable {
     public void look() {
         ask(freshness.ask());
         List<Neighbour> voters = circle().voters;
-        quorumUnreachable = voters.stream().filter(this::isUnreachable).count() > voters.size() / 2;
+        // One failed link probe suffices, so that the leader learns of it before it would transfer leadership.
+        long lost = voters.stream()
+                .filter(peer -> isUnreachable(peer)
+                        || linkMonitor().isFailing(peer.member().getId()))
+                .count();
+        quorumUnreachable = lost > voters.size() / 2;
         leaderUnreachable = self.leader()
                 .map(leader -> neighbours.get(leader.getId()))
                 .filter(this::isUnreachable)
@@ -94,12 +99,15 @@ public final class Neighbours implements TermProbe, Closeable {
         return quorumUnreachable;
     }
 
-    /** Returns whether a peer still responds, and reports that it cannot reach a quorum. */
-    boolean lacksQuorum(String id) {
+    /** Returns false if a peer reports that it reaches no quorum, or responds on neither port. */
+    boolean couldLead(String id) {
         Neighbour peer = neighbours.get(id);
-        return peer != null
-                && peer.reportsQuorumUnreachable()
-                && !peer.isReplyOverdue(self.timing().unreachableTimeout());
+        if (peer == null) {
+            return false;
+        }
+        return peer.isReplyOverdue(self.timing().unreachableTimeout())
+                ? !linkMonitor().isRaftPortFailing(id)
+                : !peer.reportsQuorumUnreachable();
     }
 
     /** Returns whether this node cannot use a peer's client port, or the peer cannot use that of the leader. */
