@@ -65,6 +65,9 @@ public final class HostedGroup implements Closeable {
     /** When the Raft member was last seen alive. */
     private volatile long workedNanos = System.nanoTime();
 
+    private volatile Duration commitStall = Duration.ZERO;
+    private volatile Duration fsyncStall = Duration.ZERO;
+
     private HostedGroup(
             Path directory,
             NodeIdentity identity,
@@ -154,7 +157,7 @@ public final class HostedGroup implements Closeable {
     /** Starts the periodic tasks. */
     public void keepHouse() {
         repeat("cannot check the health of the other nodes", neighbours::look);
-        repeat("cannot measure the progress of commits", log::commitStall);
+
         repeat("cannot announce this node's new address to the other nodes", place::tellAddress);
         repeat("cannot transfer leadership away from this node, whose disk is nearly full", disks::look);
         repeat(
@@ -204,9 +207,25 @@ public final class HostedGroup implements Closeable {
         return member;
     }
 
-    /** As {@link RatisMember#commitStall}. */
+    /** Returns the last sample of {@link RatisMember#commitStall}. */
     public Duration commitStall() {
-        return log.commitStall();
+        return commitStall;
+    }
+
+    /** Returns the last sample of {@link RatisMember#fsyncStall}. */
+    public Duration fsyncStall() {
+        return fsyncStall;
+    }
+
+    /** Samples both stalls. Not one of this replica's own tasks, because a hung disk blocks those. */
+    public void sampleStalls() {
+        try {
+            commitStall = log.commitStall();
+            fsyncStall = log.fsyncStall();
+        } catch (IllegalArgumentException | IllegalStateException closed) { // thrown by Ratis for a closed log
+            commitStall = Duration.ZERO;
+            fsyncStall = Duration.ZERO;
+        }
     }
 
     public SnapshotFetcher snapshots() {

@@ -72,7 +72,9 @@ public final class Quorum {
 
     /** Returns whether a reachable node counts toward the quorum. */
     public boolean counts(NodeStatus node) {
-        return voters.contains(node.getNode()) && stateOn(node) == ReplicaState.WORKING;
+        return voters.contains(node.getNode())
+                && stateOn(node) == ReplicaState.WORKING
+                && node.getGroupsList().stream().noneMatch(GroupStatus::getDiskStalled);
     }
 
     /** Returns whether too few of these nodes count toward the quorum and reach each other. False if the voters are unknown. */

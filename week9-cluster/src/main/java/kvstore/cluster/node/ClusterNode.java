@@ -83,6 +83,7 @@ public final class ClusterNode implements Closeable {
 
     private boolean closed;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private final Housekeeping sampler = new Housekeeping(LOG::warn);
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
 
     /** A separate thread, because discovery blocks on unresponsive nodes. */
@@ -155,6 +156,8 @@ public final class ClusterNode implements Closeable {
         first.member().whenPlaced(housekeeping.repeat("cannot update the shard replicas on this node", groups::look));
         first.keepHouse();
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
+        sampler.repeat(
+                "cannot measure the progress of the logs", () -> groups.all().forEach(HostedGroup::sampleStalls));
         groups.scrubber().start();
         first.repeat("cannot mark the directory as incompatible with older releases", settings::markDirectory);
         balancing.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
@@ -467,6 +470,7 @@ public final class ClusterNode implements Closeable {
         }
         closed = true;
         housekeeping.close();
+        sampler.close();
         searching.close();
         balancing.close();
         RedisFrontend front = redis;

@@ -37,7 +37,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     private static final Duration STUCK_LOCK = Duration.ofSeconds(5);
 
     /** By this time, a leader has been replaced if another node could commit. */
-    private static final Duration STALLED_COMMITS = Duration.ofSeconds(10);
+    private static final Duration MAX_STALL = Duration.ofSeconds(10);
 
     private final DiskUse diskUse;
     private final NodeIdentity identity;
@@ -194,6 +194,11 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .ifPresentOrElse(
                         leader -> status.setLeader(leader.getId()),
                         () -> status.setTrouble(group.quorum().describe()));
+        if (group.fsyncStall().compareTo(MAX_STALL) > 0) {
+            status.setDiskStalled(true)
+                    .setTrouble("an fsync has not completed for over " + MAX_STALL.toSeconds()
+                            + " s; check this node's disk, and replace the node if the disk does not recover");
+        }
         if (group == groups.first()) { // even without a known leader, as on a joining node
             String problem = joinProblem;
             if (joining && !problem.isEmpty()) {
@@ -227,8 +232,8 @@ final class StatusReport implements Supplier<NodeStatus> {
     private String trouble(HostedGroup group) {
         String ofData = group.consistency().trouble();
         ofData = ofData.isEmpty() ? group.repair().trouble().orElse("") : ofData;
-        if (ofData.isEmpty() && group.commitStall().compareTo(STALLED_COMMITS) > 0) {
-            return "writes wait, but this leader has committed nothing for over " + STALLED_COMMITS.toSeconds()
+        if (ofData.isEmpty() && group.commitStall().compareTo(MAX_STALL) > 0) {
+            return "writes wait, but this leader has committed nothing for over " + MAX_STALL.toSeconds()
                     + " s; check the disks of the nodes and the network between them, and then run 'kv cluster status' again";
         }
         if (!ofData.isEmpty() || group != groups.first()) {

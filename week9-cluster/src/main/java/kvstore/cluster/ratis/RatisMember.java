@@ -33,6 +33,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.util.LifeCycle;
@@ -54,6 +55,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     private final ReadIndex reads;
     private final Duration closeTimeout;
     private final StallClock commitStall = new StallClock(System::nanoTime);
+    private final StallClock fsyncStall = new StallClock(System::nanoTime);
 
     private RatisMember(
             RaftServer server,
@@ -279,6 +281,13 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     public Duration commitStall() {
         long committed = committed();
         return commitStall.observe(committed, division.getInfo().isLeader() && lastIndex() > committed);
+    }
+
+    /** Returns how long this member has fsynced none of the entries that wait for its disk. Call periodically. */
+    public Duration fsyncStall() {
+        long flushed = division.getRaftLog().getFlushIndex();
+        TermIndex last = division.getRaftLog().getLastEntryTermIndex();
+        return fsyncStall.observe(flushed, last != null && last.getIndex() > flushed);
     }
 
     @Override

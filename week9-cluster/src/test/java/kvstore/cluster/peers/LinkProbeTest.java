@@ -26,6 +26,7 @@ import kvstore.net.Address;
 import kvstore.net.Login;
 import kvstore.net.link.Sockets;
 import kvstore.ports.FreePorts;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -38,8 +39,12 @@ class LinkProbeTest {
     private long nanos;
 
     private final class ScriptedEcho implements Echo {
+        @Nullable
         IOException smallFailure;
+
+        @Nullable
         IOException largeFailure;
+
         Duration largeDelay = Duration.ZERO;
         int exchanges;
         int disconnects;

@@ -1,0 +1,56 @@
+package kvstore.cluster.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import kvstore.cluster.members.Quorum;
+import kvstore.cluster.ratis.RatisInternals;
+import kvstore.cluster.v1.GroupStatus;
+import kvstore.net.KvClient;
+import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** P18: the status names disks that hang. */
+@LongTest
+@Timeout(300)
+class StalledDisksIT {
+    @Test
+    void statusReportsHungFollowersAndStalledCommitsUntilTheDisksRecover(@TempDir Path directory) throws Exception {
+        try (TestCluster cluster = TestCluster.started(3, directory, TestCluster.STABLE);
+                KvClient client = cluster.client()) {
+            byte[] key = {1};
+            client.put(key, key);
+            ClusterNode leader = cluster.node(cluster.leader());
+            ClusterNode follower = cluster.node(cluster.follower());
+            long term = replicaOn(leader).getTerm();
+            CompletableFuture<Boolean> recovered = new CompletableFuture<>();
+            try {
+                for (ClusterNode node : List.of(follower, cluster.node(cluster.follower(cluster.follower())))) {
+                    RatisInternals.beforeFsync(node.groups().first().member(), recovered::join);
+                }
+                var unused = client.putAsync(key, key);
+
+                Eventually.isTrue(() -> replicaOn(leader).getTrouble().contains("has committed nothing"));
+                Eventually.isTrue(() -> replicaOn(follower).getTrouble().contains("check this node's disk"));
+                assertThat(replicaOn(leader).getCommitStallMillis()).isGreaterThanOrEqualTo(10_000);
+                assertThat(Quorum.of(replicaOn(leader)).counts(follower.status()))
+                        .isFalse();
+            } finally {
+                recovered.complete(true);
+            }
+
+            Eventually.isTrue(() -> replicaOn(leader).getTrouble().isEmpty()
+                    && !replicaOn(follower).getDiskStalled());
+            assertThat(replicaOn(leader).getTerm()).isEqualTo(term);
+        }
+    }
+
+    private static GroupStatus replicaOn(ClusterNode node) {
+        return node.status().getGroups(0);
+    }
+}
