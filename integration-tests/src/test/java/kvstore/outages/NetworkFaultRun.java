@@ -79,7 +79,7 @@ final class NetworkFaultRun {
             run.awaitHealthyStatus();
             if (scenario == Scenario.FIXED) {
                 for (NetworkFault fault : NetworkFault.matching(
-                        "(large-packets|open-connections)/leader/both|client-port/leader-and-clients/in")) {
+                        "(large-packets|open-connections)/leader/both|client-port/leader-and-clients/in|(dns-fails|raft-port)/all/both")) {
                     run.check(fault, GOAL);
                 }
             } else {
@@ -135,7 +135,7 @@ final class NetworkFaultRun {
             }
         } catch (AssertionError violation) {
             violations.add(fault);
-            print("    VIOLATION: %s", violation.getMessage());
+            print("    VIOLATION: %s", violation);
         }
         firewalls.heal();
         print("    healed; all nodes served after %.1f s", awaitWrites(cluster.nodes(), RULE));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import kvstore.cluster.v1.GroupStatus;
@@ -86,7 +87,7 @@ class BrokenLinksTest {
     void onlyAnEndOfTheBrokenLinkMayRestart() {
         group("a", 1, 2, 3);
         block(2, 3);
-        GroupStatus group = nodes.get(1).getGroups(0);
+        GroupStatus group = Objects.requireNonNull(nodes.get(1)).getGroups(0);
 
         assertThat(state().lacksQuorumWithout(id(1), group)).isTrue();
         assertThat(state().lacksQuorumWithout(id(2), group)).isFalse();
@@ -108,7 +109,7 @@ class BrokenLinksTest {
         group("a", 1, 2, 3);
         block(2, 3);
         block(3, 1);
-        nodes.get(3).setResponsiveMillis(500);
+        Objects.requireNonNull(nodes.get(3)).setResponsiveMillis(500);
 
         assertThat(ClusterReport.of(state()).problems()).isEmpty();
         assertThat(FaultTolerance.of(state()).nodes()).isEqualTo(1);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.members.Quorum;
 import kvstore.cluster.ratis.RatisInternals;
 import kvstore.cluster.v1.GroupStatus;
@@ -47,6 +48,25 @@ class StalledDisksIT {
             Eventually.isTrue(() -> replicaOn(leader).getTrouble().isEmpty()
                     && !replicaOn(follower).getDiskStalled());
             assertThat(replicaOn(leader).getTerm()).isEqualTo(term);
+        }
+    }
+
+    /** A replica's periodic tasks share a thread, so a slow fsync delays its probes. */
+    @Test
+    void peerThatWasNotProbedDoesNotCountAsCutOff(@TempDir Path directory) throws Exception {
+        try (TestCluster cluster = TestCluster.started(3, directory, TestCluster.STABLE)) {
+            HostedGroup leader = cluster.node(cluster.leader()).groups().first();
+            Eventually.isTrue(() -> leader.neighbours().heard().size() == 2);
+            CompletableFuture<Boolean> recovered = new CompletableFuture<>();
+            try {
+                leader.repeat("a slow fsync", recovered::join);
+                long timeout = TestCluster.STABLE.unreachableTimeout().toMillis();
+                Eventually.isTrue(() -> leader.neighbours().silentFor(timeout).size() == 2);
+
+                assertThat(leader.neighbours().silentFor(timeout).keySet()).noneMatch(leader.neighbours()::isCutOff);
+            } finally {
+                recovered.complete(true);
+            }
         }
     }
 
