@@ -47,7 +47,7 @@ class BrokenLinksTest {
     }
 
     private LinkFault.Builder block(int source, int target) {
-        return nodes.get(source)
+        return Objects.requireNonNull(nodes.get(source))
                 .addLinkFaultsBuilder()
                 .setSource(id(source))
                 .setTarget(id(target))
