@@ -97,6 +97,16 @@ class RootCommandsIT {
                 """)).contains("import input").doesNotContain("secret");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"@options", "-Dpassword=\"secret\"", "-XX:+HeapDumpOnOutOfMemoryError"})
+    void optionsThatCannotBeInheritedKeepTheCommandRootWithAWarning(String option) throws Exception {
+        run("echo -Dpassword=secret > options");
+
+        assertThat(run("JDK_JAVA_OPTIONS='" + option + "' \"$KV\" put a 1 2>&1"))
+                .contains("remains root");
+        assertOwnerHasAllFiles();
+    }
+
     @Test
     void killedShellLeavesNoFileOfRoot() throws Exception {
         Process shell = start("shell");

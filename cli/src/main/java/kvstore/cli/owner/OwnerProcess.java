@@ -58,6 +58,10 @@ public final class OwnerProcess {
      * @return the exit status; empty if the command was not started, because it cannot run as the owner
      */
     public OptionalInt tryRun(CommandContext context) throws IOException, InterruptedException {
+        if (!canInheritOptions()) {
+            context.note("kv: warning: the command remains root, because a second JVM cannot take its JVM options");
+            return OptionalInt.empty();
+        }
         if (!isPossible()) {
             return OptionalInt.empty();
         }
@@ -82,11 +86,21 @@ public final class OwnerProcess {
         }
     }
 
+    private boolean canInheritOptions() {
+        // With quotes or an @file, the words differ from the options, which would then reach the command line.
+        return javaOptions.stream().noneMatch(SINGLE_JVM.asPredicate().or(NOT_INHERITED.asPredicate()))
+                && wordsOfOptionVariables().noneMatch(word -> word.matches("@.*|.*['\"].*"));
+    }
+
+    private static Stream<String> wordsOfOptionVariables() {
+        return Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
+                .flatMap(
+                        name -> Stream.of(System.getenv().getOrDefault(name, "").split("\\s+", -1)));
+    }
+
     /** Returns whether the system permits the change of user, and the command would work afterwards. */
     private boolean isPossible() throws IOException, InterruptedException {
-        if (!Files.isExecutable(SETPRIV)
-                || javaOptions.stream().anyMatch(SINGLE_JVM.asPredicate())
-                || Stream.concat(javaOptions.stream(), arguments.stream()).anyMatch(NOT_INHERITED.asPredicate())) {
+        if (!Files.isExecutable(SETPRIV) || arguments.stream().anyMatch(NOT_INHERITED.asPredicate())) {
             return false;
         }
         String program = classPath.split(File.pathSeparator, -1)[0];
@@ -104,10 +118,7 @@ public final class OwnerProcess {
         command.addAll(javaOptions);
         command.removeIf(option -> option.startsWith("-Duser.name="));
         // These variables are inherited. They may hold passwords, and every user can read a command line.
-        Stream.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")
-                .flatMap(
-                        name -> Stream.of(System.getenv().getOrDefault(name, "").split("\\s+", -1)))
-                .forEach(command::remove);
+        wordsOfOptionVariables().forEach(command::remove);
         command.addAll(extraOptions);
         command.addAll(
                 classPath.contains(File.pathSeparator)
