@@ -93,6 +93,9 @@ final class GroupRisks {
         if (node.status().isEmpty()) {
             return Optional.of(IS_MISSING);
         }
+        if (Quorum.hasStalledDisk(node.status().get())) {
+            return Optional.of(" has a disk that does not respond");
+        }
         return switch (quorum.stateOn(node.status().get())) {
             case WORKING -> Optional.empty();
             case EMPTY -> Optional.of(" has no data yet");

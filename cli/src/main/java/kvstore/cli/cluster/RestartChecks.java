@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import kvstore.cluster.members.Quorum;
 import kvstore.cluster.members.Quorum.ReplicaState;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
@@ -77,6 +78,11 @@ public final class RestartChecks {
                 .toList();
         if (!away.isEmpty()) {
             return "first start " + String.join(", ", away);
+        }
+        for (NodeState node : state.nodes()) {
+            if (node.status().filter(Quorum::hasStalledDisk).isPresent()) {
+                return "first check the disk of " + node.name();
+            }
         }
         List<String> brokenLinks = LinkFaults.describe(state.linkFaults());
         return brokenLinks.isEmpty()

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.GroupStatus.Role;
@@ -20,10 +21,10 @@ class GroupRisksTest {
 
     /** Uses four shards led by n1, with the given voters. Nodes in upper case are reachable. */
     private static GroupRisks risks(String nodes, String... voters) {
-        return risks(Role.FOLLOWER, nodes, voters);
+        return risks(replica -> replica, nodes, voters);
     }
 
-    private static GroupRisks risks(Role ofOthers, String nodes, String... voters) {
+    private static GroupRisks risks(UnaryOperator<GroupStatus.Builder> onFollowers, String nodes, String... voters) {
         List<GroupStatus> groups = new ArrayList<>();
         for (int i = 0; i < voters.length; i++) {
             groups.add(GroupStatus.newBuilder()
@@ -47,8 +48,8 @@ class GroupRisksTest {
                     if (node.equals("N1")) {
                         status.addAllGroups(groups);
                     } else {
-                        groups.forEach(
-                                group -> status.addGroups(group.toBuilder().setRole(ofOthers)));
+                        groups.forEach(group -> status.addGroups(
+                                onFollowers.apply(group.toBuilder().setRole(Role.FOLLOWER))));
                     }
                     return NodeState.remote(
                             member(node), node.startsWith("N") ? Optional.of(status.build()) : Optional.empty());
@@ -93,10 +94,20 @@ class GroupRisksTest {
 
     @Test
     void stoppedReplicaDoesNotCountTowardTheQuorum() {
-        assertThat(risks(Role.STOPPED, "N1 N2 N3", "n1 n2 n3").problems())
+        assertThat(risks(replica -> replica.setRole(Role.STOPPED), "N1 N2 N3", "n1 n2 n3")
+                        .problems())
                 .singleElement()
                 .asString()
                 .contains("n2 has a stopped replica");
+    }
+
+    @Test
+    void nodeWithAStalledDiskDoesNotCountTowardTheQuorum() {
+        assertThat(risks(replica -> replica.setDiskStalled(true), "N1 N2 N3", "n1 n2 n3")
+                        .problems())
+                .singleElement()
+                .asString()
+                .contains("n2 has a disk that does not respond");
     }
 
     @Test

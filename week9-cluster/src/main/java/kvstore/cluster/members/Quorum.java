@@ -72,9 +72,12 @@ public final class Quorum {
 
     /** Returns whether a reachable node counts toward the quorum. */
     public boolean counts(NodeStatus node) {
-        return voters.contains(node.getNode())
-                && stateOn(node) == ReplicaState.WORKING
-                && node.getGroupsList().stream().noneMatch(GroupStatus::getDiskStalled);
+        return voters.contains(node.getNode()) && stateOn(node) == ReplicaState.WORKING && !hasStalledDisk(node);
+    }
+
+    /** Returns whether a node's disk hangs. Its replicas share that disk, so none of them counts. */
+    public static boolean hasStalledDisk(NodeStatus node) {
+        return node.getGroupsList().stream().anyMatch(GroupStatus::getDiskStalled);
     }
 
     /** Returns whether too few of these nodes count toward the quorum and reach each other. False if the voters are unknown. */

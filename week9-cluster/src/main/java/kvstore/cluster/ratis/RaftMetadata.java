@@ -1,6 +1,7 @@
 package kvstore.cluster.ratis;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import kvstore.io.RealDisk;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.storage.RaftStorageMetadata;
 import org.apache.ratis.server.storage.RaftStorageMetadataFile;
+import org.apache.ratis.util.AtomicFileOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +62,11 @@ public final class RaftMetadata {
         file(VOTE + COPY)
                 .update(new StoredVote(vote.getTerm(), vote.getVotedFor().toString()).encode());
         keptTerm = vote.getTerm();
+    }
+
+    /** Returns whether Ratis is writing a term or a vote. It deletes its temporary file after a failure or a crash. */
+    boolean isWritingVote() {
+        return Files.exists(directory.resolve(VOTE + AtomicFileOutputStream.TMP_EXTENSION));
     }
 
     /**

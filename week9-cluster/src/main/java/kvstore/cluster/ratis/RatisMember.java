@@ -50,6 +50,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     private final RatisMachine<E, R> machine;
     private final LogWriter<E, R> log;
     private final RatisMembership configuration;
+    private final RaftMetadata metadata;
     private final Watermark watermark;
     private final LogRetention retention;
     private final ReadIndex reads;
@@ -62,12 +63,14 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
             RaftServer.Division division,
             Requests requests,
             RatisMachine<E, R> machine,
+            RaftMetadata metadata,
             Watermark watermark,
             LogRetention retention,
             ClusterTiming timing) {
         this.server = server;
         this.division = division;
         this.machine = machine;
+        this.metadata = metadata;
         this.watermark = watermark;
         this.retention = retention;
         this.closeTimeout = timing.get(REPLICA_CLOSE_TIMEOUT);
@@ -134,7 +137,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
             Transport.of(division).configuration().enforce();
             LogRetention retention = new LogRetention(files, division, machine, options, receiver);
             RatisMember<E, R> member =
-                    new RatisMember<>(server, division, requests, machine, watermark, retention, timing);
+                    new RatisMember<>(server, division, requests, machine, notes, watermark, retention, timing);
             member.raiseWatermark(); // from now on, missing files are an error
             CompletableFuture.delayedExecutor(
                             RatisSettings.waitsForTurnMillis(setup.turn()), TimeUnit.MILLISECONDS, Runnable::run)
@@ -283,11 +286,12 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         return commitStall.observe(committed, division.getInfo().isLeader() && lastIndex() > committed);
     }
 
-    /** Returns how long this member has fsynced none of the entries that wait for its disk. Call periodically. */
+    /** Returns how long this member has waited for its disk to store an entry or a vote. Call periodically. */
     public Duration fsyncStall() {
         long flushed = division.getRaftLog().getFlushIndex();
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-        return fsyncStall.observe(flushed, last != null && last.getIndex() > flushed);
+        boolean isWaiting = (last != null && last.getIndex() > flushed) || metadata.isWritingVote();
+        return fsyncStall.observe(flushed + division.getInfo().getCurrentTerm(), isWaiting); // either shows progress
     }
 
     @Override

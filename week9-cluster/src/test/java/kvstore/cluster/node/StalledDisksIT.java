@@ -2,6 +2,7 @@ package kvstore.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.RandomAccessFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -14,6 +15,8 @@ import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** P18: the status names disks that hang. */
@@ -66,6 +69,28 @@ class StalledDisksIT {
                 assertThat(leader.neighbours().silentFor(timeout).keySet()).noneMatch(leader.neighbours()::isCutOff);
             } finally {
                 recovered.complete(true);
+            }
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void statusReportsADiskThatHangsWhileItStoresAVote(@TempDir Path directory) throws Exception {
+        try (TestCluster cluster = TestCluster.started(3, directory, TestCluster.STABLE)) {
+            String name = cluster.follower();
+            ClusterNode hung = cluster.node(name);
+            String group = replicaOn(hung).getGroup();
+            Path pipe = cluster.directoryOf(name).resolve(Path.of(group, "log", group, "current", "raft-meta.tmp"));
+            // Ratis blocks in opening the pipe, until it has a reader.
+            assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                    .isZero();
+            try {
+                cluster.moveLeader(cluster.follower(name));
+
+                Eventually.isTrue(() -> replicaOn(hung).getTrouble().contains("check this node's disk"));
+                assertThat(Quorum.of(replicaOn(hung)).counts(hung.status())).isFalse();
+            } finally {
+                new RandomAccessFile(pipe.toFile(), "rw").close();
             }
         }
     }
