@@ -116,6 +116,24 @@ class LauncherIT {
         assertThat(lock).doesNotExist();
     }
 
+    /** The other launcher takes the lock during this one's first sleep, and releases it during the second. */
+    @Test
+    void launcherWaitsIfAnotherOneReplacesTheSameStaleLock() throws Exception {
+        Path repository = repository("repository");
+        program("repository/cli/target/run/lock", "no process");
+        long other = ProcessHandle.current().pid();
+        program("bin/sleep", """
+                #!/bin/sh
+                cd "$REPOSITORY/cli/target/run"
+                if [ ! -e taken ]; then echo %d | tee taken >lock; elif cmp -s taken lock; then rm lock; fi
+                """.formatted(other));
+
+        KvProcess.Ended ended = run(repository);
+
+        assertThat(ended.err()).contains("waiting for another build", "process " + other);
+        assertThat(builds).hasContent("built");
+    }
+
     @Test
     void editDuringABuildIsBuiltByTheNextRun() throws Exception {
         Path repository = repository("repository");
