@@ -1,5 +1,6 @@
 package kvstore.outages;
 
+import static kvstore.outages.HostCluster.runOn;
 import static kvstore.programs.PrivateNetwork.addressOf;
 
 import java.io.IOException;
@@ -10,8 +11,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import kvstore.outages.NetworkFault.Kind;
 import kvstore.outages.NetworkFault.Link;
-import kvstore.programs.ChildProcess;
-import kvstore.programs.PrivateNetwork;
 
 /** Injects faults with nftables. The rules filter incoming packets, so that the sender gets no local error. */
 final class Firewalls {
@@ -42,9 +41,17 @@ final class Firewalls {
         }
     }
 
+    /** Drops the packets to a host's client port and Raft port at its original address, but not at any other. */
+    void closeOriginalAddress(int host) throws IOException {
+        filteredHosts.add(host);
+        String rule = "ip daddr " + addressOf(host) + " tcp dport { " + HostCluster.CLIENT_PORT + ", "
+                + HostCluster.RAFT_PORT + " } drop";
+        runOn(host, "nft", CHAIN + "add rule inet faults in " + rule);
+    }
+
     private void filterOpenConnections(Link link, String verdict) throws IOException {
         String ports = Pattern.compile(":(\\d+) +\\S+" + Pattern.quote("." + link.from()) + "]?:(\\d+)")
-                .matcher(run(link.to(), "ss", "-Htn", "state", "established"))
+                .matcher(runOn(link.to(), "ss", "-Htn", "state", "established"))
                 .results()
                 .map(connection -> connection.group(1) + " . " + connection.group(2))
                 .collect(Collectors.joining(", "));
@@ -57,20 +64,13 @@ final class Firewalls {
 
     private void add(Link link, String rule) throws IOException {
         filteredHosts.add(link.to());
-        run(link.to(), "nft", CHAIN + "add rule inet faults in ip saddr " + addressOf(link.from()) + " " + rule);
+        runOn(link.to(), "nft", CHAIN + "add rule inet faults in ip saddr " + addressOf(link.from()) + " " + rule);
     }
 
     void heal() throws IOException {
         for (int host : filteredHosts) {
-            run(host, "nft", "delete table inet faults");
+            runOn(host, "nft", "delete table inet faults");
         }
         filteredHosts.clear();
-    }
-
-    private static String run(int host, String... command) throws IOException {
-        return ChildProcess.require(
-                host == HostCluster.CLIENTS
-                        ? command
-                        : PrivateNetwork.onHost(host, List.of(command)).toArray(String[]::new));
     }
 }

@@ -49,6 +49,7 @@ final class HostCluster {
         for (int node : nodes) {
             List<String> command = kv("node", "--insecure", "--address", addressOf(node));
             command.addAll(List.of("--data", data.resolve("n" + node).toString(), "--redis-port=" + REDIS_PORT));
+            command.add("--listen=0.0.0.0:" + CLIENT_PORT); // the host may get another address
             command.add(node == 1 ? "--new" : "--join=" + addressOf(1));
             Setting.ELECTION_TIMEOUT.text().ifPresent(timeout -> command.add("--election-timeout=" + timeout));
             Path log = logs.resolve("n" + node + ".log");
@@ -76,6 +77,14 @@ final class HostCluster {
                         },
                         "node-log")
                 .start();
+    }
+
+    /** Runs a command on a host, and returns its output. */
+    static String runOn(int host, String... command) throws IOException {
+        return ChildProcess.require(
+                host == CLIENTS
+                        ? command
+                        : PrivateNetwork.onHost(host, List.of(command)).toArray(String[]::new));
     }
 
     List<Integer> nodes() {
@@ -111,6 +120,13 @@ final class HostCluster {
                     () -> Optional.of(node.status(Workload.PATIENT).getGroups(0).getLeader())
                             .filter(id -> !id.isEmpty())
                             .map(id -> Integer.parseInt(NodeName.of(id).substring(1))));
+        }
+    }
+
+    /** Returns the term of the first group. */
+    long term() throws IOException {
+        try (NodeClient node = new NodeClient(addressOf(1))) {
+            return node.status(Workload.PATIENT).getGroups(0).getTerm();
         }
     }
 

@@ -8,6 +8,8 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import kvstore.programs.PrivateNetwork;
 
 /** A minimal DNS server (RFC 1035) that resolves {@code kv1} to {@code kv9} to the hosts of a {@link PrivateNetwork}. */
@@ -21,10 +23,16 @@ final class NameServer {
     private static final short POINTER_TO_QUESTION = (short) 0xC00C;
     private static final int TYPE_A_CLASS_IN = 0x0001_0001;
 
+    private static final Map<Integer, String> CHANGED_ADDRESSES = new ConcurrentHashMap<>();
+
     private NameServer() {}
 
     static String nameOf(int host) {
         return "kv" + host;
+    }
+
+    static void changeAddress(int host, String address) {
+        CHANGED_ADDRESSES.put(host, address);
     }
 
     /** Serves until this JVM exits, which must run on the switch. */
@@ -60,7 +68,8 @@ final class NameServer {
         message.putShort(2, exists ? NO_ERROR : NO_SUCH_NAME);
         message.putShort(6, (short) (hasRecord ? 1 : 0)).putInt(8, 0); // the record counts
         if (hasRecord) {
-            byte[] address = InetAddress.getByName(PrivateNetwork.addressOf(name.charAt(2) - '0'))
+            int host = name.charAt(2) - '0';
+            byte[] address = InetAddress.getByName(CHANGED_ADDRESSES.getOrDefault(host, PrivateNetwork.addressOf(host)))
                     .getAddress();
             message.putShort(POINTER_TO_QUESTION).putInt(TYPE_A_CLASS_IN).putInt(0); // no TTL
             message.putShort((short) address.length).put(address);

@@ -1,5 +1,8 @@
 package kvstore.outages;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,8 +14,11 @@ import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import kvstore.cluster.requests.ClusterLimits;
 import kvstore.history.History;
+import kvstore.net.KvClient;
 import kvstore.programs.ChildProcess;
+import kvstore.programs.PrivateNetwork;
 import kvstore.repeat.Setting;
 import kvstore.waiting.Overload;
 
@@ -32,6 +38,8 @@ final class NetworkFaultRun {
 
     enum Scenario {
         FIXED,
+        SLOW_LINK,
+        NEW_ADDRESSES,
         UNSHARDED,
         SHARDED;
 
@@ -77,13 +85,12 @@ final class NetworkFaultRun {
             NetworkFaultRun run = new NetworkFaultRun(cluster, probe);
             run.awaitWrites(cluster.nodes(), RULE);
             run.awaitHealthyStatus();
-            if (scenario == Scenario.FIXED) {
-                for (NetworkFault fault : NetworkFault.matching(
-                        "(large-packets|open-connections)/leader/both|client-port/leader-and-clients/in|(dns-fails|raft-port)/all/both")) {
-                    run.check(fault, GOAL);
-                }
-            } else {
-                run.checkRandomFaults(new Random(scenario == Scenario.SHARDED ? ~seed : seed));
+            switch (scenario) {
+                case FIXED -> run.checkFixedFaults();
+                case SLOW_LINK -> run.checkSlowLink();
+                case NEW_ADDRESSES -> run.checkNewAddresses();
+                case UNSHARDED -> run.checkRandomFaults(new Random(seed));
+                case SHARDED -> run.checkRandomFaults(new Random(~seed));
             }
             run.awaitHealthyStatus();
             History history = clients.end();
@@ -93,6 +100,44 @@ final class NetworkFaultRun {
                 throw new AssertionError("the rule was violated during " + run.violations);
             }
         }
+    }
+
+    private void checkFixedFaults() throws Exception {
+        for (NetworkFault fault : NetworkFault.matching("(large-packets|open-connections)/leader/both"
+                + "|client-port/leader-and-clients/in|(dns-fails|raft-port)/all/both")) {
+            check(fault, GOAL);
+        }
+    }
+
+    /** Heartbeats and probes share one queue with entries that each need over four seconds to reach a follower. */
+    private void checkSlowLink() throws Exception {
+        long term = cluster.term();
+        int leader = cluster.leader();
+        HostCluster.runOn(leader, "sh", "-c", "tc qdisc add dev eth0 root tbf rate 2mbit burst 16k latency 100ms");
+        Random random = new Random(Setting.seed());
+        try (KvClient client = cluster.client(Workload.PATIENT)) {
+            for (int i = 0; i < 3; i++) {
+                byte[] value = new byte[ClusterLimits.MAX_VALUE_BYTES];
+                random.nextBytes(value);
+                long start = System.nanoTime();
+                client.put("large".getBytes(UTF_8), value);
+                print("the largest put took %.1f s", secondsSince(start));
+            }
+        }
+        HostCluster.runOn(leader, "sh", "-c", "tc qdisc delete dev eth0 root");
+        assertThat(cluster.term()).as("the term, which an election raises").isEqualTo(term);
+    }
+
+    /** No process restarts, so each node and client still knows the old addresses. */
+    private void checkNewAddresses() throws Exception {
+        for (int node : cluster.nodes()) {
+            String address = PrivateNetwork.addressOf(100 + node);
+            HostCluster.runOn(node, "ip", "address", "add", address + "/24", "dev", "eth0");
+            NameServer.changeAddress(node, address);
+            firewalls.closeOriginalAddress(node);
+        }
+        print("all addresses changed; writes resumed after %.1f s", awaitWrites(cluster.nodes(), RULE));
+        print("    longest later wait: %.1f s", hold(cluster.nodes(), RULE));
     }
 
     /** Draws without replacement, so that a long run covers all faults. */

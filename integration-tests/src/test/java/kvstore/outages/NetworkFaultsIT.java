@@ -34,7 +34,7 @@ class NetworkFaultsIT {
 
     @BeforeAll
     static void requireNamespacesAndNftables() throws IOException {
-        List.of("ip", "ss", "nft", "unshare", "nsenter").forEach(program -> Programs.require(program, NAME));
+        List.of("ip", "ss", "tc", "nft", "unshare", "nsenter").forEach(program -> Programs.require(program, NAME));
         try (PrivateNetwork network = new PrivateNetwork(1)) {
             Privileges.require(
                     NAME, network.command(List.of("nft", "add table inet test")).toArray(String[]::new));
@@ -44,6 +44,17 @@ class NetworkFaultsIT {
     @Test
     void writesResumeWithin15SecondsOfAFaultOnTheLeadersLink() throws Exception {
         run(Scenario.FIXED);
+    }
+
+    /** The longer election timeout keeps the load of other tests from causing an election. */
+    @Test
+    void largestEntriesOnASlowLinkCauseNoElection() throws Exception {
+        run(Scenario.SLOW_LINK, "-D" + Setting.ELECTION_TIMEOUT.property() + "=2s");
+    }
+
+    @Test
+    void runningNodesAndClientsFollowNamesToNewAddresses() throws Exception {
+        run(Scenario.NEW_ADDRESSES);
     }
 
     @Test
@@ -56,7 +67,8 @@ class NetworkFaultsIT {
         run(Scenario.SHARDED);
     }
 
-    private void run(Scenario scenario) throws Exception {
+    /** @param defaults system properties that the settings of this run override */
+    private void run(Scenario scenario, String... defaults) throws Exception {
         Path logs = Path.of("target", "network-" + scenario.name().toLowerCase(Locale.ROOT));
         List<String> java =
                 ChildProcess.java(NetworkFaultRun.class, scenario.name(), directory.toString(), logs.toString());
@@ -64,6 +76,7 @@ class NetworkFaultsIT {
         for (Setting setting : Setting.values()) {
             setting.text().ifPresent(value -> java.add(1, "-D" + setting.property() + "=" + value));
         }
+        java.addAll(1, List.of(defaults));
         try (PrivateNetwork network = new PrivateNetwork(scenario.nodes())) {
             Process process = new ProcessBuilder(network.command(java))
                     .redirectErrorStream(true)
