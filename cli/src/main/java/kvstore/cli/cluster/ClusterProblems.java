@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import kvstore.cluster.members.Quorum;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.peers.LinkFaults;
+import kvstore.cluster.peers.QuorumDiagnosis;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
@@ -231,6 +232,7 @@ final class ClusterProblems {
         Stream<String> withoutLeader = node.groups().stream()
                 .filter(group -> !hasLeader(group) && !leaderless.containsKey(group.getGroup()))
                 .filter(group -> !state.isDivided() || !isComing(group))
+                .filter(group -> !isCutOffFromLeader(node, group))
                 .map(group -> ": " + group.getTrouble())
                 .limit(1); // all groups have the same cause
         List<String> troubles = Stream.concat(copies, Stream.concat(withLeader, withoutLeader))
@@ -240,6 +242,14 @@ final class ClusterProblems {
                 ? List.of(node.name() + " is " + state.behind(node)
                         + " log entries behind and will catch up automatically")
                 : troubles;
+    }
+
+    /** Returns whether a replica reports an election only because a broken link hides the leader from it. */
+    private boolean isCutOffFromLeader(NodeState node, GroupStatus replica) {
+        return replica.getTrouble().startsWith(QuorumDiagnosis.ELECTING)
+                && !state.connectivity().faultsOf(node.self().getId()).isEmpty()
+                && groups().anyMatch(other ->
+                        other.getGroup().equals(replica.getGroup()) && other.getRole() == GroupStatus.Role.LEADER);
     }
 
     /** Returns whether the node is still waiting for its replica of the group. Until then it knows no voters. */

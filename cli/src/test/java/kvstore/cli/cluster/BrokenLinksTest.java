@@ -84,6 +84,21 @@ class BrokenLinksTest {
     }
 
     @Test
+    void followerThatTheLeaderCannotReachDoesNotAdviseWaitingForAnElection() {
+        group("a", 1, 2, 3);
+        block(1, 2);
+        Objects.requireNonNull(nodes.get(2))
+                .getGroupsBuilder(0)
+                .clearLeader()
+                .setTrouble("the nodes are electing a leader; try again in a moment");
+
+        assertThat(ClusterReport.of(state()).problems())
+                .singleElement()
+                .asString()
+                .startsWith("n1 cannot reach the Raft port of n2");
+    }
+
+    @Test
     void onlyAnEndOfTheBrokenLinkMayRestart() {
         group("a", 1, 2, 3);
         block(2, 3);

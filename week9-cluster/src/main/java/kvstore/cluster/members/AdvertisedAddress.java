@@ -35,7 +35,10 @@ public final class AdvertisedAddress {
                         .flatMap(NetworkInterface::inetAddresses));
     }
 
-    /** Returns the stored address if it differs from the chosen one only by an IPv6 scope, so that an upgrade from 0.5.0 is not an address change. Otherwise returns the chosen one. */
+    /**
+     * Returns the stored address if it differs from the chosen one only by an IPv6 scope, so that an upgrade from 0.5.0
+     * is not an address change. Otherwise returns the chosen one.
+     */
     public static Address keepingStored(Address chosen, Optional<Member> stored) {
         return stored.map(member -> Address.parse(member.getAddress()))
                 .filter(old -> chosen.equals(new Address(HostResolver.withoutScope(old.host()), old.port())))

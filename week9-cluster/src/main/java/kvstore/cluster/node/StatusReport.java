@@ -204,7 +204,7 @@ final class StatusReport implements Supplier<NodeStatus> {
             if (joining && !problem.isEmpty()) {
                 status.setTrouble(problem);
             } else if (joining && members.voters().isEmpty() && member.leader().isEmpty()) {
-                status.setTrouble("this node is joining the cluster, and waits for the leader to connect");
+                status.setTrouble("this node is joining the cluster, and is waiting for the leader to connect");
             }
             groups.all().stream()
                     .map(replica -> replica.snapshots().shortage())
@@ -233,7 +233,7 @@ final class StatusReport implements Supplier<NodeStatus> {
         String ofData = group.consistency().trouble();
         ofData = ofData.isEmpty() ? group.repair().trouble().orElse("") : ofData;
         if (ofData.isEmpty() && group.commitStall().compareTo(MAX_STALL) > 0) {
-            return "writes wait, but this leader has committed nothing for over " + MAX_STALL.toSeconds()
+            return "writes are pending, but this leader has committed nothing for over " + MAX_STALL.toSeconds()
                     + " s; check the disks of the nodes and the network between them, and then run 'kv cluster status' again";
         }
         if (!ofData.isEmpty() || group != groups.first()) {

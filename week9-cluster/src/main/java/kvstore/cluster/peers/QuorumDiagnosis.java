@@ -12,6 +12,9 @@ import kvstore.cluster.group.Members;
 
 /** Explains why a group is unavailable: which nodes are unreachable since when, and which links are broken. */
 public final class QuorumDiagnosis {
+    /** The start of the description, in every release, on a node that reaches a quorum but knows no leader. */
+    public static final String ELECTING = "the nodes are electing a leader";
+
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     private final GroupMember member;
@@ -44,10 +47,10 @@ public final class QuorumDiagnosis {
                 .toList());
         if (nodes - silent.size() >= needed) {
             if (!brokenLinks.isEmpty()) {
-                return "the nodes are electing a leader, but " + String.join("; ", brokenLinks);
+                return ELECTING + ", but " + String.join("; ", brokenLinks);
             }
             // A reachable voter of a shard cannot vote before it has the data.
-            return "the nodes are electing a leader; try again in a moment"
+            return ELECTING + "; try again in a moment"
                     + (first || silent.isEmpty()
                             ? ""
                             : ", and if that persists, start "
