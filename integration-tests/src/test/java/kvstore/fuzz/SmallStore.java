@@ -36,7 +36,8 @@ final class SmallStore {
 
     SmallStore(StorageEngine engine) throws IOException {
         this.engine = engine;
-        try (KeyValueStore store = open()) {
+        // An idle compaction would merge the two tables if this thread were delayed for a second.
+        try (KeyValueStore store = engine.open(DIRECTORY, options(disk).withoutCompaction())) {
             for (byte value = 0; value < 2; value++) {
                 store.put(KEY, new byte[] {value});
                 store.flush();
