@@ -218,7 +218,7 @@ public final class HostedGroup implements Closeable {
     }
 
     /** Samples both stalls. Not one of this replica's own tasks, because a hung disk blocks those. */
-    public void sampleStalls() {
+    public void sampleStalls() throws IOException {
         try {
             commitStall = log.commitStall();
             fsyncStall = log.fsyncStall();

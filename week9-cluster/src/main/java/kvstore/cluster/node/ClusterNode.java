@@ -156,8 +156,11 @@ public final class ClusterNode implements Closeable {
         first.member().whenPlaced(housekeeping.repeat("cannot update the shard replicas on this node", groups::look));
         first.keepHouse();
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
-        sampler.repeat(
-                "cannot measure the progress of the logs", () -> groups.all().forEach(HostedGroup::sampleStalls));
+        sampler.repeat("cannot measure the progress of the logs", () -> {
+            for (HostedGroup group : groups.all()) {
+                group.sampleStalls();
+            }
+        });
         groups.scrubber().start();
         first.repeat("cannot mark the directory as incompatible with older releases", settings::markDirectory);
         balancing.repeat("cannot rebalance replicas or voters between nodes", balancer::look);

@@ -1,7 +1,6 @@
 package kvstore.cluster.ratis;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -65,8 +64,8 @@ public final class RaftMetadata {
     }
 
     /** Returns whether Ratis is writing a term or a vote. It deletes its temporary file after a failure or a crash. */
-    boolean isWritingVote() {
-        return Files.exists(directory.resolve(VOTE + AtomicFileOutputStream.TMP_EXTENSION));
+    boolean isWritingVote() throws IOException {
+        return RealDisk.instance().exists(directory.resolve(VOTE + AtomicFileOutputStream.TMP_EXTENSION));
     }
 
     /**

@@ -287,7 +287,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     }
 
     /** Returns how long this member has waited for its disk to store an entry or a vote. Call periodically. */
-    public Duration fsyncStall() {
+    public Duration fsyncStall() throws IOException {
         long flushed = division.getRaftLog().getFlushIndex();
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();
         boolean isWaiting = (last != null && last.getIndex() > flushed) || metadata.isWritingVote();
