@@ -36,6 +36,13 @@ public final class Numbers {
         return String.format(Locale.ROOT, value >= 100 ? "%.0f" : value >= 10 ? "%.1f" : "%.2f", value);
     }
 
+    /** Formats a sample's median as {@link #rate} does, followed by its spread if it has several values. */
+    public static String withSpread(Sample sample) {
+        String spread =
+                sample.size() > 1 ? " ±" + Math.round(100 * sample.spread().orElse(0)) + "%" : "";
+        return rate(sample.median()) + spread;
+    }
+
     public static String ratio(OptionalDouble ratio) {
         return ratio.isEmpty() ? "" : String.format(Locale.ROOT, "%.2f", ratio.getAsDouble());
     }

@@ -37,17 +37,16 @@ public final class RatioTable {
             Sample ours = Sample.of(columns.getOrDefault(store, List.of()), Double::doubleValue);
             Sample theirs = Sample.of(columns.getOrDefault(peer, List.of()), Double::doubleValue);
             double ratio = ours.median().orElse(Double.NaN) / theirs.median().orElse(Double.NaN);
-            table.row(row, List.of(cell(ours), cell(theirs), Numbers.ratio(OptionalDouble.of(ratio))));
+            table.row(
+                    row,
+                    List.of(
+                            Numbers.withSpread(ours),
+                            Numbers.withSpread(theirs),
+                            Numbers.ratio(OptionalDouble.of(ratio))));
         });
         MarkdownPage page = new MarkdownPage();
         page.table(table);
         page.paragraph(caption);
         return page.end();
-    }
-
-    private static String cell(Sample sample) {
-        String spread =
-                sample.size() > 1 ? " ±" + Math.round(100 * sample.spread().orElse(0)) + "%" : "";
-        return Numbers.rate(sample.median()) + spread;
     }
 }

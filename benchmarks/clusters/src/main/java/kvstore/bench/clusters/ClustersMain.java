@@ -65,11 +65,11 @@ public final class ClustersMain {
                 """
                 ## Our cluster beside etcd, ZooKeeper and Redis
 
-                Three nodes of each as processes of one machine, with their defaults. etcd, ZooKeeper and ours force every write to the disks of a majority before it is
-                acknowledged. Redis forces it on one node, and waits until another one has received it (`WAIT 1`); its reads are not linearizable. Keys have 16 bytes,
-                values 100 random bytes. The first four rows are cold. Then each cluster warms up: for %d seconds if it runs on Java, otherwise for %d.
+                Each cluster has three nodes with their defaults. etcd, ZooKeeper and ours fsync each write on a quorum before they acknowledge it. Redis
+                fsyncs it on one node, and waits until another one has received it (`WAIT 1`); its reads are not linearizable. Keys have 16 bytes, and
+                values 100 random bytes. After the cold rows, each cluster warms up: for %d seconds if it runs on Java, otherwise for %d.
 
-                Ours has the JVM options of `kv cluster start`. The last column has the same [with certificates](../security.md).
+                Our nodes have the JVM options of `kv cluster start`. In the last column, they also use [certificates](../security.md).
 
                 **The ratios are not like for like.** Our Java client pipelines its requests over one gRPC stream, while etcd gets one unary call per request.
                 That favours ours in every row with several requests in flight. ZooKeeper needs two requests for the first put of each key.

@@ -66,22 +66,22 @@ final class Measurement {
         long started = System.nanoTime();
         cluster.start();
         cluster.putPatiently(key(), value);
-        metrics.put("start to first put, s", (System.nanoTime() - started) / 1e9);
-        metrics.put("puts a second in seconds 0 to 2, 64 in flight", perSecond(64, 2, key -> cluster.put(key, value)));
-        metrics.put("the same in seconds 2 to 6", perSecond(64, 4, key -> cluster.put(key, value)));
-        metrics.put("in seconds 6 to 8, 1 in flight", perSecond(1, 2, key -> cluster.put(key, value)));
+        metrics.put("cold: start to first put, s", (System.nanoTime() - started) / 1e9);
+        metrics.put("cold: puts/s in seconds 0 to 2, 64 in flight", perSecond(64, 2, key -> cluster.put(key, value)));
+        metrics.put("cold: puts/s in seconds 2 to 6, 64 in flight", perSecond(64, 4, key -> cluster.put(key, value)));
+        metrics.put("cold: puts/s in seconds 6 to 8, 1 in flight", perSecond(1, 2, key -> cluster.put(key, value)));
 
         warmUp();
         for (int inFlight : IN_FLIGHT_PUTS) {
             metrics.put(
-                    "puts a second, " + inFlight + " in flight", perSecond(inFlight, key -> cluster.put(key, value)));
+                    "warm: puts/s, " + inFlight + " in flight", perSecond(inFlight, key -> cluster.put(key, value)));
         }
         byte[] hotKey = key();
-        metrics.put("puts of one key a second, 256 in flight", perSecond(256, key -> cluster.put(hotKey, value)));
+        metrics.put("warm: puts/s of one key, 256 in flight", perSecond(256, key -> cluster.put(hotKey, value)));
         for (int inFlight : IN_FLIGHT_GETS) {
-            metrics.put("linearizable gets a second, " + inFlight + " in flight", perSecond(inFlight, cluster::get));
+            metrics.put("warm: linearizable gets/s, " + inFlight + " in flight", perSecond(inFlight, cluster::get));
         }
-        measure("scans of 100 entries a second, " + SCANS_IN_FLIGHT + " in flight", this::scansPerSecond);
+        measure("warm: scans of 100 keys/s, " + SCANS_IN_FLIGHT + " in flight", this::scansPerSecond);
         metrics.put("memory of three nodes, MB", memoryMegabytes(cluster.processes()));
     }
 

@@ -14,6 +14,7 @@ import java.util.function.ToDoubleFunction;
 import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
+import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.Sample;
 import kvstore.bench.workload.SteadyLoad;
@@ -139,7 +140,12 @@ public final class MovesMain {
             double puts = median(name, Phase::puts);
             double gets = median(name, Phase::gets);
             page.append(String.format(
-                    Locale.ROOT, "| %s | %.0f | %.0f | %.0f |%n", name, median(name, Phase::seconds), puts, gets));
+                    Locale.ROOT,
+                    "| %s | %.0f | %s | %s |%n",
+                    name,
+                    median(name, Phase::seconds),
+                    Numbers.withSpread(sample(name, Phase::puts)),
+                    Numbers.withSpread(sample(name, Phase::gets))));
             if (!name.equals(SHARDING)) {
                 worst = Math.max(
                         worst, Math.max(puts / median(BASELINE, Phase::puts), gets / median(BASELINE, Phase::gets)));
@@ -147,7 +153,7 @@ public final class MovesMain {
         }
         return page.append(String.format(
                         Locale.ROOT,
-                        "%nWhile the fourth node is added and removed, the p99 latency is at most %.1f times the baseline. These results are medians of %d rounds.%n%n%s.%s%nMade by %s.%n",
+                        "%nWhile the fourth node is added and removed, the p99 latency is at most %.1f times the baseline.%n%nMedian of %d rounds, ± half their range. %s.%s%nMade by %s.%n",
                         worst,
                         ROUNDS,
                         machine.describe(),
@@ -157,6 +163,10 @@ public final class MovesMain {
     }
 
     private double median(String name, ToDoubleFunction<Phase> metric) {
-        return Sample.median(phases.getOrDefault(name, List.of()), metric);
+        return sample(name, metric).median().orElse(Double.NaN);
+    }
+
+    private Sample sample(String name, ToDoubleFunction<Phase> metric) {
+        return Sample.of(phases.getOrDefault(name, List.of()), metric);
     }
 }

@@ -14,6 +14,7 @@ import kvstore.bench.clusters.ResultsSection;
 import kvstore.bench.process.ExternalCpuLoad;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
+import kvstore.bench.report.Numbers;
 import kvstore.bench.report.Provenance;
 import kvstore.bench.report.Sample;
 import kvstore.bench.workload.ClosedLoop;
@@ -34,11 +35,11 @@ public final class ServersMain {
     private record Row(String name, boolean forced, RedisLoad load) {}
 
     private static final List<Row> ROWS = List.of(
-            new Row("SET, on the disk when it is answered", true, new RedisLoad("set", 1)),
+            new Row("SET, fsync before the response", true, new RedisLoad("set", 1)),
             new Row("SET", false, new RedisLoad("set", 1)),
             new Row("GET", false, new RedisLoad("get", 1)),
-            new Row("SET, 32 at a time", false, new RedisLoad("set", 32)),
-            new Row("GET, 32 at a time", false, new RedisLoad("get", 32)));
+            new Row("SET, pipelines of 32", false, new RedisLoad("set", 32)),
+            new Row("GET, pipelines of 32", false, new RedisLoad("get", 32)));
 
     private final Path launcher;
     private final Path scratch;
@@ -72,18 +73,18 @@ public final class ServersMain {
         page.append(String.format(Locale.ROOT, """
                 ## Our server beside Redis
 
-                `kv serve` and `redis-server` on the same machine, each with its data on disk. `redis-benchmark` has 50 clients, values of 100 bytes and 100,000 random keys. In
-                the first row a write is on the disk when it is answered (`--durability sync`, `appendfsync always`), in the others within a second (`interval`, `everysec`).
-                The servers take turns. Without pipelining, `redis-benchmark` itself is the limit on two processors, for either server.
+                `redis-benchmark` runs 50 clients with 100,000 random keys and values of 100 bytes. In the first row, both servers fsync a write before
+                they respond (`--durability sync`, `appendfsync always`); in the others, within a second (`interval`, `everysec`). The servers take
+                turns, after a warm-up. Without pipelining, `redis-benchmark` itself is the limit on two processors, for either server.
 
-                | commands a second | `redis-server` %s | `kv serve` | ours ÷ Redis | µs of processor time each: Redis | ours |
+                | commands a second | `redis-server` %s | `kv serve` | ours ÷ Redis | CPU µs per command: Redis | ours |
                 |---|---:|---:|---:|---:|---:|
                 """, ProgramVersion.of("redis-server")));
         besideRedis(true);
         besideRedis(false);
         page.append(String.format(
                 Locale.ROOT,
-                "%nMedian of %d rounds; %.0f s per measurement. %s.%s%nMade by %s.%n",
+                "%nMedian of %d rounds, ± half their range; %.0f s per measurement. %s.%s%nMade by %s.%n",
                 rounds,
                 seconds,
                 machine.describe(),
@@ -120,15 +121,15 @@ public final class ServersMain {
     }
 
     private void add(Row row, List<RedisLoad.Speed> theirs, List<RedisLoad.Speed> own) {
-        double redis = Sample.median(theirs, RedisLoad.Speed::perSecond);
-        double ours = Sample.median(own, RedisLoad.Speed::perSecond);
+        Sample redis = Sample.of(theirs, RedisLoad.Speed::perSecond);
+        Sample ours = Sample.of(own, RedisLoad.Speed::perSecond);
         page.append(String.format(
                 Locale.ROOT,
-                "| %s | %,.0f | %,.0f | %.2f | %.1f | %.1f |%n",
+                "| %s | %s | %s | %.2f | %.1f | %.1f |%n",
                 row.name(),
-                redis,
-                ours,
-                ours / redis,
+                Numbers.withSpread(redis),
+                Numbers.withSpread(ours),
+                ours.median().orElseThrow() / redis.median().orElseThrow(),
                 Sample.median(theirs, RedisLoad.Speed::processorMicros),
                 Sample.median(own, RedisLoad.Speed::processorMicros)));
     }
@@ -137,17 +138,16 @@ public final class ServersMain {
         page.append("""
 
                 The next table measures the same server over gRPC, with 64 requests in flight. Clients in other languages make one unary call per request;
-                the Java client sends all requests over one stream. The last two columns are the p99 latency at a fixed rate and at half the measured
-                throughput.
+                the Java client sends all requests over one stream.
 
-                | | requests a second | steady rate | ms at that rate | ms at half speed |
+                | | requests a second | fixed rate | p99 at that rate, ms | p99 at half the throughput, ms |
                 |---|---:|---:|---:|---:|
                 """);
         try (GrpcRequests requests = new GrpcRequests(server.grpcAddress())) {
-            add("gets, a call each", CALLS_A_SECOND, requests::getByCall);
-            add("puts, a call each", CALLS_A_SECOND, requests::putByCall);
-            add("gets in a stream", STREAMED_A_SECOND, requests::getByStream);
-            add("puts in a stream", STREAMED_A_SECOND, requests::putByStream);
+            add("gets, unary calls", CALLS_A_SECOND, requests::getByCall);
+            add("puts, unary calls", CALLS_A_SECOND, requests::putByCall);
+            add("gets, one stream", STREAMED_A_SECOND, requests::getByStream);
+            add("puts, one stream", STREAMED_A_SECOND, requests::putByStream);
             addPauses();
         }
     }
@@ -165,12 +165,12 @@ public final class ServersMain {
         }
         page.append(String.format(
                 Locale.ROOT,
-                "| %s | %,.0f | %,d | %.2f | %.2f |%n",
+                "| %s | %s | %,d | %s | %s |%n",
                 name,
-                Sample.median(speeds, speed -> speed),
+                Numbers.withSpread(Sample.of(speeds, speed -> speed)),
                 steadyRate,
-                Sample.median(atSteadyRate, time -> time),
-                Sample.median(atHalfSpeed, time -> time)));
+                Numbers.withSpread(Sample.of(atSteadyRate, time -> time)),
+                Numbers.withSpread(Sample.of(atHalfSpeed, time -> time))));
     }
 
     /** Reports the latency floor of the load generator itself. */
