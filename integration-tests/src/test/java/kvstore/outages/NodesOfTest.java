@@ -143,6 +143,10 @@ final class NodesOfTest implements AutoCloseable {
         return program;
     }
 
+    LocalCluster cluster() {
+        return cluster;
+    }
+
     LocalNode node(String name) throws IOException {
         return cluster.node(name);
     }

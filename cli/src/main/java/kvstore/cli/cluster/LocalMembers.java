@@ -237,7 +237,7 @@ public final class LocalMembers {
             cluster.stop(List.of(node)); // it may have been started without joining
         }
         List<String> arguments = new ArrayList<>(List.of(
-                "--join", there.address(),
+                "--join", seeds(there, others),
                 "--name", node.name(),
                 "--address", node.address(),
                 "--log-address", node.self().getLogAddress()));
@@ -248,7 +248,8 @@ public final class LocalMembers {
         try (StartingNodes starting = processes.begin()) {
             starting.start(node, arguments);
             Optional<NodeStatus> status = status(node.directory());
-            while (status.filter(NodeState::belongs).isEmpty()) {
+            while (status.filter(joining -> NodeJoin.isComplete(joining, replaces))
+                    .isEmpty()) {
                 starting.checkAlive();
                 Optional<String> blocked = status.stream()
                         .flatMap(joining -> joining.getWarningsList().stream())
@@ -273,6 +274,17 @@ public final class LocalMembers {
             deleteReplaced(status.orElseThrow().getGroups(0).getMembersList());
         }
         return LocalNode.in(node.directory());
+    }
+
+    /** Lists all running nodes, because the preferred one may stop or be removed before the new node has joined. */
+    private static String seeds(LocalNode preferred, List<LocalNode> nodes) throws IOException {
+        List<String> addresses = new ArrayList<>(List.of(preferred.address()));
+        for (LocalNode node : nodes) {
+            if (!node.equals(preferred) && node.isAwake()) {
+                addresses.add(node.address());
+            }
+        }
+        return String.join(",", addresses);
     }
 
     /** Rereads the node's identity on each call, because the node generates its id when it joins. */

@@ -31,7 +31,7 @@ public record NodeJoin(String addresses, Optional<String> name, String replaces)
         boolean hasBegun = ClusterNode.isNode(directory, RealDisk.instance());
         if (hasBegun) {
             ClusterNode node = ClusterNode.start(directory, options);
-            if (NodeState.belongs(node.status()) && hasReplaced(node.status())) {
+            if (isComplete(node.status(), replaces)) {
                 return node;
             }
             node.close();
@@ -42,7 +42,12 @@ public record NodeJoin(String addresses, Optional<String> name, String replaces)
         return ClusterNode.join(directory, self, through, replaces, options);
     }
 
-    private boolean hasReplaced(NodeStatus status) {
+    /** Returns whether a node is a member, and the node that it replaces is not. A sharded cluster has both for a time. */
+    static boolean isComplete(NodeStatus status, String replaces) {
+        return NodeState.belongs(status) && hasReplaced(status, replaces);
+    }
+
+    private static boolean hasReplaced(NodeStatus status, String replaces) {
         return replaces.isEmpty()
                 || status.getGroups(0).getMembersList().stream()
                         .map(Member::getId)

@@ -1,0 +1,88 @@
+package kvstore.outages;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import kvstore.cli.cluster.LocalCluster;
+import kvstore.cli.cluster.LocalNode;
+import kvstore.cli.cluster.RebalanceDriver;
+import kvstore.cluster.node.NodeName;
+import kvstore.cluster.v1.Member;
+import kvstore.io.FileTree;
+import kvstore.repeat.LongTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests {@code kv cluster add} and {@code replace} with a failure between the new node's start and the end of its join. */
+@Timeout(600)
+@LongTest
+class DisturbedJoinIT {
+    private static final int SHARDS = 2;
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void nodeJoinsAlthoughItsFirstSeedHasDied() throws Exception {
+        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+            ProcessHandle seed =
+                    ProcessHandle.of(nodes.node("n1").pid().orElseThrow()).orElseThrow();
+
+            // The first progress report precedes the new JVM's first request.
+            LocalNode added = nodes.cluster().members().add((bytes, all) -> seed.destroyForcibly());
+
+            assertThat(membersKnownTo(added)).contains(added.self().getId());
+        }
+    }
+
+    @Test
+    void resumedReplacementReturnsOnlyAfterTheOldNodeHasLeft() throws Exception {
+        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+            LocalCluster cluster = nodes.cluster();
+            var unused = nodes.add();
+            assertThat(RebalanceDriver.of(cluster, SHARDS)
+                            .finish(progress -> {})
+                            .getEven())
+                    .isTrue();
+            LocalNode lost = nodes.node("n1");
+            nodes.kill(lost);
+            FileTree.delete(lost.directory());
+            assertThatThrownBy(() -> cluster.members().replace("n1", (bytes, all) -> cancelIfBothAreMembers(nodes)))
+                    .isInstanceOf(CancellationException.class);
+
+            LocalNode successor = cluster.members().replace("n1", (bytes, all) -> {});
+
+            assertThat(membersKnownTo(successor))
+                    .contains(successor.self().getId())
+                    .doesNotContain(lost.self().getId());
+        }
+    }
+
+    private static void cancelIfBothAreMembers(NodesOfTest nodes) {
+        try {
+            for (LocalNode node : nodes.nodes()) {
+                List<String> names =
+                        membersKnownTo(node).stream().map(NodeName::of).toList();
+                if (node.name().equals("n1") && names.indexOf("n1") != names.lastIndexOf("n1")) {
+                    throw new CancellationException();
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the IDs of the members; empty if the node does not respond. */
+    private static List<String> membersKnownTo(LocalNode node) {
+        return node.status().stream()
+                .flatMap(status -> status.getGroups(0).getMembersList().stream())
+                .map(Member::getId)
+                .toList();
+    }
+}
