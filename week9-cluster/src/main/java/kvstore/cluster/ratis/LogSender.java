@@ -146,12 +146,23 @@ final class LogSender extends LogAppenderBase {
                     lost(e);
                 }
                 getLeaderState().checkHealth(getFollower());
+                abortJoinIfUnresponsive();
             }
         } finally {
             order.running().remove(this);
             order.left(this);
             transport.catchingUp().remove(this);
             disconnect();
+        }
+    }
+
+    /**
+     * Makes Ratis fail a membership change whose new member has stopped responding. Ratis checks that member's progress
+     * only after its responses, and while the group is idle. Under load, the change would block all later ones.
+     */
+    private void abortJoinIfUnresponsive() {
+        if (hasTimedOut() && getLeaderState().isFollowerBootstrapping(getFollower())) {
+            getLeaderState().onFollowerSuccessAppendEntries(getFollower()); // only schedules that check
         }
     }
 
@@ -441,9 +452,12 @@ final class LogSender extends LogAppenderBase {
      * to fetch another.
      */
     private boolean isDown(IOException failure) {
-        return failure instanceof ConnectException
-                || getFollower().getLastRpcResponseTime().elapsedTimeMs()
-                        > transport.timing().get(APPEND_TIMEOUT).toMillis();
+        return failure instanceof ConnectException || hasTimedOut();
+    }
+
+    private boolean hasTimedOut() {
+        return getFollower().getLastRpcResponseTime().elapsedTimeMs()
+                > transport.timing().get(APPEND_TIMEOUT).toMillis();
     }
 
     /** Keeps this sender running. Ratis would start a replacement, which treats the follower as a new member. */

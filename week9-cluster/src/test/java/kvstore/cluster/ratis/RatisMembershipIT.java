@@ -2,15 +2,20 @@ package kvstore.cluster.ratis;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import kvstore.cluster.contacts.ClusterTiming;
+import kvstore.cluster.contacts.TimingOption;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.v1.Member;
+import kvstore.consensus.MemberUnreachableException;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -61,6 +66,27 @@ class RatisMembershipIT {
             Members members = group.leader().configuration().members();
             assertThat(members.voters()).containsExactlyInAnyOrderElementsOf(swapped.voters());
             assertThat(members.learners()).isEqualTo(swapped.learners());
+        }
+    }
+
+    /** The leader's no-op entries, one a second, are enough to keep a group with this election timeout from being idle. */
+    @Test
+    @Timeout(120)
+    void changeFailsIfTheNewMemberOfABusyGroupIsUnreachable() throws Exception {
+        ClusterTiming timing = ClusterTiming.DEFAULT
+                .withElectionTimeout(Duration.ofSeconds(3))
+                .with(TimingOption.APPEND_TIMEOUT, Duration.ofSeconds(10));
+        try (TestGroup group = new TestGroup(directory, 1, timing)) {
+            group.startAll();
+            Member stopped = TestGroup.newMember("n2");
+
+            assertThatThrownBy(() -> group.change(group.members(), List.of(stopped)))
+                    .isInstanceOf(MemberUnreachableException.class);
+
+            Member running = TestGroup.newMember("n3");
+            group.start(running, List.of());
+            group.change(group.members(), List.of(running));
+            assertThat(group.leader().configuration().members().learners()).containsExactly(running);
         }
     }
 
