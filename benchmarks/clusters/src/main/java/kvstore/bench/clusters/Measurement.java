@@ -81,7 +81,7 @@ final class Measurement {
         for (int inFlight : IN_FLIGHT_GETS) {
             metrics.put("warm: linearizable gets/s, " + inFlight + " in flight", perSecond(inFlight, cluster::get));
         }
-        measure("warm: scans of 100 keys/s, " + SCANS_IN_FLIGHT + " in flight", this::scansPerSecond);
+        measure("warm: scans/s, 100 keys each, " + SCANS_IN_FLIGHT + " in flight", this::scansPerSecond);
         metrics.put("memory of three nodes, MB", memoryMegabytes(cluster.processes()));
     }
 

@@ -73,9 +73,9 @@ public final class ServersMain {
         page.append(String.format(Locale.ROOT, """
                 ## Our server beside Redis
 
-                `redis-benchmark` runs 50 clients with 100,000 random keys and values of 100 bytes. In the first row, both servers fsync a write before
-                they respond (`--durability sync`, `appendfsync always`); in the others, within a second (`interval`, `everysec`). The servers take
-                turns, after a warm-up. Without pipelining, `redis-benchmark` itself is the limit on two processors, for either server.
+                Both servers keep their data on disk. `redis-benchmark` runs 50 clients with 100,000 random keys and values of 100 bytes. In the first row,
+                a write is fsynced before the response (`--durability sync`, `appendfsync always`); in the others, within a second (`interval`, `everysec`).
+                The servers take turns, after a warm-up. Without pipelining, `redis-benchmark` itself is the limit on two processors, for either server.
 
                 | commands a second | `redis-server` %s | `kv serve` | ours ÷ Redis | CPU µs per command: Redis | ours |
                 |---|---:|---:|---:|---:|---:|
