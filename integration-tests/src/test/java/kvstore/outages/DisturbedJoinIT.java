@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
@@ -31,6 +32,7 @@ class DisturbedJoinIT {
     @Test
     void nodeJoinsAlthoughItsFirstSeedHasDied() throws Exception {
         try (NodesOfTest nodes = new NodesOfTest(directory)) {
+            var unused = nodes.cluster().members().moveLeader(Optional.of("n2"));
             ProcessHandle seed =
                     ProcessHandle.of(nodes.node("n1").pid().orElseThrow()).orElseThrow();
 
@@ -55,11 +57,12 @@ class DisturbedJoinIT {
             FileTree.delete(lost.directory());
             assertThatThrownBy(() -> cluster.members().replace("n1", (bytes, all) -> cancelIfBothAreMembers(nodes)))
                     .isInstanceOf(CancellationException.class);
+            String resumed = nodes.node("n1").self().getId();
 
             LocalNode successor = cluster.members().replace("n1", (bytes, all) -> {});
 
             assertThat(membersKnownTo(successor))
-                    .contains(successor.self().getId())
+                    .contains(resumed)
                     .doesNotContain(lost.self().getId());
         }
     }

@@ -15,6 +15,7 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -161,9 +162,19 @@ final class LogSender extends LogAppenderBase {
      * only after its responses, and while the group is idle. Under load, the change would block all later ones.
      */
     private void abortJoinIfUnresponsive() {
-        if (hasTimedOut() && getLeaderState().isFollowerBootstrapping(getFollower())) {
+        if (hasTimedOut() && isJoining()) {
             getLeaderState().onFollowerSuccessAppendEntries(getFollower()); // only schedules that check
         }
+    }
+
+    /**
+     * Ratis regards a learner as bootstrapping for the whole term in which it was added. Checks on its behalf would keep
+     * the leader from being idle, and thus from noticing a lost quorum.
+     */
+    private boolean isJoining() {
+        return getLeaderState().isFollowerBootstrapping(getFollower())
+                && getServer().getRaftConf().getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+                        == null;
     }
 
     /** Returns whether followers that form a quorum by themselves have long been waiting for this leader's fsync. */

@@ -90,6 +90,27 @@ class RatisMembershipIT {
         }
     }
 
+    /** The learner's timeout expires before the leader's own check for a quorum is due. */
+    @Test
+    void leaderWithAnUnreachableLearnerStepsDownWithoutAQuorum() throws Exception {
+        ClusterTiming timing = ClusterTiming.DEFAULT
+                .withElectionTimeout(Duration.ofSeconds(5))
+                .with(TimingOption.APPEND_TIMEOUT, Duration.ofSeconds(3));
+        try (TestGroup group = new TestGroup(directory, 3, timing)) {
+            group.startAll();
+            GroupMember leader = group.elect("n1");
+            Member learner = TestGroup.newMember("n4");
+            group.start(learner, List.of());
+            group.change(group.members(), List.of(learner));
+
+            for (String name : List.of("n4", "n3", "n2")) {
+                group.stop(name);
+            }
+
+            Eventually.isTrue(() -> !leader.leads());
+        }
+    }
+
     /** n1 and n4 are a majority of the new voters. n2 and n3, which never hear of the move, are a majority of the old. */
     @Test
     void leaderElectedDuringAReplicaMoveLosesNoAcknowledgedWrite() throws Exception {
