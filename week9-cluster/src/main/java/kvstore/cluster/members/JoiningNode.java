@@ -42,7 +42,10 @@ public final class JoiningNode {
         JoinRequest request = JoinRequest.newBuilder()
                 .setLogVersion(ClusterFeature.newest().logVersion())
                 .setMember(self)
-                .setReplaces(replaces.isEmpty() ? "" : idOf(replaces, cluster.members()))
+                .setReplaces(
+                        replaces.isEmpty()
+                                ? ""
+                                : idOf(replaces, cluster.members().getMembersList(), self))
                 .build();
         boolean learner = enter(cluster, request, blocked).getSparesList().contains(self.getId());
         while (!knowsItsPlace(learner, request.getReplaces())) { // the new configuration arrives through the log
@@ -81,22 +84,27 @@ public final class JoiningNode {
     }
 
     /**
-     * Returns the ID of the named member, ignoring this node, which may have the same name. Empty if it has already
-     * been replaced.
+     * Returns the ID of the named member, ignoring the joining node, which may have the same name. Empty if it has
+     * already been replaced.
+     *
+     * @throws IllegalArgumentException also if the name is ambiguous, as during another replacement of that member
      */
-    private String idOf(String name, JoinReply cluster) {
-        List<String> others = cluster.getMembersList().stream()
-                .map(Member::getId)
-                .filter(id -> !id.equals(self.getId()))
+    static String idOf(String name, List<Member> members, Member joining) {
+        List<Member> others = members.stream()
+                .filter(member -> !member.getId().equals(joining.getId()))
                 .toList();
-        Optional<String> found = others.stream()
-                .filter(id -> id.equals(name) || NodeIds.nameOf(id).equals(name))
-                .findFirst();
-        boolean joinedBefore = others.size() < cluster.getMembersCount();
-        if (found.isEmpty() && !joinedBefore) {
-            throw new IllegalArgumentException("there is no node '" + name + "' to replace, only "
-                    + others.stream().map(NodeIds::nameOf).collect(Collectors.joining(", ")));
+        if (others.stream()
+                .map(Member::getId)
+                .anyMatch(id -> id.equals(name) || NodeIds.nameOf(id).equals(name))) {
+            return Voters.named(others, name).getId();
         }
-        return found.orElse("");
+        boolean joinedBefore = others.size() < members.size();
+        if (!joinedBefore) {
+            throw new IllegalArgumentException("there is no node '" + name + "' to replace, only "
+                    + others.stream()
+                            .map(other -> NodeIds.nameOf(other.getId()))
+                            .collect(Collectors.joining(", ")));
+        }
+        return "";
     }
 }

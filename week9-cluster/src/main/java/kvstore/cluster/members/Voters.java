@@ -45,7 +45,10 @@ public final class Voters {
      * candidates.
      */
     public Member named(String node) {
-        List<Member> all = members().all();
+        return named(members().all(), node);
+    }
+
+    static Member named(List<Member> all, String node) {
         Optional<Member> byId =
                 all.stream().filter(known -> known.getId().equals(node)).findFirst();
         if (byId.isPresent()) {
