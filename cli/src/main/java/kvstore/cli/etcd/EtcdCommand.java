@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import kvstore.StoreOptions;
 import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.cluster.admin.FirstNode;
 import kvstore.cli.command.CommandContext;
@@ -170,10 +171,16 @@ public final class EtcdCommand extends CommandGroup {
             EtcdImport.Result into(ContinuedCluster cluster, EtcdImport.Progress progress) throws IOException;
         }
 
+        /** The default sizes of a store would leave no memory for the reader, which needs an eighth of the heap. */
+        private StoreOptions storeOptions() {
+            StoreOptions options = context.flags().storeOptions();
+            long maxCacheBytes = Runtime.getRuntime().maxMemory() / 16;
+            return options.withBlockCacheBytes(Math.min(options.blockCacheBytes(), maxCacheBytes));
+        }
+
         private int createNode(Copy copy) throws IOException {
             Path data = context.flags().directoryPath();
-            try (ContinuedCluster cluster =
-                    ContinuedCluster.begin(data, node.member(), context.flags().storeOptions())) {
+            try (ContinuedCluster cluster = ContinuedCluster.begin(data, node.member(), storeOptions())) {
                 EtcdImport.Result result;
                 try (ProgressDisplay bar = new ProgressDisplay(context, "import", "reads")) {
                     result = copy.into(cluster, bar::of);
