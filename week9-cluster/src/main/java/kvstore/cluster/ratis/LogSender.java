@@ -15,7 +15,6 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
@@ -147,7 +146,7 @@ final class LogSender extends LogAppenderBase {
                     lost(e);
                 }
                 getLeaderState().checkHealth(getFollower());
-                abortJoinIfUnresponsive();
+                BootstrappingFollower.abortJoinIfUnresponsive(this);
             }
         } finally {
             order.running().remove(this);
@@ -155,26 +154,6 @@ final class LogSender extends LogAppenderBase {
             transport.catchingUp().remove(this);
             disconnect();
         }
-    }
-
-    /**
-     * Makes Ratis fail a membership change whose new member has stopped responding. Ratis checks that member's progress
-     * only after its responses, and while the group is idle. Under load, the change would block all later ones.
-     */
-    private void abortJoinIfUnresponsive() {
-        if (hasTimedOut() && isJoining()) {
-            getLeaderState().onFollowerSuccessAppendEntries(getFollower()); // only schedules that check
-        }
-    }
-
-    /**
-     * Ratis regards a learner as bootstrapping for the whole term in which it was added. Checks on its behalf would keep
-     * the leader from being idle, and thus from noticing a lost quorum.
-     */
-    private boolean isJoining() {
-        return getLeaderState().isFollowerBootstrapping(getFollower())
-                && getServer().getRaftConf().getPeer(getFollowerId(), RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
-                        == null;
     }
 
     /** Returns whether followers that form a quorum by themselves have long been waiting for this leader's fsync. */
@@ -213,7 +192,7 @@ final class LogSender extends LogAppenderBase {
         return !(votes() && order.isFirst(this, needed)) && missing < FEW_ENTRIES;
     }
 
-    private boolean votes() {
+    boolean votes() {
         return getServer().getRaftConf().getPeer(getFollowerId()) != null;
     }
 
@@ -313,7 +292,7 @@ final class LogSender extends LogAppenderBase {
         resetHeartbeatTrigger();
         getFollower().updateLastRpcSendTime(request.getEntriesCount() == 0);
         window.sent(request);
-        used.send(asToFullMember(request));
+        used.send(BootstrappingFollower.asToFullMember(this, request));
     }
 
     /** Sends any new entries that the window allows. Returns whether requests may be pipelined at present. */
@@ -332,17 +311,6 @@ final class LogSender extends LogAppenderBase {
     /** Returns whether requests to this follower are pipelined. */
     boolean isDistant() {
         return window.isDistant();
-    }
-
-    /**
-     * Clears the initializing flag for a voter. Ratis keeps setting it for a learner added under this leader, even
-     * after promotion. A member that restarted while joining neither votes nor leads until the flag is cleared, leaving
-     * the group one voter short.
-     */
-    private AppendEntriesRequestProto asToFullMember(AppendEntriesRequestProto request) {
-        return request.getInitializing() && votes()
-                ? request.toBuilder().setInitializing(false).build()
-                : request;
     }
 
     private ReplicationStream connection(long term) throws IOException {
@@ -466,7 +434,7 @@ final class LogSender extends LogAppenderBase {
         return failure instanceof ConnectException || hasTimedOut();
     }
 
-    private boolean hasTimedOut() {
+    boolean hasTimedOut() {
         return getFollower().getLastRpcResponseTime().elapsedTimeMs()
                 > transport.timing().get(APPEND_TIMEOUT).toMillis();
     }
