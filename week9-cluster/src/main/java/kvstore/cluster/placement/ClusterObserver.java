@@ -102,6 +102,7 @@ final class ClusterObserver {
                 now.nodes().keySet(),
                 nodes.stream().map(Member::getId).filter(seen::isAway).collect(Collectors.toSet()),
                 dead(now),
+                now.joining(nodes),
                 PlacementSettings.in(first.settings()).replicas());
     }
 

@@ -20,6 +20,8 @@ import kvstore.hashing.ReplicaPlacement;
  *   <li>Once a node counts as dead, its replicas are rebuilt on other nodes.
  *   <li>A node receives a replica only if it has enough free space. A shard waits for that space, and for a dead node,
  *       rather than reduce its zone diversity.
+ *   <li>A shard with an unreachable replica is not rebalanced onto a joining node. Its quorum would depend on that node,
+ *       which stops if the join fails or is repeated.
  * </ol>
  *
  * @param groups the shards, in slot order
@@ -27,6 +29,7 @@ import kvstore.hashing.ReplicaPlacement;
  * @param answering the nodes that are reachable now
  * @param away the nodes that have been unreachable for a long time
  * @param dead the nodes that have been unreachable for longer than {@link PlacementSettings#rebuildAfter}
+ * @param joining the members that have not completed their join
  * @param copies the replication factor
  */
 record PlacementPlan(
@@ -35,12 +38,13 @@ record PlacementPlan(
         Set<String> answering,
         Set<String> away,
         Set<String> dead,
+        Set<String> joining,
         int copies) {
     /** The default replication factor. */
     static final int COPIES = 3;
 
     PlacementPlan(List<Group> groups, List<ReplicaHost> holders, Set<String> answering, Set<String> away) {
-        this(groups, holders, answering, away, Set.of(), COPIES);
+        this(groups, holders, answering, away, Set.of(), Set.of(), COPIES);
     }
 
     /**
@@ -200,7 +204,12 @@ record PlacementPlan(
     /** Returns the rebalancing step that follows a placement. */
     Optional<List<List<String>>> even(List<List<String>> placed) {
         return ReplicaPlacement.next(
-                placed.stream().map(this::reachableFirst).toList(), holders, copies, this::accepts);
+                placed.stream().map(this::reachableFirst).toList(), holders, copies, this::mayRebalanceTo);
+    }
+
+    private boolean mayRebalanceTo(int group, String node) {
+        boolean degraded = !answering.containsAll(groups.get(group).wanted());
+        return accepts(group, node) && !(degraded && joining.contains(node));
     }
 
     /** A shard with too many replicas drops its last ones first. Dropping reachable ones could cost its quorum. */
@@ -238,7 +247,7 @@ record PlacementPlan(
         List<Group> unlimited = groups.stream()
                 .map(group -> new Group(group.wanted(), group.there(), group.led(), group.lost()))
                 .toList();
-        return new PlacementPlan(unlimited, holders, answering, away, dead, copies);
+        return new PlacementPlan(unlimited, holders, answering, away, dead, joining, copies);
     }
 
     List<List<String>> wanted() {

@@ -122,6 +122,22 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, NodeStatus> nodes) 
         return nodes.values().stream().anyMatch(ShardMap::isJoining);
     }
 
+    /**
+     * Returns the reachable nodes that have not completed their join. A replacement that was restarted without
+     * {@code --join} reports a role, so it is recognized by an unreachable member with the same name.
+     */
+    Set<String> joining(List<Member> members) {
+        Set<String> unreachableNames = members.stream()
+                .map(Member::getId)
+                .filter(id -> !nodes.containsKey(id))
+                .map(NodeIds::nameOf)
+                .collect(Collectors.toSet());
+        return nodes.values().stream()
+                .filter(node -> isJoining(node) || unreachableNames.contains(NodeIds.nameOf(node.getNode())))
+                .map(NodeStatus::getNode)
+                .collect(Collectors.toSet());
+    }
+
     static boolean isJoining(NodeStatus node) {
         return node.getGroupsCount() > 0 && node.getGroups(0).getRole() == GroupStatus.Role.UNKNOWN;
     }

@@ -91,6 +91,25 @@ class ReplacementIT extends ShardFixture {
     }
 
     @Test
+    void noQuorumDependsOnAnUnfinishedReplacement() throws Exception {
+        start(4);
+        requestShards(8); // enough for rebalancing to move replicas from each node
+        cluster.balance();
+        String lost = cluster.follower();
+        String lostId = idOf(lost);
+        Member next = TestCluster.newMember(lost);
+        cluster.stop(lost);
+
+        // Both nodes are members, but no request drains the old one, as after an interruption.
+        var unused = replace("", next, cluster.leader());
+        cluster.balance();
+
+        assertThat(cluster.node(cluster.leader()).groups().placement().getGroupsList())
+                .map(PlacedGroup::getNodesList)
+                .noneMatch(nodes -> nodes.contains(lostId) && nodes.contains(next.getId()));
+    }
+
+    @Test
     void replacementIsRefusedWhileAShardOfTheNodeHasNoQuorum() throws Exception {
         startSharded(5);
         List<String> nodes = nodesOf(shard(0));

@@ -65,6 +65,29 @@ class ReplicaMovesTest {
     }
 
     @Test
+    void shardWithAnUnreachableReplicaIsNotRebalancedOntoAJoiningNode() {
+        Group[] shards = {shard("n1 n2 n3", ""), shard("n2 n3 n1", ""), shard("n3 n1 n2", "")};
+
+        assertThat(duringJoin(plan("n1 n2 n3 new", "n1", 3, shards)).next()).isEmpty();
+    }
+
+    @Test
+    void healthyShardIsRebalancedOntoAJoiningNode() {
+        PlacementPlan plan = plan("n1 n2 n3 n4 new", "n1", 3, shard("n1 n2 n3", ""), shard("n4 n2 n3", ""));
+
+        assertThat(duringJoin(plan).next().orElseThrow().get(1)).contains("new");
+    }
+
+    @Test
+    void joiningNodeReceivesTheReplicasOfALeavingOrDeadNode() {
+        PlacementPlan draining = plan("n2 n3 new", "n1", 3, shard("n1 n2 n3", ""));
+        PlacementPlan rebuilding = plan("n1 n2 n3 new", "n1", 3, shard("n1 n2 n3", ""));
+
+        assertThat(duringJoin(draining).next()).contains(placement("n2 n3 new"));
+        assertThat(duringJoin(rebuilding, "n1").next()).contains(placement("n2 n3 new"));
+    }
+
+    @Test
     void rebalancingSkipsANodeWithoutSpace() {
         Group[] shards = {shard("n1 n2 n3", "n4"), shard("n2 n3 n1", "n4")};
 
@@ -140,7 +163,13 @@ class ReplicaMovesTest {
         Set<String> down = Set.copyOf(names(dead));
         Set<String> answering = new HashSet<>(names(nodes));
         answering.removeAll(down);
-        return new PlacementPlan(List.of(shards), holders, answering, down, down, copies);
+        return new PlacementPlan(List.of(shards), holders, answering, down, down, Set.of(), copies);
+    }
+
+    /** Returns the plan in which the node {@code new} is joining, and the given unreachable nodes count as dead. */
+    private static PlacementPlan duringJoin(PlacementPlan plan, String... dead) {
+        return new PlacementPlan(
+                plan.groups(), plan.holders(), plan.answering(), plan.away(), Set.of(dead), Set.of("new"), 3);
     }
 
     private static List<List<String>> placement(String... shards) {

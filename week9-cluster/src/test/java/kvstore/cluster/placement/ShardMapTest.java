@@ -43,6 +43,18 @@ class ShardMapTest {
     }
 
     @Test
+    void nodeIsJoiningWhileItHasNoRoleOrTheNameOfAnUnreachableMember() {
+        GroupStatus follower =
+                COPY.toBuilder().setRole(GroupStatus.Role.FOLLOWER).build();
+        ShardMap map = ShardMap.of(List.of(
+                node("n1-new").addGroups(follower).build(),
+                node("n2-b").addGroups(follower).build(),
+                node("n3-c").addGroups(COPY).build()));
+
+        assertThat(map.joining(COPY.getMembersList())).containsExactlyInAnyOrder("n1-new", "n3-c");
+    }
+
+    @Test
     void nodeIsFullIfTheReplicaWouldTakeItPastItsLimit() {
         PlacedGroup shard = PLACEMENT.getGroups(0);
         ShardMap map = withReplicaOf100Megabytes(withFree("n4-d", 150), withFree("n5-e", 120), node("n6-f"));
