@@ -16,6 +16,7 @@ import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.Member;
 import kvstore.io.FileTree;
 import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,27 +45,46 @@ class DisturbedJoinIT {
     }
 
     @Test
+    void newNodeCompletesAnInterruptedReplacement() throws Exception {
+        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+            String lost = interruptReplacement(nodes);
+            LocalNode successor = nodes.node("n1");
+
+            Eventually.isTrue(() -> {
+                List<String> members = membersKnownTo(successor);
+                return successor.pid().isEmpty() || (!members.isEmpty() && !members.contains(lost));
+            });
+
+            assertThat(successor.pid()).as("the process of the new node").isPresent();
+        }
+    }
+
+    @Test
     void resumedReplacementReturnsOnlyAfterTheOldNodeHasLeft() throws Exception {
         try (NodesOfTest nodes = new NodesOfTest(directory)) {
-            LocalCluster cluster = nodes.cluster();
-            var unused = nodes.add();
-            assertThat(RebalanceDriver.of(cluster, SHARDS)
-                            .finish(progress -> {})
-                            .getEven())
-                    .isTrue();
-            LocalNode lost = nodes.node("n1");
-            nodes.kill(lost);
-            FileTree.delete(lost.directory());
-            assertThatThrownBy(() -> cluster.members().replace("n1", (bytes, all) -> cancelIfBothAreMembers(nodes)))
-                    .isInstanceOf(CancellationException.class);
-            String resumed = nodes.node("n1").self().getId();
+            String lost = interruptReplacement(nodes);
+            nodes.kill(nodes.node("n1"));
 
-            LocalNode successor = cluster.members().replace("n1", (bytes, all) -> {});
+            LocalNode successor = nodes.cluster().members().replace("n1", (bytes, all) -> {});
 
             assertThat(membersKnownTo(successor))
-                    .contains(resumed)
-                    .doesNotContain(lost.self().getId());
+                    .contains(successor.self().getId())
+                    .doesNotContain(lost);
         }
+    }
+
+    /** Shards the cluster, loses n1, and interrupts its replacement. Returns the ID of the lost node. */
+    private static String interruptReplacement(NodesOfTest nodes) throws Exception {
+        LocalCluster cluster = nodes.cluster();
+        var unused = nodes.add();
+        assertThat(RebalanceDriver.of(cluster, SHARDS).finish(progress -> {}).getEven())
+                .isTrue();
+        LocalNode lost = nodes.node("n1");
+        nodes.kill(lost);
+        FileTree.delete(lost.directory());
+        assertThatThrownBy(() -> cluster.members().replace("n1", (bytes, all) -> cancelIfBothAreMembers(nodes)))
+                .isInstanceOf(CancellationException.class);
+        return lost.self().getId();
     }
 
     private static void cancelIfBothAreMembers(NodesOfTest nodes) {

@@ -251,6 +251,10 @@ public final class LocalMembers {
             while (status.filter(joining -> NodeJoin.isComplete(joining, replaces))
                     .isEmpty()) {
                 starting.checkAlive();
+                if (!replaces.isEmpty() && ClusterNode.isNode(node.directory(), RealDisk.instance())) {
+                    // While a group has both nodes as voters, its quorum needs the new one. Ctrl-C must not stop it.
+                    starting.keep();
+                }
                 Optional<String> blocked = status.stream()
                         .flatMap(joining -> joining.getWarningsList().stream())
                         .flatMap(warning -> RemovalBlockedException.reasonIn(warning).stream())

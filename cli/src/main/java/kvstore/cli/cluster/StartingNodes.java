@@ -28,6 +28,8 @@ final class StartingNodes implements AutoCloseable {
 
     private final Thread atEnd = new Thread(this::killAll, "kv-end");
 
+    private volatile boolean kept;
+
     StartingNodes(NodeProcesses processes) {
         this.processes = processes;
         Runtime.getRuntime().addShutdownHook(atEnd);
@@ -109,18 +111,23 @@ final class StartingNodes implements AutoCloseable {
                         .allMatch(group -> !group.getLeader().isEmpty() && !group.getWithoutLog());
     }
 
+    /** Lets the nodes outlive this command. {@link #checkAlive} still reports their exit. */
     void keep() {
-        started.clear();
+        kept = true;
     }
 
     /** Kills forcibly: a gracefully stopping node would outlive this JVM, and appear running to the next command. */
     private void killAll() {
-        started.values().forEach(Process::destroyForcibly);
+        if (!kept) {
+            started.values().forEach(Process::destroyForcibly);
+        }
     }
 
     @Override
     public void close() {
-        started.values().forEach(Process::destroy);
+        if (!kept) {
+            started.values().forEach(Process::destroy);
+        }
         try {
             Runtime.getRuntime().removeShutdownHook(atEnd);
         } catch (IllegalStateException e) {

@@ -9,6 +9,7 @@ import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.ProgressDisplay;
+import kvstore.cli.command.ShutdownHook;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
@@ -42,6 +43,7 @@ final class ClusterReplaceCommand extends Subcommand {
     }
 
     @Override
+    @SuppressWarnings("try") // the exit hook is never referenced
     public Integer call() throws IOException, InterruptedException {
         LocalMembers members = ClusterCommand.of(context).members();
         String lost = members.nameOf(node);
@@ -51,10 +53,16 @@ final class ClusterReplaceCommand extends Subcommand {
                         + " will be deleted, and a new node will copy the data from the other replicas")) {
             return ExitStatus.USAGE;
         }
-        try (ProgressDisplay copying = ProgressDisplay.ofSteps(context, "copy", 1)) {
+        try (ProgressDisplay copying = ProgressDisplay.ofSteps(context, "copy", 1);
+                ShutdownHook ignored = ShutdownHook.closes(
+                        this::noteInterruption, context.environment().err())) {
             LocalNode replaced = members.replace(lost, copying::of);
             context.printDone(replaced.name() + " was replaced and has caught up");
         }
         return ExitStatus.DONE;
+    }
+
+    private void noteInterruption() {
+        context.noteDone("\nIf the new node has started, it completes the replacement; see 'kv cluster status'");
     }
 }
