@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import kvstore.cli.cluster.LocalCluster;
+import kvstore.cli.cluster.LocalMembers;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.RebalanceDriver;
 import kvstore.cluster.node.NodeName;
@@ -25,7 +26,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(600)
 @LongTest
 class DisturbedJoinIT {
-    private static final int SHARDS = 2;
+    /** Enough for a drain to need several moves, so that it outlasts the next command's first request. */
+    private static final int SHARDS = 4;
 
     @TempDir
     private Path directory;
@@ -70,6 +72,35 @@ class DisturbedJoinIT {
             assertThat(membersKnownTo(successor))
                     .contains(successor.self().getId())
                     .doesNotContain(lost);
+        }
+    }
+
+    @Test
+    void repeatedReplacementDoesNotRestartTheNewNode() throws Exception {
+        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+            var unused = interruptReplacement(nodes);
+            long pid = nodes.node("n1").pid().orElseThrow();
+
+            LocalNode successor = nodes.cluster().members().replace("n1", (bytes, all) -> {});
+
+            assertThat(successor.pid()).hasValue(pid);
+        }
+    }
+
+    @Test
+    void nodeOfAnUnfinishedReplacementIsRemovedOnlyByItsId() throws Exception {
+        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+            String lost = interruptReplacement(nodes);
+            LocalNode successor = nodes.node("n1");
+            nodes.kill(successor);
+            var unused = nodes.cluster().restart("n1");
+            LocalMembers members = nodes.cluster().members();
+            String id = successor.self().getId();
+
+            assertThatThrownBy(() -> members.remove("n1")).hasMessageContainingAll(lost + " (old)", id + " (new)");
+            assertThat(members.remove(id)).isEqualTo(id);
+
+            assertThat(successor.directory()).doesNotExist();
         }
     }
 

@@ -101,7 +101,7 @@ final class ClusterProblems {
     }
 
     private String wayOut(NodeState node) {
-        if (node.groups().stream().limit(1).anyMatch(group -> group.getRole() == GroupStatus.Role.UNKNOWN)) {
+        if (node.isJoining()) {
             return state.connectivity().faultsOf(node.self().getId()).isEmpty()
                     ? " is joining the cluster and receiving a snapshot"
                     : " is joining the cluster, but has a broken link";
@@ -109,10 +109,14 @@ final class ClusterProblems {
         boolean isNext = state.members().stream()
                 .anyMatch(member -> NodeName.of(member.getId()).equals(node.name()));
         return isNext
-                ? " has not replaced the lost node yet; 'kv cluster replace " + node.name()
-                        + "' completes the replacement"
+                ? unfinishedReplacement(node)
                 : " does not belong to the cluster, because it was removed or replaced, or a command was"
                         + " interrupted; 'kv cluster remove " + node.name() + "' deletes its directory";
+    }
+
+    private static String unfinishedReplacement(NodeState node) {
+        return " has not replaced the lost node yet; 'kv cluster replace " + node.name()
+                + "' completes the replacement";
     }
 
     /** Describes each replica of a node that is damaged or cannot start. */
@@ -152,7 +156,15 @@ final class ClusterProblems {
 
     private String absenceOf(NodeState node) {
         String name = node.name();
+        if (state.isBeingReplaced(node)) {
+            return name + " is being replaced; keep the new node running";
+        }
         if (node.place() == NodeState.Place.GONE) {
+            if (state.successorOf(node)
+                    .filter(successor -> !isOutside(successor))
+                    .isPresent()) {
+                return name + unfinishedReplacement(node);
+            }
             return name + " has lost its directory; 'kv cluster replace " + name
                     + "' rebuilds it from the other replicas" + learnerFor(node);
         }

@@ -3,6 +3,7 @@ package kvstore.cli.cluster;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -59,6 +60,19 @@ public final class ClusterState {
 
     List<NodeState> nodes() {
         return nodes;
+    }
+
+    /** Returns the running node that has the name of an unreachable one, as it does during a replacement. */
+    Optional<NodeState> successorOf(NodeState unreachable) {
+        return nodes.stream()
+                .filter(node ->
+                        node.name().equals(unreachable.name()) && node.status().isPresent())
+                .findFirst();
+    }
+
+    /** Returns whether an unreachable node has a successor whose join is in progress. */
+    boolean isBeingReplaced(NodeState unreachable) {
+        return successorOf(unreachable).filter(NodeState::isJoining).isPresent();
     }
 
     Connectivity connectivity() {

@@ -91,7 +91,7 @@ final class GroupRisks {
             return Optional.of(HAS_LEFT);
         }
         if (node.status().isEmpty()) {
-            return Optional.of(IS_MISSING);
+            return Optional.of(state.isBeingReplaced(node) ? " is being replaced" : IS_MISSING);
         }
         if (Quorum.hasStalledDisk(node.status().get())) {
             return Optional.of(" has a disk that does not respond");

@@ -4,18 +4,14 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
-import kvstore.cluster.members.JoinDiagnosis;
 import kvstore.cluster.members.Quorum;
-import kvstore.cluster.members.RemovalBlockedException;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
@@ -30,7 +26,8 @@ import kvstore.net.Address;
 
 /**
  * Membership changes for a running local cluster. Repeating an interrupted operation completes it: a node that has a
- * directory but has not joined then joins, and the directory of a removed node is deleted.
+ * directory but has not joined then joins, and the directory of a removed node is deleted. An interrupted replacement
+ * continues by itself if its new node has started.
  */
 public final class LocalMembers {
     /** Prefix of a directory that is being deleted; {@link LocalCluster#nodes} ignores such directories. */
@@ -38,8 +35,6 @@ public final class LocalMembers {
 
     /** Precedes the node's ID in the name of a directory that is kept until the replacement is complete. */
     private static final String REPLACED = REMOVED + "pending-";
-
-    private static final long LOOK_MILLIS = 50;
 
     private final Path directory;
     private final LocalCluster cluster;
@@ -101,11 +96,18 @@ public final class LocalMembers {
         String wanted = nameOf(name);
         List<LocalNode> nodes = cluster.existingNodes();
         List<LocalNode> othersFirst = nodes.stream()
-                .sorted(Comparator.comparing((LocalNode node) -> node.name().equals(wanted)))
+                .sorted(Comparator.comparing((LocalNode node) -> isCalled(node, wanted)))
                 .toList();
         JoinReply members = members(othersFirst);
         Optional<LocalNode> local = local(wanted, nodes, members);
         String id = local.map(node -> node.self().getId()).orElse(wanted);
+        for (Member namesake : named(wanted, members)) {
+            if (local.isPresent() && !isNode(local.get(), namesake)) {
+                throw new IllegalArgumentException("the replacement of " + wanted + " is unfinished; complete it with"
+                        + " 'kv cluster replace " + wanted + "', or remove one node by its ID: " + namesake.getId()
+                        + " (old) or " + id + " (new)");
+            }
+        }
         if (local.isEmpty() || has(members, id)) {
             deleteReplaced(
                     new LocalNodes(othersFirst).ask(node -> node.remove(id)).getMembersList());
@@ -193,15 +195,19 @@ public final class LocalMembers {
                 .toList();
     }
 
-    /** Returns the local node with that name. If its identity file is corrupt, its id is taken from the member list. */
+    /** Returns the local node with that name or ID. If its identity file is corrupt, its id is taken from the member list. */
     private static Optional<LocalNode> local(String name, List<LocalNode> nodes, JoinReply members) throws IOException {
         for (LocalNode node : nodes) {
-            if (node.name().equals(name)) {
+            if (isCalled(node, name)) {
                 List<Member> known = node.isDamaged() ? named(name, members) : List.of();
                 return Optional.of(known.isEmpty() ? node : new LocalNode(node.directory(), known.get(0)));
             }
         }
         return Optional.empty();
+    }
+
+    private static boolean isCalled(LocalNode node, String nameOrId) {
+        return node.name().equals(nameOrId) || node.self().getId().equals(nameOrId);
     }
 
     private static boolean isNode(LocalNode node, Member member) {
@@ -229,73 +235,9 @@ public final class LocalMembers {
 
     private LocalNode join(LocalNode node, String replaces, CopyProgress progress)
             throws IOException, InterruptedException {
-        List<LocalNode> others = cluster.existingNodes().stream()
-                .filter(other -> !other.directory().equals(node.directory()))
-                .toList();
-        LocalNode there = new LocalNodes(others).any();
-        if (ClusterNode.isNode(node.directory(), RealDisk.instance())) {
-            cluster.stop(List.of(node)); // it may have been started without joining
-        }
-        List<String> arguments = new ArrayList<>(List.of(
-                "--join", seeds(there, others),
-                "--name", node.name(),
-                "--address", node.address(),
-                "--log-address", node.self().getLogAddress()));
-        if (!replaces.isEmpty()) {
-            arguments.addAll(List.of("--replaces", replaces));
-        }
-        arguments.addAll(cluster.argumentsFor(node));
-        try (StartingNodes starting = processes.begin()) {
-            starting.start(node, arguments);
-            Optional<NodeStatus> status = status(node.directory());
-            while (status.filter(joining -> NodeJoin.isComplete(joining, replaces))
-                    .isEmpty()) {
-                starting.checkAlive();
-                if (!replaces.isEmpty() && ClusterNode.isNode(node.directory(), RealDisk.instance())) {
-                    // While a group has both nodes as voters, its quorum needs the new one. Ctrl-C must not stop it.
-                    starting.keep();
-                }
-                Optional<String> blocked = status.stream()
-                        .flatMap(joining -> joining.getWarningsList().stream())
-                        .flatMap(warning -> RemovalBlockedException.reasonIn(warning).stream())
-                        .findFirst();
-                if (blocked.isPresent()) {
-                    starting.keep();
-                    throw new IOException(
-                            blocked.get() + ". The new node keeps running, and completes the replacement when it can");
-                }
-                Optional<String> brokenLink = status.flatMap(JoinDiagnosis::problemIn);
-                if (brokenLink.isPresent()) {
-                    starting.keep();
-                    throw new IOException(brokenLink.get() + ". The new node keeps running, and joins when it can");
-                }
-                long copied = status.map(NodeStatus::getDiskBytes).orElse(0L);
-                progress.of(copied, there.status().map(NodeStatus::getDiskBytes).orElse(0L));
-                TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
-                status = status(node.directory());
-            }
-            starting.keep();
-            deleteReplaced(status.orElseThrow().getGroups(0).getMembersList());
-        }
+        NodeStatus joined = new LocalJoin(cluster, node, replaces, progress).run(processes);
+        deleteReplaced(joined.getGroups(0).getMembersList());
         return LocalNode.in(node.directory());
-    }
-
-    /** Lists all running nodes, because the preferred one may stop or be removed before the new node has joined. */
-    private static String seeds(LocalNode preferred, List<LocalNode> nodes) throws IOException {
-        List<String> addresses = new ArrayList<>(List.of(preferred.address()));
-        for (LocalNode node : nodes) {
-            if (!node.equals(preferred) && node.isAwake()) {
-                addresses.add(node.address());
-            }
-        }
-        return String.join(",", addresses);
-    }
-
-    /** Rereads the node's identity on each call, because the node generates its id when it joins. */
-    private static Optional<NodeStatus> status(Path node) throws IOException {
-        return ClusterNode.isNode(node, RealDisk.instance())
-                ? LocalNode.in(node).status()
-                : Optional.empty();
     }
 
     /** Deletes the directories of replaced nodes that have left the cluster, also those of interrupted commands. */

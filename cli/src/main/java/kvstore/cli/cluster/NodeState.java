@@ -77,6 +77,16 @@ record NodeState(Member self, Place place, OptionalLong pid, Optional<NodeStatus
                 .count();
     }
 
+    /** Returns whether the node is reachable, and its join is in progress. */
+    boolean isJoining() {
+        return status.filter(NodeState::hasNoRole).isPresent();
+    }
+
+    /** Returns whether a node reports no role in the first group, as it does until its join is complete. */
+    static boolean hasNoRole(NodeStatus status) {
+        return status.getGroupsCount() > 0 && status.getGroups(0).getRole() == GroupStatus.Role.UNKNOWN;
+    }
+
     /** Returns whether a node is a cluster member. A joining node is not, even if it already knows the members. */
     static boolean belongs(NodeStatus status) {
         return status.getGroupsList().stream()

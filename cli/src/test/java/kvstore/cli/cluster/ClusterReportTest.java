@@ -248,6 +248,29 @@ class ClusterReportTest {
     }
 
     @Test
+    void advisesNoCommandWhileAReplacementIsInProgress() {
+        assertThat(problemsWithSuccessor(Role.UNKNOWN))
+                .contains("n2 is being replaced; keep the new node running")
+                .noneMatch(problem -> problem.contains("'kv cluster") || problem.contains("remove"));
+    }
+
+    @Test
+    void advisesCompletingAReplacementWhoseNewNodeWasRestarted() {
+        assertThat(problemsWithSuccessor(Role.FOLLOWER))
+                .contains("n2 has not replaced the lost node yet; 'kv cluster replace n2' completes the replacement");
+    }
+
+    /** Returns the problems of a cluster in which n2 is lost, and a new n2 reports the given role. */
+    private static List<String> problemsWithSuccessor(Role role) {
+        return problems(
+                answering(1, group("a", Role.LEADER, 1)),
+                new NodeState(member(2), NodeState.Place.GONE, OptionalLong.empty(), Optional.empty()),
+                NodeState.remote(
+                        member(2).toBuilder().setId("n2-999999").build(),
+                        answering(5, group("a", role, 1)).status()));
+    }
+
+    @Test
     void partitionBetweenTwoNodesIsReportedOnce() {
         List<String> problems = problems(
                 cutOff(answering(1, group("a", Role.LEADER, 1)), "n2-000002"),

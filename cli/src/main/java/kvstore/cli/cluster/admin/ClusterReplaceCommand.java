@@ -63,6 +63,6 @@ final class ClusterReplaceCommand extends Subcommand {
     }
 
     private void noteInterruption() {
-        context.noteDone("\nIf the new node has started, it completes the replacement; see 'kv cluster status'");
+        context.noteDone("\n'kv cluster status' shows whether the replacement continues, or must be repeated");
     }
 }
