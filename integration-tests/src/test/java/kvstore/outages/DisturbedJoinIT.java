@@ -88,6 +88,16 @@ class DisturbedJoinIT {
     }
 
     @Test
+    void newNodeCannotBeRemovedWhileItIsJoining() throws Exception {
+        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+            var unused = interruptReplacement(nodes);
+            String id = nodes.node("n1").self().getId();
+
+            assertThatThrownBy(() -> nodes.cluster().members().remove(id)).hasMessageContaining("n1 is still joining");
+        }
+    }
+
+    @Test
     void nodeOfAnUnfinishedReplacementIsRemovedOnlyByItsId() throws Exception {
         try (NodesOfTest nodes = new NodesOfTest(directory)) {
             String lost = interruptReplacement(nodes);
@@ -97,7 +107,8 @@ class DisturbedJoinIT {
             LocalMembers members = nodes.cluster().members();
             String id = successor.self().getId();
 
-            assertThatThrownBy(() -> members.remove("n1")).hasMessageContainingAll(lost + " (old)", id + " (new)");
+            assertThatThrownBy(() -> members.remove("n1"))
+                    .hasMessageContainingAll(lost, id + " in " + successor.directory());
             assertThat(members.remove(id)).isEqualTo(id);
 
             assertThat(successor.directory()).doesNotExist();

@@ -156,7 +156,8 @@ final class ClusterProblems {
 
     private String absenceOf(NodeState node) {
         String name = node.name();
-        if (state.isBeingReplaced(node)) {
+        boolean isLocal = node.place() != NodeState.Place.GONE && node.place() != NodeState.Place.ELSEWHERE;
+        if (!isLocal && state.isBeingReplaced(node)) {
             return name + " is being replaced; keep the new node running";
         }
         if (node.place() == NodeState.Place.GONE) {

@@ -20,6 +20,7 @@ import kvstore.io.RealDisk;
  */
 final class LocalJoin {
     private static final long POLL_MILLIS = 50;
+    private static final long HANG_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private final LocalCluster cluster;
     private final LocalNode node;
@@ -44,12 +45,7 @@ final class LocalJoin {
     /** Blocks until the join is complete, and returns the node's status. */
     NodeStatus run(NodeProcesses processes) throws IOException, InterruptedException {
         try (StartingNodes starting = processes.begin()) {
-            Optional<NodeStatus> status = status();
-            while (isStartedReplacement()
-                    && node.isAwake()
-                    && status.map(NodeState::hasNoRole).orElse(true)) {
-                status = poll(status, starting); // an earlier command has started the node
-            }
+            Optional<NodeStatus> status = isStartedReplacement() ? awaitEarlierAttempt(starting) : Optional.empty();
             if (!isComplete(status)) {
                 if (hasIdentity()) {
                     cluster.stop(List.of(node)); // it may have been started without joining
@@ -67,6 +63,20 @@ final class LocalJoin {
             starting.keep();
             return status.orElseThrow();
         }
+    }
+
+    /** Waits while a process that an earlier command has started is joining, unless it hangs. Returns its last status. */
+    private Optional<NodeStatus> awaitEarlierAttempt(StartingNodes starting) throws IOException, InterruptedException {
+        Optional<NodeStatus> status = status();
+        long respondedNanos = System.nanoTime();
+        while (node.isAwake()
+                && status.map(NodeState::hasNoRole).orElse(System.nanoTime() - respondedNanos < HANG_TIMEOUT_NANOS)) {
+            status = poll(status, starting);
+            if (status.isPresent()) {
+                respondedNanos = System.nanoTime();
+            }
+        }
+        return status;
     }
 
     /** Reports the progress, and returns the next status. Throws if the join is blocked. */

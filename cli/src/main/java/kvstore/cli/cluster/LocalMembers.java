@@ -27,7 +27,7 @@ import kvstore.net.Address;
 /**
  * Membership changes for a running local cluster. Repeating an interrupted operation completes it: a node that has a
  * directory but has not joined then joins, and the directory of a removed node is deleted. An interrupted replacement
- * continues by itself if its new node has started.
+ * may continue by itself; see {@link LocalJoin}.
  */
 public final class LocalMembers {
     /** Prefix of a directory that is being deleted; {@link LocalCluster#nodes} ignores such directories. */
@@ -57,7 +57,8 @@ public final class LocalMembers {
         List<LocalNode> nodes = cluster.existingNodes();
         JoinReply members = members(nodes);
         for (LocalNode node : nodes) {
-            if (!has(members, node.self().getId()) && !hasBelonged(node)) {
+            // A node with the name of a member is that member, or its replacement.
+            if (named(node.name(), members).isEmpty() && !hasBelonged(node)) {
                 return join(node, "", progress); // an earlier command was interrupted
             }
         }
@@ -91,22 +92,21 @@ public final class LocalMembers {
         return new LocalNode(directory.resolve("n" + number), LocalCluster.member("n" + number, port));
     }
 
-    /** Removes a node from the cluster, stops it, and deletes its directory. Returns its name. */
+    /** Removes a node from the cluster, stops it, and deletes its directory. Returns its name, or the given ID. */
     public String remove(String name) throws IOException, InterruptedException {
         String wanted = nameOf(name);
         List<LocalNode> nodes = cluster.existingNodes();
         List<LocalNode> othersFirst = nodes.stream()
-                .sorted(Comparator.comparing((LocalNode node) -> isCalled(node, wanted)))
+                .sorted(Comparator.comparing((LocalNode node) ->
+                        node.name().equals(wanted) || node.self().getId().equals(wanted)))
                 .toList();
         JoinReply members = members(othersFirst);
         Optional<LocalNode> local = local(wanted, nodes, members);
         String id = local.map(node -> node.self().getId()).orElse(wanted);
-        for (Member namesake : named(wanted, members)) {
-            if (local.isPresent() && !isNode(local.get(), namesake)) {
-                throw new IllegalArgumentException("the replacement of " + wanted + " is unfinished; complete it with"
-                        + " 'kv cluster replace " + wanted + "', or remove one node by its ID: " + namesake.getId()
-                        + " (old) or " + id + " (new)");
-            }
+        if (local.isPresent() && id.equals(wanted)) {
+            requireNotJoining(local.get()); // its next request would add it again
+        } else if (local.isPresent() && (has(members, id) || !hasBelonged(local.get()))) {
+            requireUniqueName(local.get(), members);
         }
         if (local.isEmpty() || has(members, id)) {
             deleteReplaced(
@@ -119,6 +119,23 @@ public final class LocalMembers {
             delete(local.get().directory());
         }
         return wanted;
+    }
+
+    private static void requireUniqueName(LocalNode node, JoinReply members) {
+        for (Member namesake : named(node.name(), members)) {
+            if (!isNode(node, namesake)) {
+                throw new IllegalArgumentException("the replacement of " + node.name() + " is unfinished, so two nodes"
+                        + " have this name; see 'kv cluster status', or remove one by its ID: " + namesake.getId()
+                        + ", or " + node.self().getId() + " in " + node.directory());
+            }
+        }
+    }
+
+    private static void requireNotJoining(LocalNode node) {
+        if (node.status().filter(NodeState::hasNoRole).isPresent()) {
+            throw new IllegalArgumentException(node.name() + " is still joining; wait for it, or cancel the join with"
+                    + " 'kv cluster kill " + node.name() + "' and 'kv cluster restart " + node.name() + "'");
+        }
     }
 
     /** Resolves a name, a number or {@code leader} to a node name. */
@@ -156,6 +173,7 @@ public final class LocalMembers {
             throw new IllegalArgumentException("there is no node '" + name + "' to replace, only " + names);
         }
         LocalNode leaving = local.get();
+        requireNotJoining(leaving);
         QuorumCheck.requireForReplacement(leaving.self().getId(), new LocalNodes(nodes).state());
         cluster.stop(List.of(leaving));
         Files.move(
@@ -198,16 +216,12 @@ public final class LocalMembers {
     /** Returns the local node with that name or ID. If its identity file is corrupt, its id is taken from the member list. */
     private static Optional<LocalNode> local(String name, List<LocalNode> nodes, JoinReply members) throws IOException {
         for (LocalNode node : nodes) {
-            if (isCalled(node, name)) {
+            if (node.name().equals(name) || (node.self().getId().equals(name) && !node.isDamaged())) {
                 List<Member> known = node.isDamaged() ? named(name, members) : List.of();
                 return Optional.of(known.isEmpty() ? node : new LocalNode(node.directory(), known.get(0)));
             }
         }
         return Optional.empty();
-    }
-
-    private static boolean isCalled(LocalNode node, String nameOrId) {
-        return node.name().equals(nameOrId) || node.self().getId().equals(nameOrId);
     }
 
     private static boolean isNode(LocalNode node, Member member) {

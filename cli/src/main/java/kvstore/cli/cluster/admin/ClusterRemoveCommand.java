@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
         })
 @Uses(CLUSTER)
 final class ClusterRemoveCommand extends Subcommand {
-    @Parameters(paramLabel = "NODE", description = "The node's name or number, such as n4 or 4; or leader.")
+    @Parameters(paramLabel = "NODE", description = "The node's name, number or ID, such as n4 or 4; or leader.")
     @SuppressWarnings("NullAway.Init")
     String node;
 
