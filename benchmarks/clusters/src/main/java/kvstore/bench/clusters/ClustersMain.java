@@ -72,7 +72,9 @@ public final class ClustersMain {
                 Our nodes have the JVM options of `kv cluster start`. In the last column, they also use [certificates](../security.md).
 
                 **The ratios are not like for like.** Our Java client pipelines its requests over one gRPC stream, while etcd gets one unary call per request.
-                That favours ours in every row with several requests in flight. ZooKeeper needs two requests for the first put of each key.
+                That favours ours in every row with several requests in flight. Our client also combines waiting puts of one key into one request.
+                etcd's requests go directly to its leader through gRPC stubs, so its rates are higher than through jetcd above. ZooKeeper needs two
+                requests for the first put of each key.
 
                 | | etcd %s | ZooKeeper %s | Redis %s | ours | ours ÷ etcd | with TLS |
                 |---|---:|---:|---:|---:|---:|---:|

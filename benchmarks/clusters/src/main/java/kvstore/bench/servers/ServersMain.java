@@ -182,7 +182,7 @@ public final class ServersMain {
         }
         page.append(String.format(
                 Locale.ROOT,
-                "%nOccasional pauses of the machine cause part of this latency. At 7,500 requests a second, the load generator alone, without a server,%n"
+                "%nThe p99 varies between rounds, so rely only on its magnitude. At 7,500 requests a second, the load generator alone, without a server,%n"
                         + "has a 99th percentile of %.2f ms; in the worst of %d rounds, %.2f ms.%n",
                 Sample.median(times, time -> time),
                 PAUSE_ROUNDS,
