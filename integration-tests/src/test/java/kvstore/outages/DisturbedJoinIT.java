@@ -1,6 +1,7 @@
 package kvstore.outages;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -9,13 +10,17 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
+import kvstore.StoreOptions;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalMembers;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.cluster.RebalanceDriver;
+import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.io.FileTree;
+import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
@@ -43,6 +48,43 @@ class DisturbedJoinIT {
             LocalNode added = nodes.cluster().members().add((bytes, all) -> seed.destroyForcibly());
 
             assertThat(membersKnownTo(added)).contains(added.self().getId());
+        }
+    }
+
+    @Test
+    void interruptedAdditionDoesNotStopANodeThatIsAlreadyAMember() throws Exception {
+        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+            LocalMembers members = nodes.cluster().members();
+            assertThatThrownBy(() -> members.add((bytes, all) -> cancelOnceItIsAMember(nodes, "n4")))
+                    .isInstanceOf(CancellationException.class);
+
+            var unused = nodes.add(); // takes longer than the exit of a stopped node
+
+            assertThat(nodes.node("n4").pid()).as("the process of n4").isPresent();
+        }
+    }
+
+    @Test
+    void replacementByANamesakeElsewhereIsNotReversed(@TempDir Path elsewhere) throws Exception {
+        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+            LocalNode replaced = nodes.node("n2");
+            nodes.kill(replaced);
+            int port = FreePorts.firstOf(2);
+            Member namesake = Member.newBuilder()
+                    .setId(NodeName.newId("n2"))
+                    .setAddress("127.0.0.1:" + port)
+                    .setLogAddress("127.0.0.1:" + (port + 1))
+                    .build();
+            try (ClusterNode successor =
+                    ClusterNode.join(elsewhere, namesake, nodes.leader().address(), "n2", StoreOptions.defaults())) {
+                assertThatThrownBy(() -> nodes.cluster().members().replace("n2", (bytes, all) -> {}))
+                        .hasMessageContaining("another node named n2 has joined at " + namesake.getAddress());
+
+                assertThat(successor.status().getGroups(0).getMembersList())
+                        .extracting(Member::getId)
+                        .contains(namesake.getId())
+                        .doesNotContain(replaced.self().getId());
+            }
         }
     }
 
@@ -127,6 +169,15 @@ class DisturbedJoinIT {
         assertThatThrownBy(() -> cluster.members().replace("n1", (bytes, all) -> cancelIfBothAreMembers(nodes)))
                 .isInstanceOf(CancellationException.class);
         return lost.self().getId();
+    }
+
+    private static void cancelOnceItIsAMember(NodesOfTest nodes, String name) {
+        assertThatCode(() -> Eventually.isTrue(() -> nodes.nodes().stream()
+                        .filter(node -> node.name().equals(name))
+                        .flatMap(node -> node.status().stream())
+                        .anyMatch(status -> status.getGroups(0).getRole() != GroupStatus.Role.UNKNOWN)))
+                .doesNotThrowAnyException();
+        throw new CancellationException();
     }
 
     private static void cancelIfBothAreMembers(NodesOfTest nodes) {

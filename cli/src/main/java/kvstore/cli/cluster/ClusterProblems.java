@@ -106,12 +106,17 @@ final class ClusterProblems {
                     ? " is joining the cluster and receiving a snapshot"
                     : " is joining the cluster, but has a broken link";
         }
-        boolean isNext = state.members().stream()
-                .anyMatch(member -> NodeName.of(member.getId()).equals(node.name()));
-        return isNext
-                ? unfinishedReplacement(node)
-                : " does not belong to the cluster, because it was removed or replaced, or a command was"
-                        + " interrupted; 'kv cluster remove " + node.name() + "' deletes its directory";
+        List<Member> namesakes = state.members().stream()
+                .filter(member -> NodeName.of(member.getId()).equals(node.name()))
+                .toList();
+        // 'kv cluster replace' keeps the address. A namesake at another address has replaced this node.
+        if (namesakes.stream().anyMatch(member -> member.getAddress().equals(node.address()))) {
+            return unfinishedReplacement(node);
+        }
+        return " does not belong to the cluster, because it was removed or replaced, or a command was interrupted;"
+                + " 'kv cluster remove "
+                + (namesakes.isEmpty() ? node.name() : node.self().getId())
+                + "' deletes its directory";
     }
 
     private static String unfinishedReplacement(NodeState node) {

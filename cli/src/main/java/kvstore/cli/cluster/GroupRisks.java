@@ -73,9 +73,10 @@ final class GroupRisks {
             return Optional.empty();
         }
         if (missing.isEmpty()) {
-            return Optional.of(
-                    "only " + voters.size() + (voters.size() == 1 ? " node has" : " nodes have") + " their data"
-                            + (nodes.size() < LEAST_NODES ? "; 'kv cluster add' adds another one" : SELF_HEALING));
+            int members =
+                    state.members().isEmpty() ? nodes.size() : state.members().size();
+            return Optional.of("only " + voters.size() + (voters.size() == 1 ? " node has" : " nodes have")
+                    + " their data" + (members < LEAST_NODES ? "; 'kv cluster add' adds another one" : SELF_HEALING));
         }
         return Optional.of(missing.entrySet().stream()
                         .map(node -> node.getKey() + node.getValue())

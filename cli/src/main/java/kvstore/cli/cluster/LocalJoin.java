@@ -15,8 +15,8 @@ import kvstore.io.RealDisk;
 /**
  * Starts the process of a node that joins a local cluster, and waits until the node is a member.
  *
- * <p>While a group has both a lost node and its replacement as voters, its quorum needs the replacement. Neither an
- * interrupted command nor a repeated one therefore stops a replacement in progress.
+ * <p>While a group has both a lost node and the new node as voters, its quorum needs the new node. Neither an
+ * interrupted command nor a repeated one therefore stops a replacement in progress, or a node that is already a member.
  */
 final class LocalJoin {
     private static final long POLL_MILLIS = 50;
@@ -45,6 +45,7 @@ final class LocalJoin {
     /** Blocks until the join is complete, and returns the node's status. */
     NodeStatus run(NodeProcesses processes) throws IOException, InterruptedException {
         try (StartingNodes starting = processes.begin()) {
+            starting.keepIf(this::mayBeNeededForAQuorum);
             Optional<NodeStatus> status = isStartedReplacement() ? awaitEarlierAttempt(starting) : Optional.empty();
             if (!isComplete(status)) {
                 if (hasIdentity()) {
@@ -55,9 +56,6 @@ final class LocalJoin {
             }
             while (!isComplete(status)) {
                 starting.checkAlive();
-                if (isStartedReplacement()) {
-                    starting.keep();
-                }
                 status = poll(status, starting);
             }
             starting.keep();
@@ -107,6 +105,15 @@ final class LocalJoin {
 
     private boolean isComplete(Optional<NodeStatus> status) {
         return status.isPresent() && NodeJoin.isComplete(status.get(), replaces);
+    }
+
+    private boolean mayBeNeededForAQuorum() {
+        try {
+            return isStartedReplacement()
+                    || (hasIdentity() && LocalMembers.hasBelonged(LocalNode.in(node.directory())));
+        } catch (IOException unknown) {
+            return true; // a running node is harmless, and 'kv cluster status' reports it
+        }
     }
 
     private boolean isStartedReplacement() throws IOException {

@@ -69,7 +69,7 @@ public final class LocalMembers {
      * Returns whether a node's own stored membership includes it. The node may have been removed since, or have joined
      * so recently that its peers do not list it yet.
      */
-    private static boolean hasBelonged(LocalNode node) throws IOException {
+    static boolean hasBelonged(LocalNode node) throws IOException {
         return ClusterNode.membersOf(node.directory(), RealDisk.instance()).stream()
                 .anyMatch(member -> isNode(node, member));
     }
@@ -160,6 +160,9 @@ public final class LocalMembers {
                 .filter(member -> local.isEmpty() || !isNode(local.get(), member))
                 .findFirst();
         if (begun.isPresent()) { // resume: the old directory is gone, and the new node's may already exist
+            if (local.isPresent()) {
+                requireSuccessor(local.get(), begun.get());
+            }
             Member address = local.map(LocalNode::self).orElse(begun.get());
             return join(
                     new LocalNode(directory.resolve(wanted), address),
@@ -179,6 +182,16 @@ public final class LocalMembers {
         Files.move(
                 leaving.directory(), directory.resolve(REPLACED + leaving.self().getId()));
         return join(leaving, leaving.self().getId(), progress);
+    }
+
+    /** Rejects a local node that another node with its name has replaced, so that the replacement is not reversed. */
+    private void requireSuccessor(LocalNode node, Member namesake) {
+        if (!node.address().equals(namesake.getAddress())
+                && !Files.exists(directory.resolve(REPLACED + namesake.getId()))) {
+            throw new IllegalArgumentException("another node named " + node.name() + " has joined at "
+                    + namesake.getAddress() + ", so the node in " + node.directory()
+                    + " cannot be replaced; see 'kv cluster status'");
+        }
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.Failures;
 import kvstore.cluster.v1.NodeStatus;
@@ -28,7 +29,7 @@ final class StartingNodes implements AutoCloseable {
 
     private final Thread atEnd = new Thread(this::killAll, "kv-end");
 
-    private volatile boolean kept;
+    private volatile BooleanSupplier kept = () -> false;
 
     StartingNodes(NodeProcesses processes) {
         this.processes = processes;
@@ -113,19 +114,24 @@ final class StartingNodes implements AutoCloseable {
 
     /** Lets the nodes outlive this command. {@link #checkAlive} still reports their exit. */
     void keep() {
-        kept = true;
+        keepIf(() -> true);
+    }
+
+    /** Lets the nodes outlive this command if the condition holds when the command ends. */
+    void keepIf(BooleanSupplier condition) {
+        kept = condition;
     }
 
     /** Kills forcibly: a gracefully stopping node would outlive this JVM, and appear running to the next command. */
     private void killAll() {
-        if (!kept) {
+        if (!kept.getAsBoolean()) {
             started.values().forEach(Process::destroyForcibly);
         }
     }
 
     @Override
     public void close() {
-        if (!kept) {
+        if (!kept.getAsBoolean()) {
             started.values().forEach(Process::destroy);
         }
         try {

@@ -235,7 +235,7 @@ class ClusterReportTest {
         Member fifth = member(5);
         NodeState left = new NodeState(fifth, NodeState.Place.HERE, OptionalLong.empty(), Optional.empty());
         NodeState next = new NodeState(
-                fifth.toBuilder().setId("n2-999999").build(),
+                member(2).toBuilder().setId("n2-999999").build(),
                 NodeState.Place.HERE,
                 OptionalLong.empty(),
                 Optional.empty());
@@ -245,6 +245,17 @@ class ClusterReportTest {
                         "n5 does not belong to the cluster, because it was removed or replaced, or a command was interrupted; 'kv cluster remove n5'"
                                 + " deletes its directory",
                         "n2 has not replaced the lost node yet; 'kv cluster replace n2' completes the replacement");
+    }
+
+    @Test
+    void advisesRemovingANodeThatANamesakeElsewhereHasReplaced() {
+        Member replaced = member(5).toBuilder().setId("n2-999999").build();
+        NodeState local = new NodeState(replaced, NodeState.Place.HERE, OptionalLong.empty(), Optional.empty());
+
+        assertThat(problems(answering(1, group("a", Role.LEADER, 1)), local))
+                .singleElement()
+                .asString()
+                .endsWith("'kv cluster remove n2-999999' deletes its directory");
     }
 
     @Test

@@ -111,6 +111,14 @@ class GroupRisksTest {
     }
 
     @Test
+    void nodeOutsideTheClusterDoesNotCountAsAHostForNewReplicas() {
+        assertThat(risks("N1 N2 n3", "n1 n2", "n1 n2").problems())
+                .singleElement()
+                .asString()
+                .endsWith("'kv cluster add' adds another one");
+    }
+
+    @Test
     void twoCopiesAreTooFew() {
         assertThat(risks("N1 N2", "n1 n2", "n1 n2").problems())
                 .containsExactly("the cluster metadata and slots 100 to 199 would lose quorum if one more node failed:"

@@ -77,8 +77,12 @@ final class ClusterRemoveCommand extends Subcommand {
             return ExitStatus.USAGE;
         }
         FaultTolerance before = begin(cluster);
+        int directories = cluster.nodes().size();
         String removed = members.remove(leaving);
-        context.printDone(removed + " does not belong to the cluster any more, and its directory is deleted");
+        context.printDone(removed + " does not belong to the cluster any more"
+                + (cluster.nodes().size() < directories
+                        ? ", and its directory is deleted"
+                        : "; if it has a directory elsewhere, stop the node and delete that directory"));
         warnOfLowerTolerance(before, cluster);
         return ExitStatus.DONE;
     }
