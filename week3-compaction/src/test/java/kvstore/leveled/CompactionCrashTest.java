@@ -62,10 +62,11 @@ class CompactionCrashTest {
     @DisplayName("P6: a compaction that lacks disk space is aborted; its files are deleted, and writes continue")
     void fullDiskAbortsOnlyTheCompaction() throws IOException {
         try (KeyValueStore store = open(disk, CompactionStrategy.LEVELED)) {
-            // Above a much larger last level, the new tables are not merged, however long the store is idle.
+            // Above a much larger last level, the new tables stay on level 0, however long the store is idle.
+            // They overlap its key, so the compaction needs space even if they have been merged into one.
             String large = new BigInteger(100_000, new Random(1)).toString(Character.MAX_RADIX);
-            store.put("large".getBytes(UTF_8), large.getBytes(UTF_8));
-            model.put("large", large);
+            store.put("key3-large".getBytes(UTF_8), large.getBytes(UTF_8));
+            model.put("key3-large", large);
             store.compact(KeyRange.all());
             fill(store, 3);
             while (store.stats().value("background_work").orElse(0) != 0) {
