@@ -79,26 +79,33 @@ public final class ConnectedNodes implements ClusterNodes {
 
     @Override
     public ClusterState state() throws IOException {
-        Map<String, NodeStatus> answers = answersOf(given, login, TIMEOUT);
-        if (answers.isEmpty()) {
-            throw NoResponseDiagnosis.at(given, login);
-        }
+        Map<String, NodeStatus> answers = answersOfSeeds();
         requireOneCluster(answers.values());
         NodeStatus seed = newest(answers.values());
         List<Member> members = List.of();
-        for (Duration timeout : List.of(TIMEOUT, StatusTimeouts.SECOND_QUESTION)) {
+        for (Duration timeout : StatusTimeouts.ATTEMPTS) {
             members = membersOf(leaderOr(seed, answers.values()));
-            answers.putAll(answersOf(
-                    members.stream()
-                            .filter(member -> !answers.containsKey(member.getId()))
-                            .map(Member::getAddress)
-                            .toList(),
-                    login,
-                    timeout));
+            addMissingAnswers(answers, members, login, timeout);
         }
         return new ClusterState(members.stream()
                 .map(member -> NodeState.remote(member, Optional.ofNullable(answers.get(member.getId()))))
                 .toList());
+    }
+
+    /** Returns the statuses of the seeds that respond, of which there is at least one. */
+    private Map<String, NodeStatus> answersOfSeeds() throws IOException {
+        Map<String, NodeStatus> first = answersOf(given, login, TIMEOUT);
+        if (!first.isEmpty()) {
+            return first;
+        }
+        // In a partition, the diagnosis takes as long as the second attempt, so they run concurrently.
+        CompletableFuture<IOException> diagnosis =
+                CompletableFuture.supplyAsync(() -> NoResponseDiagnosis.at(given, login), ASKING);
+        Map<String, NodeStatus> second = answersOf(given, login, StatusTimeouts.SECOND_QUESTION);
+        if (second.isEmpty()) {
+            throw diagnosis.join();
+        }
+        return second;
     }
 
     /**
@@ -119,8 +126,10 @@ public final class ConnectedNodes implements ClusterNodes {
         if (others.isEmpty()) {
             return here;
         }
-        Map<String, NodeStatus> found =
-                answersOf(others.stream().map(Member::getAddress).toList(), login, TIMEOUT);
+        Map<String, NodeStatus> found = new LinkedHashMap<>();
+        for (Duration timeout : StatusTimeouts.ATTEMPTS) {
+            addMissingAnswers(found, others, login, timeout);
+        }
         return new ClusterState(Stream.concat(
                         here.nodes().stream(), others.stream().map(other -> {
                             Optional<NodeStatus> status = Optional.ofNullable(found.get(other.getId()));
@@ -130,6 +139,16 @@ public final class ConnectedNodes implements ClusterNodes {
                         }))
                 .sorted(Comparator.comparing(NodeState::self, NodeNames.IN_ORDER))
                 .toList());
+    }
+
+    /** Queries the members that have not responded yet, and adds their statuses. */
+    private static void addMissingAnswers(
+            Map<String, NodeStatus> answers, List<Member> members, Login login, Duration timeout) {
+        List<String> missing = members.stream()
+                .filter(member -> !answers.containsKey(member.getId()))
+                .map(Member::getAddress)
+                .toList();
+        answers.putAll(answersOf(missing, login, timeout));
     }
 
     /** Returns the statuses by node id. Queries all addresses in parallel, because some may time out. */

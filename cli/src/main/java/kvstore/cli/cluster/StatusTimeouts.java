@@ -1,6 +1,7 @@
 package kvstore.cli.cluster;
 
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Timeouts for status requests. A busy node can take seconds to respond, so it gets two attempts before it is reported
@@ -9,6 +10,7 @@ import java.time.Duration;
 final class StatusTimeouts {
     static final Duration FIRST_QUESTION = Duration.ofSeconds(5);
     static final Duration SECOND_QUESTION = Duration.ofSeconds(10);
+    static final List<Duration> ATTEMPTS = List.of(FIRST_QUESTION, SECOND_QUESTION);
 
     private StatusTimeouts() {}
 
