@@ -29,6 +29,9 @@ final class RootCommands {
     private static final Set<String> LOCAL_CLUSTER =
             Set.of("cluster start", "cluster restart", "cluster add", "cluster replace", "cluster remove");
 
+    /** The commands that copy files within their directory, and so must not be able to read root's files. */
+    private static final Set<String> CERTIFICATES = Set.of("certs create", "certs user", "certs renew");
+
     private final CommandContext context;
     private final ParseResult parsed;
     private final String name;
@@ -62,7 +65,8 @@ final class RootCommands {
         Optional<String> lockout = directory.lockout();
         lockout.ifPresent(text -> context.note("kv: warning: " + text));
         if (lockout.isEmpty() && !writesElsewhere()) {
-            OwnerProcess process = new OwnerProcess(directory, parsed.originalArgs(), !LOCAL_CLUSTER.contains(name));
+            boolean privileged = !LOCAL_CLUSTER.contains(name) && !CERTIFICATES.contains(name);
+            OwnerProcess process = new OwnerProcess(directory, parsed.originalArgs(), privileged);
             OptionalInt status = process.tryRun(context);
             if (status.isPresent()) {
                 return status.getAsInt();
@@ -101,6 +105,14 @@ final class RootCommands {
         StoreFlags flags = context.flags();
         if (flags.connect != null || parsed.asCommandLineList().stream().anyMatch(CommandLine::isUsageHelpRequested)) {
             return Optional.empty();
+        }
+        if (CERTIFICATES.contains(name)) { // a new CA remains root's, because its key is secret
+            Path certificates = parsed.subcommand()
+                    .subcommand()
+                    .commandSpec()
+                    .findOption("--dir")
+                    .getValue();
+            return Optional.of(certificates).filter(UserDirectory::hasAuthority);
         }
         Optional<String> given = Optional.ofNullable(flags.data);
         Optional<String> store = flags.mine || context.environment().variable("KV_CONNECT") != null

@@ -145,6 +145,23 @@ class RootCommandsIT {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"renew 127.0.0.1", "create 127.0.0.1 127.0.0.2", "user shop"})
+    void certificatesBelongToTheOwnerOfTheirAuthority(String arguments) throws Exception {
+        run("\"$KV\" certs create 127.0.0.1 --dir data; chown -R nobody data");
+
+        run("\"$KV\" certs " + arguments + " --dir data");
+
+        assertOwnerHasAllFiles();
+    }
+
+    @Test
+    void rootsAuthorityKeepsItsCertificatesInTheDirectoryOfAnotherUser() throws Exception {
+        run("\"$KV\" certs create 127.0.0.1 --dir data; \"$KV\" certs renew 127.0.0.1 --dir data");
+
+        assertThat(run("find data/* ! -user root")).isEmpty();
+    }
+
     @Test
     void terminatedServerClosesItsStore() throws Exception {
         Process server = start("serve --port 0");

@@ -69,12 +69,7 @@ class DisturbedJoinIT {
         try (NodesOfTest nodes = new NodesOfTest(directory)) {
             LocalNode replaced = nodes.node("n2");
             nodes.kill(replaced);
-            int port = FreePorts.firstOf(2);
-            Member namesake = Member.newBuilder()
-                    .setId(NodeName.newId("n2"))
-                    .setAddress("127.0.0.1:" + port)
-                    .setLogAddress("127.0.0.1:" + (port + 1))
-                    .build();
+            Member namesake = memberElsewhere("n2");
             try (ClusterNode successor =
                     ClusterNode.join(elsewhere, namesake, nodes.leader().address(), "n2", StoreOptions.defaults())) {
                 assertThatThrownBy(() -> nodes.cluster().members().replace("n2", (bytes, all) -> {}))
@@ -85,6 +80,36 @@ class DisturbedJoinIT {
                         .contains(namesake.getId())
                         .doesNotContain(replaced.self().getId());
             }
+        }
+    }
+
+    @Test
+    void refusedReplacementLeavesTheOtherOfTwoVotersRunning(@TempDir Path elsewhere) throws Exception {
+        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+            nodes.kill(nodes.node("n2"));
+            try (ClusterNode namesake = ClusterNode.join(
+                    elsewhere, memberElsewhere("n2"), nodes.leader().address(), "n2", StoreOptions.defaults())) {
+                nodes.remove(nodes.node("n3"));
+                long pid = nodes.node("n1").pid().orElseThrow();
+
+                assertThatThrownBy(() -> nodes.cluster().members().replace("n2", (bytes, all) -> {}))
+                        .hasMessageContaining(
+                                "has joined at " + namesake.status().getAddress());
+
+                assertThat(nodes.node("n1").pid()).as("the process of n1").hasValue(pid);
+            }
+        }
+    }
+
+    @Test
+    void runningMemberWithADirectoryElsewhereIsNotReplaced(@TempDir Path elsewhere) throws Exception {
+        try (NodesOfTest nodes = new NodesOfTest(directory);
+                ClusterNode member = ClusterNode.join(
+                        elsewhere, memberElsewhere("n4"), nodes.leader().address(), "", StoreOptions.defaults())) {
+            assertThatThrownBy(() -> nodes.cluster().members().replace("n4", (bytes, all) -> {}))
+                    .hasMessageContaining(member.status().getAddress() + " is in use; see 'kv cluster status'");
+
+            assertThat(directory.resolve("n4")).doesNotExist();
         }
     }
 
@@ -169,6 +194,15 @@ class DisturbedJoinIT {
         assertThatThrownBy(() -> cluster.members().replace("n1", (bytes, all) -> cancelIfBothAreMembers(nodes)))
                 .isInstanceOf(CancellationException.class);
         return lost.self().getId();
+    }
+
+    private static Member memberElsewhere(String name) throws IOException {
+        int port = FreePorts.firstOf(2);
+        return Member.newBuilder()
+                .setId(NodeName.newId(name))
+                .setAddress("127.0.0.1:" + port)
+                .setLogAddress("127.0.0.1:" + (port + 1))
+                .build();
     }
 
     private static void cancelOnceItIsAMember(NodesOfTest nodes, String name) {

@@ -1,6 +1,8 @@
 package kvstore.cli.cluster;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.NetworkInterface;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,16 +155,18 @@ public final class LocalMembers {
         JoinReply members = members(nodes);
         Optional<LocalNode> local = local(wanted, nodes, members);
         List<Member> named = named(wanted, members);
-        if (!named.isEmpty() && (local.isEmpty() || !local.get().runs())) {
-            letOtherContinue(named.get(0), nodes);
-        }
         Optional<Member> begun = named.stream()
                 .filter(member -> local.isEmpty() || !isNode(local.get(), member))
                 .findFirst();
+        if (begun.isPresent() && local.isPresent()) {
+            requireSuccessor(local.get(), begun.get());
+        } else if (begun.isPresent()) {
+            requireUsableAddress(wanted, Address.parse(begun.get().getAddress()));
+        }
+        if (!named.isEmpty() && (local.isEmpty() || !local.get().runs())) {
+            letOtherContinue(named.get(0), nodes);
+        }
         if (begun.isPresent()) { // resume: the old directory is gone, and the new node's may already exist
-            if (local.isPresent()) {
-                requireSuccessor(local.get(), begun.get());
-            }
             Member address = local.map(LocalNode::self).orElse(begun.get());
             return join(
                     new LocalNode(directory.resolve(wanted), address),
@@ -191,6 +195,19 @@ public final class LocalMembers {
             throw new IllegalArgumentException("another node named " + node.name() + " has joined at "
                     + namesake.getAddress() + ", so the node in " + node.directory()
                     + " cannot be replaced; see 'kv cluster status'");
+        }
+    }
+
+    /** Rejects a member without a local directory if a new local node cannot take over its address. */
+    private void requireUsableAddress(String name, Address address) throws IOException {
+        String member = name + " has no directory in " + directory + ", and its address " + address;
+        if (!address.isOnlyHere() && NetworkInterface.getByInetAddress(InetAddress.getByName(address.host())) == null) {
+            throw new IllegalArgumentException(member + " belongs to another machine; replace it there with"
+                    + " 'kv node --join ADDRESS --replaces " + name + "'");
+        }
+        if (address.takesConnections()) {
+            throw new IllegalArgumentException(
+                    member + " is in use; see 'kv cluster status', because the node may still be running");
         }
     }
 

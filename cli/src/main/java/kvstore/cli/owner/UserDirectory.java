@@ -22,9 +22,14 @@ import java.util.stream.Stream;
 import kvstore.directory.FileNames;
 import kvstore.io.OperatingSystem;
 import kvstore.io.RealDisk;
+import kvstore.net.link.Certificates;
+import kvstore.production.certs.CertificateDirectories;
 
-/** A listing of the directory of a store, node or local cluster that belongs to a user other than root. */
+/** A listing of the directory of a store, node, local cluster or CA that belongs to a user other than root. */
 public final class UserDirectory {
+    /** The file that marks the directory of {@code kv certs}. */
+    private static final String CA = CertificateDirectories.AUTHORITY + "/" + Certificates.AUTHORITIES;
+
     private static final String NODE = "NODE";
 
     /** The names, besides those of data files, that are not unrelated files of a store made with {@code --create}. */
@@ -44,6 +49,11 @@ public final class UserDirectory {
         list(path, Files.exists(path.resolve(NODE)));
     }
 
+    /** Returns whether a directory has the CA of {@code kv certs}. */
+    public static boolean hasAuthority(Path directory) {
+        return Files.exists(directory.resolve(CA));
+    }
+
     /** Lists a directory. Returns empty if it does not exist, or if root owns both the directory and its store. */
     public static Optional<UserDirectory> at(Path given) throws IOException {
         return at(given, false);
@@ -56,7 +66,7 @@ public final class UserDirectory {
         }
         Path path = given.toRealPath();
         Inode directory = Inode.of(path);
-        Inode marker = Inode.of(Stream.of(FileNames.STORE, NODE)
+        Inode marker = Inode.of(Stream.of(FileNames.STORE, NODE, CA)
                 .map(path::resolve)
                 .filter(Files::isRegularFile)
                 .findFirst()
@@ -110,7 +120,9 @@ public final class UserDirectory {
     private void list(Path directory, boolean all) throws IOException {
         for (String name : RealDisk.instance().list(directory)) {
             Path entry = directory.resolve(name);
-            if (all ? !name.equals("lost+found") : isData(name) || Files.exists(entry.resolve(NODE))) {
+            if (all
+                    ? !name.equals("lost+found")
+                    : isData(name) || Files.exists(entry.resolve(NODE)) || isCertificates(directory, entry)) {
                 try {
                     Inode file = Inode.of(entry);
                     files.add(file);
@@ -123,6 +135,11 @@ public final class UserDirectory {
                 }
             }
         }
+    }
+
+    /** Returns whether {@code kv certs} has written an entry, since its directory may also have unrelated files. */
+    private static boolean isCertificates(Path directory, Path entry) {
+        return hasAuthority(directory) && Files.exists(entry.resolve(Certificates.AUTHORITIES));
     }
 
     private static boolean isData(String name) {

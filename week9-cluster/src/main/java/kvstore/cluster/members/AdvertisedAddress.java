@@ -67,7 +67,8 @@ public final class AdvertisedAddress {
                 .toList();
         if (hosts.size() > 1) {
             throw new IllegalArgumentException("this machine has several addresses (" + String.join(", ", hosts)
-                    + "); give the one at which other nodes reach it with --address, and --listen " + wildcard.host());
+                    + "); give the one at which other nodes reach it with --address, and --listen "
+                    + (version6 ? "'[::]'" : wildcard.host()));
         }
         String loopback = version6 ? "::1" : "127.0.0.1";
         return new Address(hosts.isEmpty() ? loopback : hosts.get(0), wildcard.port());

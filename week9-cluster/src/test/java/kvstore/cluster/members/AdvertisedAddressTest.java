@@ -47,6 +47,14 @@ class AdvertisedAddressTest {
     }
 
     @Test
+    void adviceForIpv6HasTheBracketsThatTheOptionNeeds() {
+        Stream<InetAddress> addresses = Stream.of(address("fd00::1"), address("fd00::2"));
+
+        assertThatThrownBy(() -> AdvertisedAddress.of(Address.parse("[::]:7401"), addresses))
+                .hasMessageEndingWith("--listen '[::]'");
+    }
+
+    @Test
     void peerAddressesSelectTheNetwork() throws IOException {
         assertThat(AdvertisedAddress.of(ALL, List.of("127.0.0.1:7402"))).hasToString("127.0.0.1:7401");
     }
