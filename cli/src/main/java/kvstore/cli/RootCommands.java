@@ -62,6 +62,11 @@ final class RootCommands {
 
     @SuppressWarnings("try") // the resources are never referenced
     private int run(IntSupplier command, Path path, UserDirectory directory) throws IOException, InterruptedException {
+        if (CERTIFICATES.contains(name) && !directory.hasOneOwner()) { // keys may be separated deliberately
+            context.note("kv: warning: " + path + " has files of several users, so the new files belong to root;"
+                    + " transfer them with 'chown' to the user who reads them");
+            return command.getAsInt();
+        }
         Optional<String> lockout = directory.lockout();
         lockout.ifPresent(text -> context.note("kv: warning: " + text));
         if (lockout.isEmpty() && !writesElsewhere()) {

@@ -155,6 +155,15 @@ class RootCommandsIT {
         assertOwnerHasAllFiles();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"root data/authority/ca.key", "-R daemon data/127.0.0.1"})
+    void renewalAmongFilesOfSeveralUsersWarnsThatTheNewFilesAreRoots(String change) throws Exception {
+        run("\"$KV\" certs create 127.0.0.1 --dir data; chown -R nobody data; chown " + change);
+
+        assertThat(run("\"$KV\" certs renew 127.0.0.1 --dir data 2>&1")).contains("the new files belong to root");
+        assertThat(run("find data/127.0.0.1/* ! -user root")).isEmpty();
+    }
+
     @Test
     void rootsAuthorityKeepsItsCertificatesInTheDirectoryOfAnotherUser() throws Exception {
         run("\"$KV\" certs create 127.0.0.1 --dir data; \"$KV\" certs renew 127.0.0.1 --dir data");

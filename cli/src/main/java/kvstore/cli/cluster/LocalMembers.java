@@ -201,9 +201,10 @@ public final class LocalMembers {
     /** Rejects a member without a local directory if a new local node cannot take over its address. */
     private void requireUsableAddress(String name, Address address) throws IOException {
         String member = name + " has no directory in " + directory + ", and its address " + address;
-        if (!address.isOnlyHere() && NetworkInterface.getByInetAddress(InetAddress.getByName(address.host())) == null) {
+        InetAddress host = Address.toListenOn(address.host(), address.port()).getAddress();
+        if (!host.isLoopbackAddress() && NetworkInterface.getByInetAddress(host) == null) {
             throw new IllegalArgumentException(member + " belongs to another machine; replace it there with"
-                    + " 'kv node --join ADDRESS --replaces " + name + "'");
+                    + " 'kv node --data DIR --address HOST:PORT --join ADDRESS --replaces " + name + "'");
         }
         if (address.takesConnections()) {
             throw new IllegalArgumentException(

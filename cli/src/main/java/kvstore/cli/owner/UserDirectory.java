@@ -169,6 +169,11 @@ public final class UserDirectory {
         return marker.uid() == Inode.ROOT;
     }
 
+    /** Returns whether all files belong to the owner. */
+    public boolean hasOneOwner() {
+        return files.stream().allMatch(file -> file.uid() == uid());
+    }
+
     /** Describes a file of root that can lock the owner out, and the remedy; empty if there is none. */
     public Optional<String> lockout() throws IOException {
         String user = Files.getOwner(owner.path()).getName();
