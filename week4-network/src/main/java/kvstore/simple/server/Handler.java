@@ -1,6 +1,7 @@
 package kvstore.simple.server;
 
 import java.io.IOException;
+import java.net.Socket;
 
 /** Executes commands. A store, a client, a router and a replica are all handlers, so each can be built on the others. */
 @FunctionalInterface
@@ -12,4 +13,9 @@ public interface Handler {
      * @throws IOException if a disk or the network failed; a write may or may not have taken effect
      */
     Reply handle(Command command) throws IOException;
+
+    /** Returns the handler for a server's new connection. Week 10 overrides this, to remember a client's login. */
+    default Handler forConnection(Socket socket) {
+        return this;
+    }
 }

@@ -72,7 +72,7 @@ public final class Server implements Closeable {
         connections.add(socket);
         try {
             if (connections.size() <= MAX_CONNECTIONS && !listener.isClosed()) {
-                serve(socket, handler);
+                serve(socket, handler.forConnection(socket));
             } else {
                 try (socket) {
                     Resp.writeReply(socket.getOutputStream(), new Reply.Failure("ERR max number of clients reached"));

@@ -38,6 +38,17 @@ public final class RaftServer implements Closeable {
      */
     public RaftServer(Path directory, String self, StorageEngine engine, Function<KeyValueStore, Handler> commands)
             throws IOException {
+        this(directory, self, engine, commands, Forwarder::send);
+    }
+
+    /** Opens a node that sends commands to the leader through {@code forwarder}. */
+    public RaftServer(
+            Path directory,
+            String self,
+            StorageEngine engine,
+            Function<KeyValueStore, Handler> commands,
+            Forwarder forwarder)
+            throws IOException {
         Path log = directory.resolve(self).resolve(NodeFiles.LOG).resolve(FileNames.STORE);
         if (!RealDisk.instance().exists(log)) {
             throw DataDirectory.missing(log);
@@ -45,7 +56,12 @@ public final class RaftServer implements Closeable {
         this.cluster = ClusterFile.read(directory);
         this.self = self;
         this.files = NodeFiles.open(directory.resolve(self), cluster.names(), engine);
-        this.redis = new RedisService(cluster, files.state(), commands, thread);
+        this.redis = new RedisService(cluster, files.state(), commands, thread, forwarder);
+    }
+
+    /** Returns the node's Redis API, for a caller that opens the port itself. */
+    public Handler handler() {
+        return redis;
     }
 
     /** Opens the node's Redis port. */

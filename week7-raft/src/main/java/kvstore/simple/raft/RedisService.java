@@ -8,7 +8,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import kvstore.KeyValueStore;
 import kvstore.raft.Effect.Answer;
-import kvstore.simple.server.Client;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Handler;
 import kvstore.simple.server.Reply;
@@ -29,13 +28,20 @@ final class RedisService implements Handler {
     private final RaftHandler raft;
     private final Function<KeyValueStore, Handler> commands;
     private final Capacity capacity;
+    private final Forwarder forwarder;
 
-    RedisService(ClusterFile cluster, KeyValueStore state, Function<KeyValueStore, Handler> commands, NodeThread node) {
+    RedisService(
+            ClusterFile cluster,
+            KeyValueStore state,
+            Function<KeyValueStore, Handler> commands,
+            NodeThread node,
+            Forwarder forwarder) {
         this.cluster = cluster;
         this.node = node;
         this.raft = new RaftHandler(commands.apply(state), node::submit, TIMEOUT);
         this.commands = commands;
         this.capacity = new Capacity(state);
+        this.forwarder = forwarder;
     }
 
     @Override
@@ -66,8 +72,8 @@ final class RedisService implements Handler {
         if (leader == null) {
             return RaftHandler.NOT_LEADER;
         }
-        try (Client client = new Client(cluster.redisPort(leader))) {
-            return client.handle(command);
+        try {
+            return forwarder.forward(cluster.redisPort(leader), command);
         } catch (IOException e) {
             if (command.isRead() || e instanceof ConnectException || e.getCause() instanceof ConnectException) {
                 return RaftHandler.NOT_LEADER;
