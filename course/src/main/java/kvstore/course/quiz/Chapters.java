@@ -40,10 +40,10 @@ final class Chapters {
     static final String STATE_MACHINE = "docs/week9/02-state-machine.md";
     static final String SHARDS = "docs/week9/03-shards-and-placement.md";
 
-    static final String ACCESS_CONTROL = "docs/week10/01-certificates.md";
-    static final String MONITORING = "docs/week10/02-monitoring.md";
-    static final String BACKUP = "docs/week10/03-backup.md";
-    static final String UPGRADES = "docs/week10/04-upgrades.md";
+    static final String ACCESS_CONTROL = "docs/week10/05-certificates.md";
+    static final String MONITORING = "docs/week10/06-monitoring.md";
+    static final String BACKUP = "docs/week10/07-backup.md";
+    static final String UPGRADES = "docs/week10/08-upgrades.md";
 
     static final String ANOMALIES = "docs/week11/01-anomalies.md";
     static final String VALIDATION = "docs/week11/02-validation.md";
