@@ -180,8 +180,8 @@ class ChaptersTest {
     }
 
     /**
-     * Within a week, each chapter links to both neighbors. The first and last may link only to another week instead.
-     * The main path skips optional chapters.
+     * Within a week, each chapter links to both neighbors. The first and last link to another page instead. The main
+     * path skips optional chapters; {@code MainPathTest} follows it across the weeks.
      */
     @ParameterizedTest
     @MethodSource("weeks")
@@ -244,13 +244,6 @@ class ChaptersTest {
                 .doesNotContainPattern("(-e|--engine) (map|lsm|leveled)\\b");
     }
 
-    @Test
-    void onlyOneChapterHasNoNextLink() throws IOException {
-        assertThat(Chapter.all())
-                .filteredOn(chapter -> !chapter.spokenLines().get(1).contains("[next]"))
-                .hasSize(1);
-    }
-
     private static void checkNeighbour(List<Chapter> week, int index, Links.Link link, Chapter from) {
         if (index >= 0 && index < week.size()) {
             assertThat(link.to())
@@ -258,8 +251,8 @@ class ChaptersTest {
                     .isEqualTo(week.get(index).fileName());
         } else {
             assertThat(link.to())
-                    .as("\"%s\" of %s leads to another week", link.text(), from)
-                    .startsWith("../week");
+                    .as("\"%s\" of %s leads to another week, or to a page that is no chapter", link.text(), from)
+                    .matches("\\.\\./week.+|[A-Za-z-]+\\.md");
         }
     }
 
