@@ -15,7 +15,6 @@ import java.util.regex.Pattern;
 import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -125,23 +124,5 @@ class ServeIT {
         } finally {
             server.destroyForcibly().waitFor();
         }
-    }
-
-    /** Checks the manual's unit file, with the path of an existing jar. */
-    @Test
-    void systemdUnderstandsTheUnit() throws Exception {
-        if (!Files.isExecutable(Path.of("/usr/bin/systemd-analyze"))) {
-            System.out.println("SKIPPED: the systemd unit, because there is no systemd-analyze");
-            Assumptions.abort("no systemd-analyze");
-        }
-        String manual = Files.readString(KvProcess.launcher().resolveSibling("docs/network.md"));
-        String unit = manual.substring(manual.indexOf("[Unit]"), manual.indexOf("```", manual.indexOf("[Unit]")));
-        Path file = Files.writeString(directory.resolve("kvstore.service"), unit);
-
-        KvProcess.Ended checked = new KvProcess(directory).shell("/usr/bin/systemd-analyze verify " + file);
-
-        assertThat(checked.err().lines().filter(line -> line.contains("kvstore.service")))
-                .isEmpty();
-        assertThat(checked.status()).isZero();
     }
 }

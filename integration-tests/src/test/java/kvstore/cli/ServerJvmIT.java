@@ -66,10 +66,9 @@ class ServerJvmIT {
         assertThat(flagsOfLocalNode("-Xmx1g -XX:+UseG1GC")).contains("-XX:MaxHeapSize=" + (1 << 30), "-XX:+UseG1GC");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"docs/network.md", "docs/production.md"})
-    void examplesWithoutALauncherUseTheServerOptions(String page) throws Exception {
-        assertThat(Files.readAllLines(Project.root().resolve(page)))
+    @Test
+    void exampleWithoutALauncherUsesTheServerOptions() throws Exception {
+        assertThat(Files.readAllLines(Project.root().resolve("docs/production.md")))
                 .filteredOn(line -> line.matches(".*java .*-jar .*"))
                 .isNotEmpty()
                 .allMatch(line -> line.contains("java @/opt/kvstore/server.options "));

@@ -88,9 +88,9 @@ class FiguresTest {
                         "docs/cluster-shards.md",
                         "another number, from 2 to %s;",
                         Long.toString(constant("kvstore.cluster.placement.NewGroups", "MAX_COUNT"))),
-                new Statement("docs/engines.md", "a few memtables of %s,", mebi(memtable) + " MB"),
+                new Statement("docs/engines.md", "a few memtables of %s,", mebi(memtable) + " MiB"),
                 new Statement("docs/engines.md", "about one key for each %s of the tables", kibi(chunk) + " KiB"),
-                new Statement("docs/engines.md", "a cache of %s ", mebi(cache) + " MB"),
+                new Statement("docs/engines.md", "a cache of %s ", mebi(cache) + " MiB"),
                 new Statement(
                         "docs/cluster-shards.md",
                         "waits up to %s second for a lock",

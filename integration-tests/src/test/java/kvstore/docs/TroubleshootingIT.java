@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
  */
 @LongTest
 class TroubleshootingIT {
-    private static final List<String> PAGES = List.of("docs/troubleshooting.md", "docs/messages.md");
+    private static final List<String> PAGES =
+            List.of("docs/troubleshooting.md", "docs/messages.md", "docs/cluster-failures.md");
     private static final List<String> MODULES = List.of(
             "common",
             "week1-wal",
