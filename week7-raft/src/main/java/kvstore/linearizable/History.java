@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,16 +67,19 @@ public record History(Map<String, String> initial, List<Event> events) {
 
     /** Like {@link #describe()}, with times relative to {@code start}. */
     public String describe(long start) {
+        return describe(nanos -> String.format(Locale.ROOT, "%.1f", (nanos - start) / 1000.0));
+    }
+
+    /** Like {@link #describe()}, with times in the given format. */
+    String describe(LongFunction<String> time) {
         StringBuilder lines =
                 new StringBuilder("at first " + new TreeMap<String, @Nullable String>(shortened()) + "\n");
         for (Event event : events) {
             lines.append(String.format(
                     Locale.ROOT,
-                    "%10.1f – %-10s thread %d  %s%n",
-                    micros(event.called() - start),
-                    event.isOptional()
-                            ? "unknown"
-                            : String.format(Locale.ROOT, "%.1f", micros(event.returned() - start)),
+                    "%10s – %-10s thread %d  %s%n",
+                    time.apply(event.called()),
+                    event.isOptional() ? "unknown" : time.apply(event.returned()),
                     event.thread(),
                     event.describe()));
         }
@@ -86,9 +90,5 @@ public record History(Map<String, String> initial, List<Event> events) {
         Map<String, String> shortened = new TreeMap<>();
         initial.forEach((key, value) -> shortened.put(key, value.split(":", 2)[0]));
         return shortened;
-    }
-
-    private static double micros(long nanos) {
-        return nanos / 1000.0;
     }
 }

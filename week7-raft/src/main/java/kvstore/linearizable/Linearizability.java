@@ -17,13 +17,17 @@ public final class Linearizability {
 
     /** Returns a description of the violation, or empty if the history is linearizable. */
     public static Optional<String> violation(History history) {
-        return counterexample(history)
-                .map(small -> explain(small, small.events().get(0).called()));
+        return counterexample(history).map(small -> explain(small, small.describe()));
     }
 
     /** Like {@link #violation(History)}, with times relative to {@code start}. */
     public static Optional<String> violation(History history, long start) {
-        return counterexample(history).map(small -> explain(small, start));
+        return counterexample(history).map(small -> explain(small, small.describe(start)));
+    }
+
+    /** Like {@link #violation(History)}, for a simulation whose times are the numbers of its steps. */
+    public static Optional<String> violationInSteps(History history) {
+        return counterexample(history).map(small -> explain(small, small.describe(step -> "step " + step)));
     }
 
     /** Returns whether the history is linearizable. */
@@ -39,10 +43,10 @@ public final class Linearizability {
         return holds(history) ? Optional.empty() : Optional.of(shrink(history));
     }
 
-    private static String explain(History small, long start) {
+    private static String explain(History small, String calls) {
         LinearizationSearch search = new LinearizationSearch(small);
         search.run();
-        return verdict(small) + "\n" + small.describe(start) + search.describeDeadEnd();
+        return verdict(small) + "\n" + calls + search.describeDeadEnd();
     }
 
     private static String verdict(History history) {

@@ -29,6 +29,15 @@ class LinearizabilityTest {
     }
 
     @Test
+    void staleReadOfASimulationIsShownWithItsSteps() {
+        write(3, 7, "k", "1");
+        read(9, 12, "k", NONE);
+
+        assertThat(Linearizability.violationInSteps(new History(initial, events)))
+                .hasValueSatisfying(text -> assertThat(text).contains("step 3 – step 7", "step 9 – step 12"));
+    }
+
+    @Test
     void initialStateIsVisible() {
         initial.put("k", "0");
         read(1, 2, "k", "0");

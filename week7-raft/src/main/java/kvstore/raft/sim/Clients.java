@@ -130,7 +130,7 @@ final class Clients {
             }
         }
         return byKey.values().stream()
-                .flatMap(calls -> Linearizability.violation(new History(new TreeMap<>(), calls), 0).stream())
+                .flatMap(calls -> Linearizability.violationInSteps(new History(new TreeMap<>(), calls)).stream())
                 .findFirst();
     }
 
