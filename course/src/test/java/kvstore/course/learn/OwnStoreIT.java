@@ -160,6 +160,33 @@ class OwnStoreIT {
     }
 
     @Test
+    void gymFindsALeaderThatDoesNotConfirmItsReads() throws IOException {
+        student.solve(WEEK8);
+        Student.edit(
+                student.source(WEEK8, "raft/Leader"),
+                "reads.add(waiting(request));",
+                "state.then(new Answer(request, Result.DONE));");
+        run.variable("KV_WORKING_COPY", student.copy(WEEK8).toString());
+
+        int status = run.kv(
+                "gym",
+                "--mine",
+                "-w",
+                "lin-kv",
+                "--node-count=3",
+                "--time-limit=40",
+                "--rate=30",
+                "--concurrency=30",
+                "--nemesis=suspend",
+                "--nemesis-interval=3",
+                "--test-count=3",
+                "--into=" + data);
+
+        assertThat(status).as(() -> run.output() + run.errors()).isEqualTo(3);
+        assertThat(run.output()).contains("not linearizable");
+    }
+
+    @Test
     void crashDuringStartShowsItsStackTraceAndLeavesNoProcess() throws Exception {
         student.solve(WEEK7);
         student.prepend(WEEK7, "raft/Leader", "commit", "if (saved > 0) throw new IllegalStateException(\"marker\");");

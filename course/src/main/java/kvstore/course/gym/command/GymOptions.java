@@ -81,7 +81,8 @@ final class GymOptions {
             names = "--nemesis",
             paramLabel = "FAULTS",
             split = ",",
-            description = "Faults to inject periodically: partition, pause, kill. A killed node keeps its files.")
+            description =
+                    "Faults to inject periodically: partition, pause, kill, suspend. A killed node keeps its files.")
     List<String> faults = List.of();
 
     @Option(
@@ -146,7 +147,7 @@ final class GymOptions {
         List<String> nodes = nodes();
         Duration limit = seconds("--time-limit", time);
         // A fault and its gap last up to three intervals, so the last kind begins before the time limit.
-        int intervals = faults.size() < 3 ? 5 : 8;
+        int intervals = Math.max(5, 3 * Math.min(faults.size(), Fault.Kind.values().length) - 1);
         Duration between = interval == null
                 ? Duration.ofMillis(Math.min(10_000, limit.toMillis() / intervals))
                 : seconds("--nemesis-interval", interval);

@@ -22,7 +22,12 @@ public record Fault(Kind kind, long beginMicros, long endMicros, Set<String> nod
         /** The processes are suspended and later resumed. */
         PAUSE,
         /** The processes are killed and later restarted. Only their files survive. */
-        KILL
+        KILL,
+        /**
+         * The processes are paused and partitioned, and resume before the partition heals. Unlike either fault alone,
+         * this leaves a replaced leader running without knowing of its successor.
+         */
+        SUSPEND
     }
 
     /**
@@ -68,7 +73,12 @@ public record Fault(Kind kind, long beginMicros, long endMicros, Set<String> nod
 
     /** Whether this fault drops messages between the two nodes. */
     boolean cuts(String one, String other) {
-        return kind == Kind.PARTITION && nodes.contains(one) != nodes.contains(other);
+        return (kind == Kind.PARTITION || kind == Kind.SUSPEND) && nodes.contains(one) != nodes.contains(other);
+    }
+
+    /** Returns when the processes of a {@link Kind#SUSPEND} resume. */
+    long resumeMicros() {
+        return beginMicros + (endMicros - beginMicros) * 2 / 3;
     }
 
     /** Formats the fault, such as {@code partition: n1 n3 | the others}. */
@@ -79,6 +89,7 @@ public record Fault(Kind kind, long beginMicros, long endMicros, Set<String> nod
             case PARTITION -> "partition: " + names + " | the others";
             case PAUSE -> "paused: " + names;
             case KILL -> "killed: " + names;
+            case SUSPEND -> "suspended: " + names;
         };
     }
 }

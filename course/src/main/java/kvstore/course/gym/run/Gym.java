@@ -194,6 +194,12 @@ public final class Gym implements Closeable {
         for (Fault fault : setup.faults()) {
             awaitMoment(start + fault.beginMicros());
             begin(fault);
+            if (fault.kind() == Fault.Kind.SUSPEND) {
+                awaitMoment(start + fault.resumeMicros());
+                for (String node : fault.nodes()) {
+                    cluster.goOn(node);
+                }
+            }
             awaitMoment(start + fault.endMicros());
             end(fault);
         }
@@ -213,7 +219,7 @@ public final class Gym implements Closeable {
         for (String node : fault.nodes()) {
             switch (fault.kind()) {
                 case PARTITION -> {} // handled by the network
-                case PAUSE -> cluster.pause(node);
+                case PAUSE, SUSPEND -> cluster.pause(node);
                 case KILL -> cluster.kill(node);
             }
         }
@@ -224,7 +230,7 @@ public final class Gym implements Closeable {
         loop.after(0, () -> network.change(null));
         for (String node : fault.nodes()) {
             switch (fault.kind()) {
-                case PARTITION -> {} // handled by the network
+                case PARTITION, SUSPEND -> {} // handled by the network
                 case PAUSE -> cluster.goOn(node);
                 case KILL -> {
                     cluster.start(node);

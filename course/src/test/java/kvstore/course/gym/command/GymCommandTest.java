@@ -146,7 +146,7 @@ class GymCommandTest {
                 "-w echo --rate fast          | --rate takes a number from 0.01 to 10000, not 'fast'",
                 "-w echo --concurrency n      | --concurrency takes a number of clients",
                 "-w echo --nodes n1,n1        | --nodes takes up to 25 different names",
-                "-w echo --nemesis partitions | --nemesis takes partition, pause, kill, not 'partitions'; did you mean partition?",
+                "-w echo --nemesis partitions | --nemesis takes partition, pause, kill, suspend, not 'partitions'; did you mean partition?",
                 "-w echo --topology ring      | --topology takes grid, line,",
             })
     void mistakesAreUsageErrorsInOneSentence(String options, String message) {

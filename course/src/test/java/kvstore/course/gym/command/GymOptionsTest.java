@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GymOptionsTest {
     @ParameterizedTest
-    @ValueSource(strings = {"kill", "partition,pause", "partition,pause,kill"})
+    @ValueSource(strings = {"kill", "partition,pause", "partition,pause,kill", "partition,pause,kill,suspend"})
     void everyNamedFaultIsScheduledWithAnySeed(String nemesis) {
         GymOptions options = new GymOptions();
         options.faults = List.of(nemesis.split(",", -1));

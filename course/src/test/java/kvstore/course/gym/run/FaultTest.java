@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import kvstore.course.gym.SeededRandom;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +44,15 @@ class FaultTest {
     void oneNodeAloneCannotBeCutOff() {
         assertThat(Fault.draw(List.of(Fault.Kind.PARTITION), INTERVAL, TIME, List.of("n1"), new SeededRandom(1)))
                 .isEmpty();
+    }
+
+    @Test
+    void suspendedNodeResumesWhileItIsStillPartitioned() {
+        Fault fault = new Fault(Fault.Kind.SUSPEND, 100, 400, Set.of("n1"));
+
+        assertThat(fault.resumeMicros()).isEqualTo(300);
+        assertThat(fault.cuts("n1", "n2")).isTrue();
+        assertThat(fault.cuts("n2", "n3")).isFalse();
     }
 
     private static List<Fault> draw(long seed, List<String> nodes) {
