@@ -93,10 +93,10 @@ public final class CourseStatus {
         if (open.isEmpty()) {
             row += passed ? ", passed" : ", to check";
         }
-        if (week.secondTrack() == Track.PROJECT && first == Track.MAIN) {
+        if (week.storeTrack() == Track.PROJECT && first == Track.MAIN) {
             row += "; final project " + count(exercises.required(Track.PROJECT), stubs);
-        } else if (copy.hasStarted(exercises, Track.TUNED)) {
-            row += "; deeper track " + count(exercises.required(Track.TUNED), stubs);
+        } else if (copy.hasStarted(exercises, week.trackOnRequest())) {
+            row += "; deeper track " + count(exercises.required(week.trackOnRequest()), stubs);
         }
         if (!ours.isEmpty()) {
             row += "; ours: " + (hasOwn || open.isPresent() ? String.join(", ", ours) : "all");

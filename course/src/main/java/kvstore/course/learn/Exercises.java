@@ -127,7 +127,7 @@ final class Exercises {
     }
 
     boolean hasSecondTrack() {
-        return !tasks(week.secondTrack()).isEmpty();
+        return !tasks(week.trackOnRequest()).isEmpty();
     }
 
     Optional<FinalTest> finalTest(Track track) {

@@ -59,7 +59,7 @@ public final class Learning {
         List<String> lines = new ArrayList<>();
         if (week.storeTrack() == Track.PROJECT) {
             lines.add("The final project is in " + directory + ".");
-            lines.add("To add the " + main.size() + " exercises of the chapters: kv learn start " + week + " "
+            lines.add("Optional, " + main.size() + " exercises in the production code: kv learn start " + week + " "
                     + main.get(0).name());
         } else {
             lines.add(main.size() + " exercises of " + week + " are in " + directory + ", where README.md lists them.");
@@ -143,9 +143,10 @@ public final class Learning {
         if (track == week.storeTrack()) {
             lines.addAll(waysToRun());
         }
-        if (track == Track.MAIN && exercises.hasSecondTrack() && !copy.hasStarted(exercises, week.secondTrack())) {
-            lines.add(week.secondTitle() + ": ./kv learn check " + week + " "
-                    + exercises.required(week.secondTrack()).get(0).name());
+        Track other = track == week.storeTrack() ? week.trackOnRequest() : week.storeTrack();
+        if (track != Track.TUNED && exercises.hasSecondTrack() && !copy.hasStarted(exercises, other)) {
+            lines.add((other == Track.PROJECT ? "Final project" : week.secondTitle()) + ": ./kv learn check " + week
+                    + " " + exercises.required(other).get(0).name());
         }
         exercises.tasks(track).stream()
                 .filter(Task::deeper)
@@ -183,13 +184,13 @@ public final class Learning {
             copy.recordCheck(fingerprint, first.done());
         }
         if (asked != null
-                || track != Track.MAIN
+                || track != week.storeTrack()
                 || !first.compiled()
-                || !copy.hasStarted(exercises, week.secondTrack())) {
+                || !copy.hasStarted(exercises, week.trackOnRequest())) {
             return first;
         }
         lines.addAll(List.of("", week.secondTitle() + ":"));
-        Report second = checkTrack(copy, week.secondTrack(), null, lines, doing);
+        Report second = checkTrack(copy, week.trackOnRequest(), null, lines, doing);
         return new Report(lines, second.compiled(), first.done() && second.done());
     }
 

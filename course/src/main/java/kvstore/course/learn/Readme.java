@@ -32,7 +32,7 @@ final class Readme {
                         + MavenFiles.command(System.getenv("PATH"), directory, exercises.root())
                         + " test -Dtest=CLASS` runs one test class.",
                 ""));
-        lines.addAll(table(exercises.tasks(Track.MAIN)));
+        lines.addAll(table(exercises.tasks(week.storeTrack())));
         if (week.hasProcesses()) {
             lines.addAll(List.of("", "`./kv learn run " + week + " --mine` runs your code."));
         } else if (week.engine().isPresent()) {
@@ -46,7 +46,7 @@ final class Readme {
                             + exercises.required(week.trackOnRequest()).get(0).name()
                             + "` adds the rest of the module."));
             lines.addAll(List.of("", "## " + week.secondTitle().replace(',', ':'), ""));
-            lines.addAll(table(exercises.tasks(week.secondTrack())));
+            lines.addAll(table(exercises.tasks(week.trackOnRequest())));
         }
         lines.addAll(List.of("", "## Hints", "", "Try first. Then open the hint that you need."));
         for (Task task : exercises.tasks()) {

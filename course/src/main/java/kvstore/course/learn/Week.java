@@ -106,14 +106,9 @@ public enum Week {
         return this == WEEK9 ? Track.MAIN : Track.TUNED;
     }
 
-    /** The track after {@link Track#MAIN}. It may have no exercises. */
-    Track secondTrack() {
-        return this == WEEK9 ? Track.PROJECT : Track.TUNED;
-    }
-
-    /** The heading of {@link #secondTrack}. */
+    /** The heading of {@link #trackOnRequest}. */
     String secondTitle() {
-        return this == WEEK9 ? "Final project" : "Deeper track, " + tunedCode();
+        return "Deeper track, " + tunedCode();
     }
 
     /** Names the code of {@link Track#TUNED} in messages. */

@@ -114,9 +114,16 @@ final class WorkingCopy {
         return false;
     }
 
-    /** Returns the track that decides whether the week has passed: the final project, if that is all that the copy has. */
+    /**
+     * Returns the track that decides whether the week has passed. That is {@link Week#storeTrack}, unless the student
+     * has begun with the exercises of week 9's chapters instead.
+     */
     Track firstTrack(Exercises exercises) throws IOException {
-        return hasTrack(exercises, Track.MAIN) ? Track.MAIN : Track.PROJECT;
+        Track store = week.storeTrack();
+        boolean prefersChapters = store != Track.MAIN
+                && (isSignaturesOnly() || hasStarted(exercises, Track.MAIN))
+                && !hasStarted(exercises, store);
+        return prefersChapters ? Track.MAIN : store;
     }
 
     /** The repository root. */

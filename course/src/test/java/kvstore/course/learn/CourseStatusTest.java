@@ -67,6 +67,17 @@ class CourseStatusTest {
     }
 
     @Test
+    @LongTest
+    void finalProjectStaysNextWhenTheDeeperTrackIsAdded() throws IOException {
+        Learning learning = Learning.of(Week.WEEK9, StarterHarness.root());
+        learning.start(student.copy(Week.WEEK9));
+
+        learning.start("apply", student.copy(Week.WEEK9));
+
+        assertThat(status()).contains("week9   final project 0 of 1 written\n", "Next: project");
+    }
+
+    @Test
     void conflictIsTheNextStep() throws IOException {
         student.solve(Week.WEEK5);
         student.prepend(Week.WEEK5, "simple/sharding/Ring", "simple-ring", LineMerge.CONFLICT);
