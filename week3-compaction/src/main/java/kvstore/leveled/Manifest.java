@@ -2,13 +2,17 @@ package kvstore.leveled;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import kvstore.CorruptionException;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
+import kvstore.codec.OperationCursor;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
@@ -111,6 +115,7 @@ final class Manifest implements Closeable {
                     "log " + number);
         }
         RangeTombstones ranges = RangeTombstones.EMPTY;
+        Map<Long, ManifestEntry> tables = new HashMap<>();
         ReadResult result = reader.next();
         while (result instanceof ReadResult.Batch || result instanceof ReadResult.Mark) {
             endsInMark = result instanceof ReadResult.Mark;
@@ -120,15 +125,30 @@ final class Manifest implements Closeable {
                 if (batch.hasRanges()) {
                     ranges = ManifestRanges.decode(batch.operations(), ranges).orElseThrow(invalid);
                 } else {
-                    state = state.after(batch.operations()).orElseThrow(invalid);
+                    // A state is copied by each record, so it gets only the tables that the record affects.
+                    ManifestState affected = state.withTables(removeNamed(batch.operations(), tables));
+                    state = affected.after(batch.operations()).orElseThrow(invalid);
+                    tables.putAll(state.tables());
                 }
             }
             result = reader.next();
         }
-        state = state.withRanges(ranges);
+        state = state.withTables(tables).withRanges(ranges);
         endsInMark &= result instanceof ReadResult.EndOfLog;
         nextSequence = reader.nextSequence();
         soundBytes = reader.position();
+    }
+
+    /** Removes and returns the tables that a record names. Does not advance the record's cursor. */
+    private static Map<Long, ManifestEntry> removeNamed(OperationCursor record, Map<Long, ManifestEntry> tables) {
+        OperationCursor changes = new OperationCursor().reset(record.bytes(), record.offset(), record.remaining());
+        Map<Long, ManifestEntry> named = new HashMap<>();
+        while (changes.next()) {
+            ManifestEntry.numberOf(new String(changes.key(), StandardCharsets.ISO_8859_1))
+                    .map(tables::remove)
+                    .ifPresent(entry -> named.put(entry.number(), entry));
+        }
+        return named;
     }
 
     ManifestState state() {

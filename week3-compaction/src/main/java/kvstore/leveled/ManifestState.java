@@ -49,6 +49,10 @@ record ManifestState(
         return new ManifestState(after, nextLog, lastOperation, hasLog, ranges);
     }
 
+    ManifestState withTables(Map<Long, ManifestEntry> others) {
+        return new ManifestState(others, nextLog, lastOperation, hasLog, ranges);
+    }
+
     ManifestState withNextLog(long number) {
         return new ManifestState(tables, number, lastOperation, hasLog, ranges);
     }
