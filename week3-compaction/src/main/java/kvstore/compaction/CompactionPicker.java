@@ -17,8 +17,8 @@ public interface CompactionPicker {
     Optional<Compaction> pick(Levels levels);
 
     /**
-     * Returns an optional compaction that reclaims space from obsolete versions and tombstones. Intended for when the
-     * store is idle and no compaction is required.
+     * Returns an optional compaction that reclaims space from obsolete versions and tombstones. Intended for when no
+     * compaction is required, and the store is idle or its tombstones {@linkplain Levels#hideMuchData hide much data}.
      */
     Optional<Compaction> pickWhenIdle(Levels levels);
 

@@ -69,7 +69,18 @@ public final class LeveledPicker implements CompactionPicker {
                 .filter(TableInfo::hasManyTombstones)
                 .findFirst()
                 .map(table ->
-                        down(List.of(table), levels, targets, "table " + table.number() + " is mostly tombstones"));
+                        down(List.of(table), levels, targets, "table " + table.number() + " is mostly tombstones"))
+                .or(() -> mostTombstones(levels, targets));
+    }
+
+    /** Picks the table with the most tombstones if deletions are mixed with so many puts that they dominate no table. */
+    private Optional<Compaction> mostTombstones(Levels levels, LevelTargets targets) {
+        if (!levels.hideMuchData()) {
+            return Optional.empty();
+        }
+        return levels.tables().stream()
+                .max(Comparator.comparingLong(TableInfo::tombstones))
+                .map(table -> down(List.of(table), levels, targets, "tombstones hide much of the data"));
     }
 
     private static int firstWithTables(Levels levels) {

@@ -115,6 +115,20 @@ public final class Levels {
         return Arrays.stream(bytes).sum();
     }
 
+    /**
+     * Returns whether the tombstones may hide more than a quarter of the entries. Merging them down then frees enough
+     * space to be worth the rewrite, even while the store is busy.
+     */
+    public boolean hideMuchData() {
+        long tombstones = 0;
+        long entries = 0;
+        for (TableInfo table : tables()) {
+            tombstones += table.tombstones();
+            entries += table.entries();
+        }
+        return tombstones * 4 > entries - tombstones;
+    }
+
     /** Returns the tables of a level that overlap the inclusive key range, in the order of {@link #level}. */
     public List<TableInfo> overlapping(int level, byte[] from, byte[] to) {
         List<TableInfo> tables = level(level);

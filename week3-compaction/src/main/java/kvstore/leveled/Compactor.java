@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The background compaction scheduler. It runs required compactions first, then manual compactions, then those of deleted
- * ranges and expired tables, and, when there are no writes, other compactions that reclaim space.
+ * ranges and expired tables, and, when there are no writes or after mass deletions, other compactions that reclaim space.
  *
  * <p><b>Errors.</b> A failed compaction changes nothing and is retried later, because a full disk may have free space
  * by then. Corruption stops compaction permanently, because a retry would read the same corrupt data. Flushes and reads
@@ -48,6 +48,9 @@ final class Compactor {
      * a store may never be idle, and a few small deletes do not count as a {@linkplain #noteWrite write}.
      */
     private static final long DELETION_FLUSH_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+    /** A smaller store, such as a queue, would be rewritten after every flush for little gain. */
+    private static final long MIN_BYTES_TO_RECLAIM = 8 << 20;
 
     private final LevelTables tables;
     private final CompactionPicker picker;
@@ -112,7 +115,8 @@ final class Compactor {
         MERGE,
         PREPOPULATION,
         RANGE_RECLAIM,
-        EXPIRY
+        EXPIRY,
+        TOMBSTONES
     }
 
     /** A task for the compaction thread. */
@@ -322,7 +326,8 @@ final class Compactor {
                 .or(() -> plan(Kind.MERGE, () -> forRequests(current)))
                 .or(() -> plan(Kind.RANGE_RECLAIM, () -> reclaimer.next(current)))
                 .or(() -> plan(Kind.EXPIRY, this::forExpiry))
-                .or(() -> plan(Kind.MERGE, () -> Optional.ofNullable(whenIdle(current.levels()))));
+                .or(() -> plan(Kind.MERGE, () -> Optional.ofNullable(whenIdle(current.levels()))))
+                .or(() -> plan(Kind.TOMBSTONES, () -> forTombstones(current.levels())));
     }
 
     /** Plans work of one kind, unless that kind is backing off. The next failure is attributed to it. */
@@ -365,6 +370,13 @@ final class Compactor {
         return expired.unsampled(current)
                 .map(table -> new Work(() -> expired.sample(current, table), "sampling the expiry times"))
                 .or(() -> expired.pick(current.levels(), tables::now).map(this::merging));
+    }
+
+    /** Frees the space of mass deletions, for which a server may never be idle. */
+    private Optional<Work> forTombstones(Levels levels) {
+        return levels.bytes() >= MIN_BYTES_TO_RECLAIM && levels.hideMuchData()
+                ? picker.pickWhenIdle(levels).map(this::merging)
+                : Optional.empty();
     }
 
     private @Nullable Work whenIdle(Levels levels) {
