@@ -5,6 +5,7 @@ import java.util.IdentityHashMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
+import kvstore.io.HeapGauge;
 import kvstore.memtable.Memtable;
 
 /**
@@ -18,6 +19,11 @@ final class CurrentView {
     private volatile ReadView view;
     private volatile Runnable unpinned = () -> {};
     private boolean closed;
+
+    /** Serializes the updates of {@link HeapGauge#RETAINED}. A reader must not wait for a {@link #replace}. */
+    private final Object reporting = new Object();
+
+    private long reportedBytes;
 
     CurrentView(ReadView first) {
         this.view = first;
@@ -50,6 +56,7 @@ final class CurrentView {
         old.whenReleased(() -> forget(old));
         view = change.apply(old);
         old.release();
+        reportPinned();
     }
 
     /** Sets the listener that runs when the last reader of a replaced view releases it. */
@@ -60,7 +67,16 @@ final class CurrentView {
     private void forget(ReadView released) {
         retired.remove(released);
         if (!Thread.holdsLock(this)) { // otherwise no reader had retained the view
+            reportPinned();
             unpinned.run();
+        }
+    }
+
+    private void reportPinned() {
+        synchronized (reporting) {
+            long bytes = pinnedBytes();
+            HeapGauge.RETAINED.add(bytes - reportedBytes);
+            reportedBytes = bytes;
         }
     }
 

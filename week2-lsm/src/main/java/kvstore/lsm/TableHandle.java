@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.codec.Printable;
 import kvstore.directory.Inventory;
 import kvstore.io.Closing;
+import kvstore.io.HeapGauge;
 import kvstore.sorted.SortedTable;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,12 @@ public final class TableHandle {
 
     /** Marks the table as obsolete: the last release runs the given action, which deletes the file. */
     public void removeWhenUnused(Runnable file) {
-        removal = file;
+        long bytes = table.memoryBytes();
+        removal = () -> {
+            HeapGauge.RETAINED.add(-bytes);
+            file.run();
+        };
+        HeapGauge.RETAINED.add(bytes);
     }
 
     public void release() {

@@ -45,6 +45,11 @@ public interface SortedTable extends Closeable {
     /** Returns the size of the file. */
     long sizeBytes();
 
+    /** Returns the heap usage of the table's index and filter, or 0 if the format does not account for it. */
+    default long memoryBytes() {
+        return 0;
+    }
+
     /** Returns the last checksum in the file, which covers all other checksums and thus identifies the table. */
     int lastChecksum();
 

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
@@ -63,7 +65,7 @@ final class TableFiles {
         this.directory = directory;
         this.options = options.tables();
         this.cache = options.resources()
-                .map(shared -> shared.cache(BlockCache.class, BlockCache::new))
+                .map(shared -> shared.cache(BlockCache.class, BlockCache::shared))
                 .orElseGet(() -> new BlockCache(options.blockCacheBytes()));
         this.counters = counters;
         long most = FileNames.numbers(directory.list(), FileNames::tableNumber).stream()
@@ -97,9 +99,10 @@ final class TableFiles {
         Map<Long, TableHandle> handles = new HashMap<>();
         try {
             List<TableInfo> tables = new ArrayList<>();
+            Set<String> present = new HashSet<>(names);
             for (ManifestEntry entry : manifest.state().tables().values()) {
                 String name = FileNames.table(entry.number());
-                if (!names.contains(name)) {
+                if (!present.contains(name)) {
                     throw manifest.missing(directory.file(name), names);
                 }
                 TableHandle handle = open(entry);

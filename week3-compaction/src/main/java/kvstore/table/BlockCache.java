@@ -8,6 +8,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import kvstore.io.BackgroundThreads;
+import kvstore.io.HeapGauge;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,6 +68,7 @@ public final class BlockCache {
     private static final long GOLDEN = 0x9E3779B97F4A7C15L;
 
     private final long maxBytes;
+    private final MetadataPool metadata;
 
     /** Null until the first table is opened, or if initialization failed. */
     private volatile @Nullable Cache<BlockKey, byte[]> blocks;
@@ -90,10 +92,24 @@ public final class BlockCache {
 
     /** @param maxBytes the memory budget; 0 disables caching */
     public BlockCache(long maxBytes) {
+        this(maxBytes, false);
+    }
+
+    private BlockCache(long maxBytes, boolean shared) {
         if (maxBytes < 0) {
             throw new IllegalArgumentException("the cache size must not be negative: maxBytes=" + maxBytes);
         }
         this.maxBytes = maxBytes;
+        this.metadata = new MetadataPool(shared, bytes -> account(bytes, 0));
+    }
+
+    /** Creates a cache for several stores, which may have hard links to the same tables. */
+    public static BlockCache shared(long maxBytes) {
+        return new BlockCache(maxBytes, true);
+    }
+
+    MetadataPool metadata() {
+        return metadata;
     }
 
     private void start() {
@@ -238,6 +254,7 @@ public final class BlockCache {
      */
     void account(long pinnedBytes, long blockBytes) {
         pinned.addAndGet(pinnedBytes);
+        HeapGauge.INDEXES.add(pinnedBytes);
         tableBytes.addAndGet(blockBytes);
         if (isEnabled() && begun.compareAndSet(false, true)) {
             startBeside();

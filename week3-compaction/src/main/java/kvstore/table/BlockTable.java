@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
-import java.util.zip.DataFormatException;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
 import kvstore.TableOptions;
@@ -26,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Format.</b> See {@code docs/formats/table.md}. Opening a table loads the footer, properties, index and filter,
  * which stay in memory. A block is verified whenever it is read from the file, but not on a cache hit.
  *
+ * <p><b>Hard links.</b> If another link to the file is open with the same {@linkplain BlockCache#shared shared cache}, the
+ * table uses that index and filter. It then caches no blocks, because even its empty slots would take memory per block.
+ *
  * <p><b>Threads.</b> Immutable and thread-safe without locking, until closed. Interrupting one reader does not affect
  * other readers.
  *
@@ -42,22 +44,23 @@ public final class BlockTable implements SortedTable {
     private final TableBlocks blocks;
     private final @Nullable BloomFilter filter;
     private final BlockCache cache;
-    private final long pinnedBytes;
+    private final MetadataPool pool;
+    private final MetadataPool.Reference metadata;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     /** Set by the thread that wrote the table, before other threads see it. */
     private @Nullable CachePrepopulation prepopulation;
 
-    private BlockTable(TableFile file, TableFile once, BlockCache cache, ReadCounters counters) throws IOException {
+    private BlockTable(TableFile file, MetadataPool.Reference metadata, BlockCache cache, ReadCounters counters) {
         this.file = file;
-        this.properties = once.readProperties();
-        this.index = IndexSection.load(file.path(), file.footer(), once.readIndex(), properties.blocks);
-        this.blocks = new TableBlocks(file, index, properties.compression, cache, counters);
-        this.cache = cache;
-        byte[] filterBytes = once.readFilter();
-        this.filter = filterBytes.length == 0 ? null : filter(filterBytes);
-        this.pinnedBytes = index.memoryBytes() + blocks.memoryBytes() + filterBytes.length;
-        cache.account(pinnedBytes, cacheableBytes());
+        this.metadata = metadata;
+        this.pool = cache.metadata();
+        this.properties = metadata.metadata().properties();
+        this.index = metadata.metadata().index();
+        this.filter = metadata.metadata().filter();
+        this.cache = metadata.isFirst() ? cache : new BlockCache(0);
+        this.blocks = new TableBlocks(file, index, properties.compression, this.cache, counters);
+        this.cache.account(blocks.memoryBytes(), cacheableBytes());
     }
 
     /**
@@ -71,9 +74,14 @@ public final class BlockTable implements SortedTable {
     public static BlockTable open(Disk disk, Path path, BlockCache cache, ReadCounters counters) throws IOException {
         try (TableFile once = TableFile.open(disk, path)) {
             TableFile file = once.reopenImmutable(disk);
+            MetadataPool.Reference metadata = null;
             try {
-                return new BlockTable(file, once, cache, counters);
+                metadata = cache.metadata().acquire(disk, once);
+                return new BlockTable(file, metadata, cache, counters);
             } catch (IOException | RuntimeException | Error e) {
+                if (metadata != null) {
+                    cache.metadata().release(metadata);
+                }
                 Closing.after(e, file);
                 throw e;
             }
@@ -92,8 +100,12 @@ public final class BlockTable implements SortedTable {
 
     /** Caches the blocks that this table's writer offered. Call it before sharing the table with other threads. */
     public void prepopulate(CachePrepopulation written) {
-        prepopulation = written;
-        written.transferTo(blocks);
+        if (metadata.isFirst()) {
+            prepopulation = written;
+            written.transferTo(blocks);
+        } else {
+            written.release();
+        }
     }
 
     /** Returns whether {@link #prepopulate} skipped blocks for which the cache now has space. */
@@ -178,6 +190,11 @@ public final class BlockTable implements SortedTable {
     }
 
     @Override
+    public long memoryBytes() {
+        return metadata.metadata().memoryBytes() + blocks.memoryBytes();
+    }
+
+    @Override
     public int lastChecksum() {
         return LittleEndian.getInt(file.footer().encode(), TableFormat.FOOTER_CHECKSUM);
     }
@@ -207,7 +224,8 @@ public final class BlockTable implements SortedTable {
     public void close() throws IOException {
         if (closed.compareAndSet(false, true)) {
             blocks.clear();
-            cache.account(-pinnedBytes, -cacheableBytes());
+            cache.account(-blocks.memoryBytes(), -cacheableBytes());
+            pool.release(metadata);
             if (prepopulation != null) {
                 prepopulation.release();
             }
@@ -247,16 +265,5 @@ public final class BlockTable implements SortedTable {
 
     private long cacheableBytes() {
         return properties.contentBytes + (long) index.blocks() * (TableFormat.TRAILER_BYTES + BlockCache.ENTRY_BYTES);
-    }
-
-    private BloomFilter filter(byte[] bytes) throws CorruptionException {
-        try {
-            return BloomFilter.of(bytes);
-        } catch (DataFormatException e) {
-            CorruptionException damage = new CorruptionException(
-                    file.path(), file.footer().filterOffset(), "a filter", String.valueOf(e.getMessage()));
-            damage.initCause(e);
-            throw damage;
-        }
     }
 }
