@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import kvstore.io.HeapGauge;
 import kvstore.net.link.Authentication;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Listeners;
 import kvstore.net.link.NetworkThread;
 import kvstore.net.link.Workers;
 import kvstore.net.server.OpenSnapshots;
+import kvstore.net.server.ReaderBudget;
 import kvstore.net.server.ReplyMemory;
 import kvstore.net.server.StoreEndpoint;
 import kvstore.net.server.UnaryCalls;
@@ -44,6 +46,7 @@ public final class KvServer implements Closeable {
     private final Server server;
     private final EventLoopGroup loops;
     private final ExecutorService workers;
+    private final ReaderBudget readers;
     private final OpenSnapshots snapshots;
     private final StoreEndpoint endpoint;
     private final ClientLimit limit = new ClientLimit(MAX_CLIENTS, "gRPC");
@@ -59,7 +62,9 @@ public final class KvServer implements Closeable {
         this.host = address.getHostString();
         this.loops = NetworkThread.group(Math.max(2, Runtime.getRuntime().availableProcessors()), "kv-server");
         this.workers = Workers.compensating("kv-scan");
-        this.snapshots = new OpenSnapshots(SNAPSHOT_LEASE, System::nanoTime);
+        this.readers =
+                new ReaderBudget(Runtime.getRuntime().maxMemory() / 4, HeapGauge.RETAINED, workers, System::nanoTime);
+        this.snapshots = new OpenSnapshots(SNAPSHOT_LEASE, System::nanoTime, readers);
         this.endpoint =
                 new StoreEndpoint(authentication.guard().around(service, "grpc"), snapshots, loops, workers, memory);
         UnaryCalls singleCalls = new UnaryCalls(loops, memory);
@@ -153,11 +158,12 @@ public final class KvServer implements Closeable {
         snapshots.closeAll();
     }
 
-    /** Schedules periodic closing of expired snapshots until the server shuts down. */
+    /** Schedules periodic closing of expired snapshots, and of readers beyond the budget, until the server shuts down. */
     private void expireSnapshots() {
         Callbacks.later(loops.next(), SNAPSHOT_LEASE.toNanos() / 10, () -> {
             if (!server.isShutdown()) {
                 workers.execute(this::closeExpiredSnapshots);
+                readers.check();
                 expireSnapshots();
             }
         });

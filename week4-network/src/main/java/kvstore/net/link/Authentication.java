@@ -47,6 +47,7 @@ public final class Authentication implements ServerInterceptor {
             Metadata.Key.of("kv-receiver", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final Context.Key<Caller> CALLER = Context.key("kvstore.caller");
+    private static final Context.Key<Object> CONNECTION = Context.keyWithDefault("kvstore.connection", "");
 
     private final String cluster;
     private final String node;
@@ -86,6 +87,11 @@ public final class Authentication implements ServerInterceptor {
         return Objects.requireNonNull(CALLER.get(), "this thread serves no call");
     }
 
+    /** Returns an object that identifies the connection of the current call: the caller's address and port. */
+    public static Object connection() {
+        return CONNECTION.get();
+    }
+
     public Guard guard() {
         return protection.guard();
     }
@@ -118,7 +124,8 @@ public final class Authentication implements ServerInterceptor {
         if (receiver != null && !isMeant(receiver)) {
             return refuse(call, Status.FAILED_PRECONDITION, refusal(receiver));
         }
-        return Contexts.interceptCall(Context.current().withValue(CALLER, caller), call, headers, next);
+        return Contexts.interceptCall(
+                Context.current().withValues(CALLER, caller, CONNECTION, remote), call, headers, next);
     }
 
     private @Nullable Channel connectionOf(Attributes call) {

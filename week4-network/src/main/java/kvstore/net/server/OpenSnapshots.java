@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import kvstore.Snapshot;
@@ -15,20 +17,30 @@ import kvstore.net.VersionedSnapshot;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.SnapshotLease;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The registry of client snapshots. Each has a lease, renewed by every use, so that a client that disappears does not
  * pin old data on disk forever. A snapshot belongs to the user who opened it: {@link #ownedBy} hides it from all
- * others.
+ * others. A snapshot that the {@link ReaderBudget} evicts is closed early.
  *
  * <p><b>Threads.</b> Any. Closing a snapshot may wait for the disk.
  */
 public final class OpenSnapshots {
+    private static final Logger LOG = LoggerFactory.getLogger(OpenSnapshots.class);
     private static final SecureRandom RANDOM = new SecureRandom();
+
+    /** The estimated heap usage of a snapshot and its registration. */
+    private static final int SNAPSHOT_BYTES = 1 << 10;
+
+    /** The number of evicted snapshots whose error still names that cause. */
+    private static final int MAX_EVICTED = 10_000;
 
     private static final class Held {
         private final Snapshot snapshot;
         private final String owner;
+        private volatile ReaderBudget.@Nullable Reader reader;
         // Changed by every thread that uses the snapshot.
         private volatile long usedNanos;
 
@@ -41,61 +53,124 @@ public final class OpenSnapshots {
 
     private final Duration lease;
     private final LongSupplier nanoTime;
+    private final ReaderBudget budget;
     private final Map<Long, Held> held;
+
+    /** The IDs of the most recently evicted snapshots, oldest first. Guarded by itself. */
+    private final Set<Long> evicted;
+
     private final String owner;
+    private final Object connection;
 
     /** @param nanoTime the clock, such as {@link System#nanoTime} */
-    public OpenSnapshots(Duration lease, LongSupplier nanoTime) {
-        this(lease, nanoTime, new ConcurrentHashMap<>(), "");
-    }
-
-    private OpenSnapshots(Duration lease, LongSupplier nanoTime, Map<Long, Held> held, String owner) {
+    public OpenSnapshots(Duration lease, LongSupplier nanoTime, ReaderBudget budget) {
         this.lease = lease;
         this.nanoTime = nanoTime;
-        this.held = held;
+        this.budget = budget;
+        this.held = new ConcurrentHashMap<>();
+        this.evicted = new LinkedHashSet<>();
+        this.owner = "";
+        this.connection = "";
+    }
+
+    private OpenSnapshots(OpenSnapshots all, String owner, Object connection) {
+        this.lease = all.lease;
+        this.nanoTime = all.nanoTime;
+        this.budget = all.budget;
+        this.held = all.held;
+        this.evicted = all.evicted;
         this.owner = owner;
+        this.connection = connection;
     }
 
     /**
      * Returns a view that uses, renews and closes only the snapshots of the caller's user, on whichever connection they
      * were opened.
+     *
+     * @param connection the connection to which the budget attributes new readers
      */
-    OpenSnapshots ownedBy(Caller caller) {
+    OpenSnapshots ownedBy(Caller caller, Object connection) {
         String name = caller.claim().name();
-        return new OpenSnapshots(lease, nanoTime, held, caller.isUser() ? "user/" + name : name);
+        return new OpenSnapshots(this, caller.isUser() ? "user/" + name : name, connection);
+    }
+
+    ReaderBudget budget() {
+        return budget;
+    }
+
+    /** Registers a reader of this view's connection; see {@link ReaderBudget#open}. */
+    ReaderBudget.Reader openReader(long bytes, Runnable eviction) {
+        return budget.open(connection, bytes, eviction);
     }
 
     SnapshotLease add(Snapshot snapshot) {
         Held added = new Held(snapshot, owner, nanoTime.getAsLong());
-        // Random, so that an ID from before a restart never matches a new snapshot, and other users cannot guess it.
+        long id = register(added);
+        SnapshotLease reply = lease(id).toBuilder()
+                .addAllReadPoints(VersionedSnapshot.readPointsOf(snapshot))
+                .build();
+        added.reader = openReader(SNAPSHOT_BYTES, () -> evict(id));
+        budget.check();
+        return reply;
+    }
+
+    /** IDs are random, so that one from before a restart never matches a new snapshot, and users cannot guess them. */
+    private long register(Held added) {
         long id;
         do {
             id = RANDOM.nextLong(1, Long.MAX_VALUE);
         } while (held.putIfAbsent(id, added) != null);
-        return lease(id).toBuilder()
-                .addAllReadPoints(VersionedSnapshot.readPointsOf(snapshot))
-                .build();
+        return id;
+    }
+
+    private void evict(long id) {
+        synchronized (evicted) {
+            evicted.add(id);
+            if (evicted.size() > MAX_EVICTED) {
+                evicted.remove(evicted.iterator().next());
+            }
+        }
+        try {
+            release(id);
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("a snapshot was not closed properly; the store may keep old files until it is opened again", e);
+        }
     }
 
     /**
      * Finds a snapshot, and renews its lease.
      *
-     * @throws RefusedException if it was closed, was not renewed in time, or belongs to another user
+     * @throws RefusedException if it was closed or evicted, was not renewed in time, or belongs to another user
      */
     Snapshot use(long id) throws RefusedException {
+        Held found = extendLease(id);
+        ReaderBudget.Reader reader = found.reader;
+        if (reader != null) {
+            reader.touch();
+        }
+        return found.snapshot;
+    }
+
+    private Held extendLease(long id) throws RefusedException {
         Held found = findOwn(id);
         if (found == null) {
+            synchronized (evicted) {
+                if (evicted.contains(id)) {
+                    throw budget.evicted();
+                }
+            }
             throw new RefusedException(
                     Reason.SNAPSHOT_GONE,
                     "the snapshot no longer exists: it was closed, or its lease was not renewed for "
                             + lease.toSeconds() + " s; take another one");
         }
         found.usedNanos = nanoTime.getAsLong();
-        return found.snapshot;
+        return found;
     }
 
+    /** Renews a lease. This is no read for the budget, because clients also renew the snapshots that they have leaked. */
     SnapshotLease renew(long id) throws RefusedException {
-        use(id);
+        extendLease(id);
         return lease(id);
     }
 
@@ -114,6 +189,10 @@ public final class OpenSnapshots {
     private void release(long id) throws IOException {
         Held found = held.remove(id);
         if (found != null) {
+            ReaderBudget.Reader reader = found.reader;
+            if (reader != null) {
+                reader.close();
+            }
             found.snapshot.close();
         }
     }

@@ -35,6 +35,10 @@ public final class ReplyMemory {
         return (int) Math.max(LEAST_FOR_EACH, Math.min(MAX_FOR_EACH, freeBytes / 4));
     }
 
+    boolean isFull() {
+        return usedBytes.get() >= maxBytes;
+    }
+
     void changed(long bytes) {
         usedBytes.addAndGet(bytes);
         if (bytes > 0 && forEach() == LEAST_FOR_EACH) {

@@ -8,6 +8,7 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import kvstore.Cursor;
 import kvstore.KeyRange;
@@ -27,6 +28,8 @@ import org.slf4j.LoggerFactory;
  * The server side of a scan. Each message requests one page, and the next message is read once the client has consumed
  * that page. A client that half-closes the call still receives every page that it has requested.
  *
+ * <p>The cursor counts against the {@link ReaderBudget}, and an unread page against the {@link ReplyMemory}.
+ *
  * <p><b>Threads.</b> Messages arrive in the connection's loop. The cursor is used by workers, one at a time.
  */
 final class ScanCall implements StreamObserver<ScanRequest> {
@@ -34,6 +37,14 @@ final class ScanCall implements StreamObserver<ScanRequest> {
 
     private static final int DEFAULT_PAGE_BYTES = 64 << 10;
     private static final int MAX_PAGE_BYTES = 1 << 20;
+
+    /** The page size while the memory for unread responses is full. */
+    private static final int MIN_PAGE_BYTES = 4 << 10;
+
+    /** The estimated heap usage of a new cursor. Its readahead buffers grow with the bytes that it has read. */
+    private static final int CURSOR_BYTES = 32 << 10;
+
+    private static final int MAX_READAHEAD_BYTES = 512 << 10;
 
     /** Status OK without a page would look like an empty range. */
     private static final Status NO_REQUEST = Status.INVALID_ARGUMENT.withDescription(
@@ -43,7 +54,9 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private final ServerCallStreamObserver<ScanPage> client;
     private final Executor loop;
     private final Executor workers;
+    private final ReplyMemory memory;
     private final Consumer<ScanCall> onEnd;
+    private final AtomicLong unreadBytes = new AtomicLong();
 
     // Confined to the event loop.
     private boolean begun;
@@ -58,6 +71,9 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     // Guarded by this.
     private @Nullable Snapshot ownView;
     private @Nullable Cursor cursor;
+    private ReaderBudget.@Nullable Reader reader;
+    private long readBytes;
+    private boolean evicted;
     private boolean closed;
 
     /** @param onEnd runs once, when the scan has ended in any way */
@@ -66,15 +82,21 @@ final class ScanCall implements StreamObserver<ScanRequest> {
             ServerCallStreamObserver<ScanPage> client,
             Executor loop,
             Executor workers,
+            ReplyMemory memory,
             Consumer<ScanCall> onEnd) {
         this.service = service;
         this.client = client;
         this.loop = loop;
         this.workers = workers;
+        this.memory = memory;
         this.onEnd = onEnd;
         client.disableAutoRequest();
         client.setOnReadyHandler(this::readNext);
-        client.setOnCancelHandler(this::end);
+        client.setOnCloseHandler(this::releasePage);
+        client.setOnCancelHandler(() -> {
+            releasePage();
+            end();
+        });
     }
 
     /** Reads the first message. */
@@ -133,7 +155,9 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         } catch (IOException | RuntimeException | Error e) {
             return failed(e);
         }
-        return page(request.getPageBytes());
+        ScanPage page = page(request.getPageBytes());
+        service.snapshots().budget().check();
+        return page;
     }
 
     private synchronized void open(ScanRequest request, Snapshot view) throws IOException {
@@ -146,10 +170,32 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         }
         KeyRange range = Ranges.of(request.getRange());
         cursor = request.getDescending() ? view.scanReverse(range) : view.scan(range);
+        reader = service.snapshots().openReader(CURSOR_BYTES, this::evict);
+    }
+
+    private synchronized void evict() {
+        evicted = true;
+        closeView();
     }
 
     private synchronized ScanPage page(int askedBytes) {
+        if (evicted) {
+            return failed(service.snapshots().budget().evicted());
+        }
         int fullBytes = askedBytes == 0 ? DEFAULT_PAGE_BYTES : Math.min(askedBytes, MAX_PAGE_BYTES);
+        ScanPage page = read(memory.isFull() ? Math.min(fullBytes, MIN_PAGE_BYTES) : fullBytes);
+        int bytes = page.getSerializedSize();
+        unreadBytes.addAndGet(bytes);
+        memory.changed(bytes);
+        readBytes += bytes;
+        if (reader != null) {
+            reader.touch();
+            reader.resize(CURSOR_BYTES + Math.min(readBytes, MAX_READAHEAD_BYTES));
+        }
+        return page;
+    }
+
+    private synchronized ScanPage read(int fullBytes) {
         ScanPage.Builder page = ScanPage.newBuilder().setMayGoOn(mayGoOn);
         if (cursor == null) {
             return page.setEnd(true).build();
@@ -180,6 +226,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private void send(ScanPage page) {
         loop.execute(() -> {
             if (over) {
+                releasePage();
                 return;
             }
             client.onNext(page);
@@ -197,8 +244,14 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private void readNext() {
         if (nextIsDue && client.isReady()) {
             nextIsDue = false;
+            releasePage();
             client.request(1);
         }
+    }
+
+    /** Called once gRPC no longer buffers the last page. */
+    private void releasePage() {
+        memory.changed(-unreadBytes.getAndSet(0));
     }
 
     /** Ends the scan. A worker closes the cursor, because it may be in use and closing it may block on disk I/O. */
@@ -217,6 +270,9 @@ final class ScanCall implements StreamObserver<ScanRequest> {
 
     private synchronized void closeView() {
         closed = true;
+        if (reader != null) {
+            reader.close();
+        }
         Cursor openCursor = cursor;
         Snapshot openView = ownView;
         cursor = null;

@@ -59,6 +59,10 @@ final class SnapshotRequests {
         }
     }
 
+    OpenSnapshots snapshots() {
+        return snapshots;
+    }
+
     /** Whether a scan of the view may resume on another server, as in {@link StoreService#scansMayGoOn}. */
     boolean mayGoOn(long view) {
         return view == 0 && service.scansMayGoOn();
@@ -151,6 +155,11 @@ final class SnapshotRequests {
     }
 
     private @Nullable Entry find(Get get) throws IOException {
-        return snapshots.use(get.getSnapshot()).find(get.getKey().toByteArray());
+        try {
+            return snapshots.use(get.getSnapshot()).find(get.getKey().toByteArray());
+        } catch (IllegalStateException e) {
+            snapshots.use(get.getSnapshot()); // names the cause if the snapshot was evicted during the read
+            throw e;
+        }
     }
 }

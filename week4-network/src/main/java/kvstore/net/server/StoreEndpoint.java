@@ -86,6 +86,7 @@ public final class StoreEndpoint extends StoreGrpc.StoreImplBase {
                 (ServerCallStreamObserver<ScanPage>) client,
                 NetworkThread.current(loops),
                 workers,
+                memory,
                 scans::remove);
         scans.add(call);
         call.start();
@@ -105,7 +106,8 @@ public final class StoreEndpoint extends StoreGrpc.StoreImplBase {
     }
 
     private SnapshotRequests requests() {
-        return new SnapshotRequests(service(), snapshots.ownedBy(Authentication.caller()), workers);
+        return new SnapshotRequests(
+                service(), snapshots.ownedBy(Authentication.caller(), Authentication.connection()), workers);
     }
 
     /** Ends all streams: scans and watches immediately, and request streams once they are idle. */

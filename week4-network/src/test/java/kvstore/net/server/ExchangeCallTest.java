@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import kvstore.io.HeapGauge;
 import kvstore.net.ScriptedService;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Get;
@@ -187,7 +188,10 @@ class ExchangeCallTest {
     }
 
     private ExchangeCall call(ScriptedService service) {
-        OpenSnapshots snapshots = new OpenSnapshots(Duration.ofSeconds(30), System::nanoTime);
+        OpenSnapshots snapshots = new OpenSnapshots(
+                Duration.ofSeconds(30),
+                System::nanoTime,
+                new ReaderBudget(Long.MAX_VALUE, new HeapGauge(), Runnable::run, System::nanoTime));
         ExchangeCall call = new ExchangeCall(
                 new SnapshotRequests(service, snapshots, Runnable::run),
                 client,

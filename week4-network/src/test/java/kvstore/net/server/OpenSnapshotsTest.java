@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.io.HeapGauge;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
@@ -20,7 +21,9 @@ import org.junit.jupiter.api.Test;
 
 class OpenSnapshotsTest {
     private final AtomicLong clock = new AtomicLong();
-    private final OpenSnapshots snapshots = new OpenSnapshots(Duration.ofSeconds(30), clock::get);
+    private final HeapGauge retained = new HeapGauge();
+    private final ReaderBudget budget = new ReaderBudget(1 << 20, retained, Runnable::run, clock::get);
+    private final OpenSnapshots snapshots = new OpenSnapshots(Duration.ofSeconds(30), clock::get, budget);
 
     @SuppressWarnings("NullAway.Init")
     private KeyValueStore store;
@@ -83,8 +86,47 @@ class OpenSnapshotsTest {
         assertThat(snapshots.count()).isZero();
     }
 
+    @Test
+    void evictedSnapshotFailsWithTheCause() throws IOException {
+        long id = snapshots.add(store.snapshot()).getSnapshot();
+        pass(Duration.ofSeconds(1));
+        var unused = snapshots.add(store.snapshot());
+
+        retained.add(2 << 20);
+        budget.check();
+
+        assertThatThrownBy(() -> snapshots.use(id))
+                .isInstanceOf(RefusedException.class)
+                .hasMessageContaining("memory budget of 1 MiB");
+    }
+
+    @Test
+    void renewalDoesNotProtectALeakedSnapshot() throws IOException {
+        long leaked = snapshots.add(store.snapshot()).getSnapshot();
+        long read = snapshots.add(store.snapshot()).getSnapshot();
+        pass(Duration.ofSeconds(1));
+        snapshots.use(read);
+        pass(Duration.ofSeconds(1));
+        snapshots.renew(leaked);
+
+        retained.add(2 << 20);
+        budget.check();
+
+        assertThat(snapshots.count()).isEqualTo(1);
+        assertThat(snapshots.use(read).get(new byte[1])).isNull();
+    }
+
+    @Test
+    void numberOfSnapshotsIsBoundedWithoutWrites() throws IOException {
+        for (int i = 0; i < 5_000; i++) {
+            var unused = snapshots.add(store.snapshot());
+        }
+
+        assertThat(snapshots.count()).isBetween(800, 1_024);
+    }
+
     private OpenSnapshots ownedBy(Claim claim) {
-        return snapshots.ownedBy(new Caller("127.0.0.1", false, claim));
+        return snapshots.ownedBy(new Caller("127.0.0.1", false, claim), "connection");
     }
 
     private void pass(Duration time) throws IOException {

@@ -1,0 +1,164 @@
+package kvstore.net.server;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+import kvstore.io.HeapGauge;
+import kvstore.net.RefusedException;
+import kvstore.net.link.LimitLog;
+import kvstore.net.v1.Failure.Reason;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The memory budget for the open scans, snapshots and transactions of a server's clients. It covers the old data that
+ * these <i>readers</i> retain, and an estimate of their own buffers.
+ *
+ * <p>Beyond the budget, readers are evicted: idle ones before active ones, those of the connection with the most idle
+ * readers first, and among equals the least recently used. A client that leaks cursors thus loses its own, and a slow
+ * scan of another client survives. The last candidate is never evicted, because one reader retains a bounded amount.
+ *
+ * <p><b>Threads.</b> Thread-safe. Evictions run on the workers, because closing a reader may block on disk I/O.
+ */
+public final class ReaderBudget {
+    /** Longer than the pauses within a typical transaction. */
+    private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final long maxBytes;
+    private final HeapGauge retained;
+    private final Executor workers;
+    private final LongSupplier nanoTime;
+    private final LimitLog log = new LimitLog(LoggerFactory.getLogger(ReaderBudget.class)::warn);
+    private final Set<Reader> readers = ConcurrentHashMap.newKeySet();
+    private final AtomicLong bufferBytes = new AtomicLong();
+    private final AtomicBoolean evicting = new AtomicBoolean();
+
+    /** @param retained the old data that all readers of the process retain */
+    public ReaderBudget(long maxBytes, HeapGauge retained, Executor workers, LongSupplier nanoTime) {
+        this.maxBytes = maxBytes;
+        this.retained = retained;
+        this.workers = workers;
+        this.nanoTime = nanoTime;
+    }
+
+    /** One open scan or snapshot. */
+    final class Reader {
+        private final Object connection;
+        private final Runnable eviction;
+        private final long increasesAtStart = retained.increases();
+        private volatile long usedNanos = nanoTime.getAsLong();
+        private long bytes;
+        private boolean closed;
+
+        private Reader(Object connection, Runnable eviction) {
+            this.connection = connection;
+            this.eviction = eviction;
+        }
+
+        /** Records a read. */
+        void touch() {
+            usedNanos = nanoTime.getAsLong();
+        }
+
+        /** Sets the estimated size of the reader's own buffers. */
+        synchronized void resize(long newBytes) {
+            if (!closed) {
+                bufferBytes.addAndGet(newBytes - bytes);
+                bytes = newBytes;
+            }
+        }
+
+        /** Removes the reader from the budget. Idempotent. */
+        synchronized void close() {
+            resize(0);
+            closed = true;
+            readers.remove(this);
+        }
+    }
+
+    /**
+     * Registers a reader. The caller then calls {@link #check}.
+     *
+     * @param eviction releases the reader's data, and makes its next read fail with {@link #evicted}
+     */
+    Reader open(Object connection, long bytes, Runnable eviction) {
+        Reader reader = new Reader(connection, eviction);
+        reader.resize(bytes);
+        readers.add(reader);
+        return reader;
+    }
+
+    /** Starts evictions if the budget is exceeded. Does not block. Call periodically, because writes retain data too. */
+    public void check() {
+        if (usedBytes() > maxBytes && evicting.compareAndSet(false, true)) {
+            workers.execute(() -> {
+                try {
+                    evict();
+                } finally {
+                    evicting.set(false);
+                }
+            });
+        }
+    }
+
+    private long usedBytes() {
+        return retained.bytes() + bufferBytes.get();
+    }
+
+    /** Frees an eighth more than necessary, so that the readers are not sorted again for each new one. */
+    private void evict() {
+        List<Reader> order = evictionOrder();
+        for (int i = 0; i < order.size() - 1 && usedBytes() > maxBytes - maxBytes / 8; i++) {
+            Reader reader = order.get(i);
+            log.warn(
+                    "closing old scans and snapshots, because they retain too much memory; make the client close its"
+                            + " cursors, snapshots and transactions: client={}, bytes={}",
+                    reader.connection,
+                    maxBytes);
+            reader.close();
+            reader.eviction.run();
+        }
+    }
+
+    private record Candidate(Reader reader, long idleNanos) {
+        boolean isIdle() {
+            return idleNanos >= IDLE_NANOS;
+        }
+    }
+
+    private List<Reader> evictionOrder() {
+        long now = nanoTime.getAsLong();
+        boolean tooMany = bufferBytes.get() > maxBytes / 2;
+        // A reader that is newer than all retained data retains none of it.
+        List<Candidate> candidates = readers.stream()
+                .filter(reader -> tooMany || reader.increasesAtStart < retained.increases())
+                .map(reader -> new Candidate(reader, now - reader.usedNanos))
+                .toList();
+        Map<Object, Long> idleReaders = candidates.stream()
+                .filter(Candidate::isIdle)
+                .collect(Collectors.groupingBy(candidate -> candidate.reader.connection, Collectors.counting()));
+        return candidates.stream()
+                .sorted(Comparator.<Candidate>comparingLong(candidate ->
+                                candidate.isIdle() ? idleReaders.getOrDefault(candidate.reader.connection, 0L) : 0)
+                        .thenComparingLong(Candidate::idleNanos)
+                        .reversed())
+                .map(Candidate::reader)
+                .toList();
+    }
+
+    /** Returns the error for a read of an evicted reader. */
+    RefusedException evicted() {
+        return new RefusedException(
+                Reason.SNAPSHOT_GONE,
+                "the server closed this scan or snapshot, because its clients' open ones exceeded their memory budget of "
+                        + (maxBytes >> 20)
+                        + " MiB; close cursors, snapshots and transactions promptly, and start again");
+    }
+}

@@ -1,0 +1,96 @@
+package kvstore.net.server;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import kvstore.io.HeapGauge;
+import org.junit.jupiter.api.Test;
+
+/** Tests the choice of evicted readers, with a budget for three retained memtables. */
+class ReaderBudgetTest {
+    private static final long MEMTABLE_BYTES = 1_000;
+
+    private final HeapGauge retained = new HeapGauge();
+    private final List<String> evicted = new ArrayList<>();
+    private long nowNanos;
+    private final ReaderBudget budget = new ReaderBudget(3_500, retained, Runnable::run, () -> nowNanos);
+
+    @Test
+    void readersWithinTheBudgetStayOpen() {
+        retainMemtables("client", "a", "b", "c");
+
+        budget.check();
+
+        assertThat(evicted).isEmpty();
+    }
+
+    @Test
+    void oldestReadersAreEvictedUntilTheRestFits() {
+        retainMemtables("client", "a", "b", "c", "d", "e");
+
+        budget.check();
+
+        assertThat(evicted).containsExactly("a", "b");
+    }
+
+    @Test
+    void steadyReaderOutlivesNewerIdleOnes() {
+        ReaderBudget.Reader steady = retainMemtable("client", "steady");
+        retainMemtables("client", "a", "b", "c");
+
+        steady.touch();
+        budget.check();
+
+        assertThat(evicted).containsExactly("a");
+    }
+
+    @Test
+    void leakingClientDoesNotEvictAnotherClientsSlowScan() {
+        retainMemtables("careful", "slow");
+        retainMemtables("leaking", "a", "b", "c");
+
+        budget.check();
+
+        assertThat(evicted).containsExactly("a");
+    }
+
+    @Test
+    void singleReaderMayExceedTheBudget() {
+        retainMemtables("client", "only");
+        retained.add(10 * MEMTABLE_BYTES);
+
+        budget.check();
+
+        assertThat(evicted).isEmpty();
+    }
+
+    @Test
+    void readersThatRetainNothingSurviveTheExcessOfOthers() {
+        retained.add(10 * MEMTABLE_BYTES);
+        budget.open("client", 1, () -> evicted.add("a"));
+        budget.open("client", 1, () -> evicted.add("b"));
+
+        budget.check();
+
+        assertThat(evicted).isEmpty();
+    }
+
+    private void retainMemtables(String connection, String... names) {
+        for (String name : names) {
+            retainMemtable(connection, name);
+        }
+    }
+
+    /** Opens a reader, flushes its memtable, and lets a second pass. */
+    private ReaderBudget.Reader retainMemtable(String connection, String name) {
+        ReaderBudget.Reader reader = budget.open(connection, 1, () -> {
+            evicted.add(name);
+            retained.add(-MEMTABLE_BYTES);
+        });
+        retained.add(MEMTABLE_BYTES);
+        nowNanos += TimeUnit.SECONDS.toNanos(1);
+        return reader;
+    }
+}
