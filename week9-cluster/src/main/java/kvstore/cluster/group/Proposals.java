@@ -17,6 +17,7 @@ import kvstore.consensus.Consensus;
 import kvstore.consensus.NotProposedException;
 import kvstore.net.Durations;
 import kvstore.net.link.Callbacks;
+import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,6 +31,9 @@ import org.slf4j.LoggerFactory;
  * <p>Between distant nodes, that would make a write wait for up to two round trips. While the log pipelines its
  * entries, several are therefore in flight.
  *
+ * <p>Each entry removes a fixed number of expired keys, but may add far more keys with a TTL. While expiry is overdue,
+ * such an entry is followed by entries without writes, so writers cannot outpace expiry.
+ *
  * <p>Thread-safe.
  */
 final class Proposals {
@@ -40,6 +44,11 @@ final class Proposals {
 
     private static final int MAX_PIPELINED_ENTRIES = 32;
     private static final long MAX_PIPELINED_BYTES = 64 << 10;
+
+    private static final long OVERDUE_MILLIS = 100;
+
+    /** Half of what an entry removes, so that an existing backlog shrinks too. */
+    private static final int TTLS_PER_EXPIRY_ENTRY = GroupStore.EXPIRED_RECORDS_AT_ONCE / 2;
 
     /**
      * Proposes an entry. Completes when this node has applied it, or fails with the reason why the outcome is unknown.
@@ -85,6 +94,9 @@ final class Proposals {
 
     /** Identifies the current linger period. */
     private long waits;
+
+    /** The entries without writes that must precede the next write if expiry is overdue. Guarded by the turn. */
+    private long expiryEntriesOwed;
 
     Proposals(
             Function<LogEntry, CompletableFuture<GroupStore.Applied>> log,
@@ -210,15 +222,18 @@ final class Proposals {
      * @param timeMatters whether an entry without writes may be sent
      */
     private void sendNext(boolean timeMatters) {
-        boolean evenNothing = timeMatters && isTimeNeeded();
+        boolean evenNothing = timeMatters && isTimeNeeded(0);
         for (boolean hasTurn = true; hasTurn; evenNothing = false) {
             List<Waiting> taken;
             long bytes;
+            boolean overdue = expiryEntriesOwed > 0 && isTimeNeeded(OVERDUE_MILLIS);
             synchronized (monitor) {
                 long before = waiting.bytes();
-                taken = waiting.takeEntry();
+                boolean onlyExpiry = overdue && paused == null && !hasStep;
+                taken = onlyExpiry ? List.of() : waiting.takeEntry();
+                expiryEntriesOwed = onlyExpiry ? expiryEntriesOwed - 1 : ttlsIn(taken) / TTLS_PER_EXPIRY_ENTRY;
                 hasStep = false;
-                if (taken.isEmpty() && (!evenNothing || paused != null)) {
+                if (taken.isEmpty() && !onlyExpiry && (!evenNothing || paused != null)) {
                     turnTaken = false;
                     return;
                 }
@@ -239,6 +254,16 @@ final class Proposals {
                 completed(bytes, taken.size(), failure == null, () -> answer(withSuccessors(taken), applied, failure));
             });
         }
+    }
+
+    private static long ttlsIn(List<Waiting> writes) {
+        long ttls = 0;
+        for (Waiting write : withSuccessors(writes)) {
+            for (Change change : write.write().getChangesList()) {
+                ttls += change.getTtlMillis() > 0 ? 1 : 0;
+            }
+        }
+        return ttls;
     }
 
     private void committed(long nanos, int writes) {
@@ -283,10 +308,12 @@ final class Proposals {
         return free;
     }
 
-    /** Returns false on failure; the periodic clock check retries. */
-    private boolean isTimeNeeded() {
+    /**
+     * Returns whether an entry has been needed for some time. Returns false on failure; the periodic clock check retries.
+     */
+    private boolean isTimeNeeded(long forMillis) {
         try {
-            return needsTime.test(clockMillis.getAsLong());
+            return needsTime.test(clockMillis.getAsLong() - forMillis);
         } catch (RuntimeException e) {
             LOG.warn("cannot append the current time to the Raft log; will retry", e);
             return false;

@@ -52,7 +52,9 @@ import org.jspecify.annotations.Nullable;
 public final class GroupStore implements Closeable {
     static final byte[] PROGRESS = {0, 'p'};
 
-    private static final int EXPIRED_RECORDS_AT_ONCE = 500;
+    /** The number of expired keys that one log entry removes at most. */
+    public static final int EXPIRED_RECORDS_AT_ONCE = 500;
+
     private static final int EXPIRED_BYTES_AT_ONCE = 4 << 20;
 
     /** Limits one step of deleting expired keys, so that the step takes only a few milliseconds. */

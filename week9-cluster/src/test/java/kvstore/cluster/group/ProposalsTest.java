@@ -31,12 +31,13 @@ class ProposalsTest {
     private long lingerMillis;
     private long entryIntervalNanos;
     private boolean pipelining;
+    private boolean expiryIsOverdue;
     private LongSupplier clock = () -> 0;
     private final Proposals proposals = new Proposals(
             this::append,
             () -> pipelining,
             () -> clock.getAsLong(),
-            now -> false,
+            now -> expiryIsOverdue,
             nanos -> entryIntervalNanos = nanos,
             new ManualTimer());
 
@@ -318,6 +319,54 @@ class ProposalsTest {
         write(1);
 
         assertThat(entries).containsExactly(1);
+    }
+
+    @Test
+    void overdueExpiryGetsMoreEntriesThanABatchOfTtlsNeeds() {
+        expiryIsOverdue = true;
+        putWithTtls(1_000);
+        write(1);
+
+        commit(5);
+
+        assertThat(entries).containsExactly(1, 0, 0, 0, 0, 1);
+    }
+
+    @Test
+    void writesResumeOnceExpiryHasCaughtUp() {
+        expiryIsOverdue = true;
+        putWithTtls(1_000);
+        write(1);
+        commit(1);
+
+        expiryIsOverdue = false;
+        commit(1);
+
+        assertThat(entries).containsExactly(1, 0, 1);
+    }
+
+    @Test
+    void overdueExpiryDoesNotDelayWritesWithFewTtls() {
+        expiryIsOverdue = true;
+        putWithTtls(100);
+        write(1);
+
+        commit(1);
+
+        assertThat(entries).containsExactly(1, 1);
+    }
+
+    private void putWithTtls(int keys) {
+        Change put = Change.newBuilder().setTtlMillis(1_000).build();
+        var unused = proposals.write(List.of(
+                Write.newBuilder().addAllChanges(Collections.nCopies(keys, put)).build()));
+    }
+
+    private void commit(int count) {
+        for (int i = 0; i < count; i++) {
+            apply();
+            endLinger();
+        }
     }
 
     private final class ManualTimer implements Timer {
