@@ -60,6 +60,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
 
     // Confined to the event loop.
     private boolean begun;
+    private ScanRequest firstRequest = ScanRequest.getDefaultInstance();
     private boolean pageInFlight;
     private boolean halfClosed;
     private boolean nextIsDue;
@@ -108,13 +109,26 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     public void onNext(ScanRequest request) {
         pageInFlight = true;
         if (begun) {
-            workers.execute(() -> send(page(request.getPageBytes())));
+            if (continuesScan(request)) {
+                workers.execute(() -> send(page(request.getPageBytes())));
+            } else {
+                send(failed(new IllegalArgumentException(
+                        "only the first message of a scan sets its range, direction and snapshot; start a new scan")));
+            }
             return;
         }
         begun = true;
+        firstRequest = request;
         mayGoOn = service.mayGoOn(request.getSnapshot()); // must be read before the snapshot is opened
         Callbacks.whenDone(
                 service.view(request), (view, failure) -> workers.execute(() -> send(first(request, view, failure))));
+    }
+
+    /** Returns whether a later message omits or repeats each field that only the first one can set. */
+    private boolean continuesScan(ScanRequest next) {
+        return (!next.hasRange() || next.getRange().equals(firstRequest.getRange()))
+                && (!next.getDescending() || firstRequest.getDescending())
+                && (next.getSnapshot() == 0 || next.getSnapshot() == firstRequest.getSnapshot());
     }
 
     @Override
@@ -182,7 +196,8 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         if (evicted) {
             return failed(service.snapshots().budget().evicted());
         }
-        int fullBytes = askedBytes == 0 ? DEFAULT_PAGE_BYTES : Math.min(askedBytes, MAX_PAGE_BYTES);
+        long fullBytes =
+                askedBytes == 0 ? DEFAULT_PAGE_BYTES : Math.min(Integer.toUnsignedLong(askedBytes), MAX_PAGE_BYTES);
         ScanPage page = read(memory.isFull() ? Math.min(fullBytes, MIN_PAGE_BYTES) : fullBytes);
         int bytes = page.getSerializedSize();
         unreadBytes.addAndGet(bytes);
@@ -195,7 +210,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         return page;
     }
 
-    private synchronized ScanPage read(int fullBytes) {
+    private synchronized ScanPage read(long fullBytes) {
         ScanPage.Builder page = ScanPage.newBuilder().setMayGoOn(mayGoOn);
         if (cursor == null) {
             return page.setEnd(true).build();

@@ -16,6 +16,7 @@ import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.link.Ranges;
 import kvstore.net.v1.Failure.Reason;
+import kvstore.net.v1.Found;
 import kvstore.net.v1.Get;
 import kvstore.net.v1.OpenSnapshot;
 import kvstore.net.v1.Reply;
@@ -108,6 +109,10 @@ final class SnapshotRequests {
         CompletableFuture<@Nullable Entry> found;
         try {
             Get get = request.getGet();
+            if (get.getMaxStalenessMillis() != 0) {
+                throw new IllegalArgumentException("a snapshot ages, so its reads have no staleness bound; omit it:"
+                        + " maxStalenessMillis=" + Long.toUnsignedString(get.getMaxStalenessMillis()));
+            }
             found = VersionedSnapshot.findRemote(
                     snapshots.use(get.getSnapshot()), get.getKey().toByteArray());
         } catch (IOException | RuntimeException e) {
@@ -122,7 +127,7 @@ final class SnapshotRequests {
                         failure == null
                                 ? Reply.newBuilder()
                                         .setId(request.getId())
-                                        .setFound(ServedStore.found(entry, 0))
+                                        .setFound(found(request.getGet(), entry))
                                         .build()
                                 : Failures.reply(request.getId(), Failures.ofRead(failure))));
         return true;
@@ -139,7 +144,7 @@ final class SnapshotRequests {
         Reply.Builder reply = Reply.newBuilder().setId(request.getId());
         try {
             switch (request.getOperationCase()) {
-                case GET -> reply.setFound(ServedStore.found(find(request.getGet()), 0));
+                case GET -> reply.setFound(found(request.getGet(), find(request.getGet())));
                 case RENEW_SNAPSHOT ->
                     reply.setSnapshot(snapshots.renew(request.getRenewSnapshot().getSnapshot()));
                 case CLOSE_SNAPSHOT ->
@@ -152,6 +157,11 @@ final class SnapshotRequests {
         } catch (IOException | RuntimeException | Error e) {
             return Failures.reply(request.getId(), Failures.ofRead(e));
         }
+    }
+
+    private static Found found(Get get, @Nullable Entry entry) {
+        Found found = ServedStore.found(entry, 0);
+        return get.getWithoutValue() ? StoreService.withoutValue(found) : found;
     }
 
     private @Nullable Entry find(Get get) throws IOException {
