@@ -313,6 +313,8 @@ public final class ClusterReport {
             fields.put("version", status.getSoftware());
             fields.put("http_address", status.getHttpAddress());
             fields.put("disk_free_bytes", status.getDiskFreeBytes());
+            fields.put("index_bytes", status.getIndexBytes());
+            fields.put("max_heap_bytes", status.getMaxHeapBytes());
             fields.put("certificate_expiry_seconds", status.getCertificateExpirySeconds());
             fields.put("last_backup_seconds", status.getLastBackupSeconds());
             fields.put("warnings", ClusterWarnings.ofNode(status, state));

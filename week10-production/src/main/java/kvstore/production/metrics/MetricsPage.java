@@ -72,6 +72,9 @@ public final class MetricsPage {
         page.gauge("info", "Always 1.", Map.of(Labels.of("version", status.getSoftware()), 1));
         page.gauge("store_bytes", "Total size of this node's files.", status.getDiskBytes());
         page.gauge(
+                "index_bytes", "Heap that the indexes and filters of this node's tables take.", status.getIndexBytes());
+        page.gauge("max_heap_bytes", "The limit of this node's heap.", status.getMaxHeapBytes());
+        page.gauge(
                 "last_backup_timestamp_seconds",
                 "Time of the last backup known to this node; 0 if none.",
                 status.getLastBackupSeconds());

@@ -57,6 +57,8 @@ class MetricsIT {
                         "waiting_write_bytes",
                         "write_stall_seconds_total",
                         "disk_free_bytes",
+                        "index_bytes",
+                        "max_heap_bytes",
                         "disk_size_bytes",
                         "store_bytes",
                         "replicas_differ",

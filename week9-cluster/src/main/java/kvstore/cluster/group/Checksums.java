@@ -3,6 +3,7 @@ package kvstore.cluster.group;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import java.util.zip.CRC32C;
 import kvstore.Cursor;
@@ -28,12 +29,14 @@ final class Checksums {
 
     private volatile long taken;
     private volatile long failed;
+    private final AtomicLong running = new AtomicLong();
     private volatile Checksum last = Checksum.getDefaultInstance();
 
     /** Starts a checksum of a snapshot of the current state. */
     void take(GroupStore store, long index) throws IOException {
         taken = index;
         Snapshot data = store.everything();
+        running.set(index);
         WORK.execute(() -> {
             try (data) {
                 StoreIntegrity.of(store).verifyTables(); // a scan would take blocks from the cache
@@ -43,6 +46,8 @@ final class Checksums {
                     failed = index;
                 }
                 LOG.warn("no checksum of the data as of entry {}: {}", index, e.getMessage());
+            } finally {
+                running.compareAndSet(index, 0);
             }
         });
     }
@@ -76,6 +81,11 @@ final class Checksums {
     /** Returns the log index of the most recently started checksum. */
     long taken() {
         return taken;
+    }
+
+    /** Returns the log index of the newest checksum if it is still being computed, or 0. */
+    long running() {
+        return running.get();
     }
 
     /** Returns the log index of the last checksum that an I/O error has prevented, or 0. */

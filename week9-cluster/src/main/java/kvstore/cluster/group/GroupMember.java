@@ -337,6 +337,11 @@ public final class GroupMember implements Closeable {
         return machine.checksums().last();
     }
 
+    /** Returns the log index of the local checksum that is being computed, or 0. */
+    public long runningChecksum() {
+        return machine.checksums().running();
+    }
+
     /** Returns the log index of the last local checksum that an I/O error has prevented, or 0. */
     public long failedChecksum() {
         return machine.checksums().failed();

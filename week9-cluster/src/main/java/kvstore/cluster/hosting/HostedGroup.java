@@ -7,6 +7,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import kvstore.StoreOptions;
@@ -226,6 +227,11 @@ public final class HostedGroup implements Closeable {
             commitStall = Duration.ZERO;
             fsyncStall = Duration.ZERO;
         }
+    }
+
+    /** See {@link RatisMember#catchUpWarnings}. */
+    public List<String> catchUpWarnings() {
+        return log.catchUpWarnings();
     }
 
     public SnapshotFetcher snapshots() {

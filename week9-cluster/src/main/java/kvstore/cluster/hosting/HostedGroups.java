@@ -169,7 +169,7 @@ public final class HostedGroups implements Closeable {
     /** Creates the shards that started at a placement version, if their checkpoint still exists. */
     private void seed(long placement, List<PlacedGroup> shards) throws IOException {
         try (ShardSeed data =
-                ShardSeed.find(first, node, identity, options, placement).orElse(null)) {
+                ShardSeed.find(first, node, identity, shardOptions(), placement).orElse(null)) {
             if (data != null) {
                 forEach(shards.stream(), group -> {
                     data.make(group);
@@ -185,6 +185,10 @@ public final class HostedGroups implements Closeable {
                     "the new shards will receive snapshots, because their initial data is corrupt: {}", e.getMessage());
             ShardSeed.remove(first, placement, options.disk());
         }
+    }
+
+    private StoreOptions shardOptions() {
+        return options.withResources(Objects.requireNonNull(stores));
     }
 
     private boolean haveLeaders(List<PlacedGroup> shards) {
@@ -292,13 +296,8 @@ public final class HostedGroups implements Closeable {
         }
         NodeIdentity own = NodeIdentity.readAndRepair(directory, disk)
                 .at(identity.self().getAddress(), identity.self().getLogAddress());
-        HostedGroup started = HostedGroup.open(
-                directory,
-                own,
-                false,
-                options.withResources(Objects.requireNonNull(stores)),
-                shared,
-                unstarted.historyOf(group));
+        HostedGroup started =
+                HostedGroup.open(directory, own, false, shardOptions(), shared, unstarted.historyOf(group));
         started.keepHouse();
         started.repeat("cannot move replicas between nodes", new Relocation(started, first, this::placement)::look);
         others.put(group, started);
@@ -319,6 +318,8 @@ public final class HostedGroups implements Closeable {
             if (Bootstrap.haveStarted(placement())) {
                 cleanLater(group);
             } else {
+                // The first group's own indexes must be gone before the shards build new ones beside the shared ones.
+                new ForeignKeys(first, options.disk()).remove();
                 new ForeignKeys(group, options.disk()).remove();
             }
         } catch (IOException | RuntimeException e) {

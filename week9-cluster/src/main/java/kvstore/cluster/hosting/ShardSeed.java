@@ -33,14 +33,15 @@ final class ShardSeed implements Closeable {
         this.first = first;
         this.node = node;
         this.identity = identity;
-        this.options = options;
+        this.options = options.withoutCompaction(); // it would replace shared tables with private ones
         this.placement = placement;
-        this.data = GroupStore.open(first.member().divided(placement), options);
+        this.data = GroupStore.open(first.member().divided(placement), this.options);
     }
 
     /**
      * Opens the checkpoint. Returns empty if there is none, or if all its shards have been created.
      *
+     * @param options those of the shards, so that all links to a table share its index and filter
      * @param placement the placement version at which the shards started
      */
     static Optional<ShardSeed> find(

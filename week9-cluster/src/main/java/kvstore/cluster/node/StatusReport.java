@@ -18,6 +18,7 @@ import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.placement.Balancer;
+import kvstore.cluster.placement.IndexMemory;
 import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.placement.PlacementSettings;
 import kvstore.cluster.state.ClusterFeature;
@@ -27,6 +28,7 @@ import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.io.Disk;
+import kvstore.io.HeapGauge;
 import kvstore.net.link.OpenFiles;
 import kvstore.net.link.SoftwareVersion;
 
@@ -127,7 +129,11 @@ final class StatusReport implements Supplier<NodeStatus> {
             status.setPlacement(placement);
             status.getPlacementBuilder().getGroupsBuilderList().forEach(PlacedGroup.Builder::clearFirstMembers);
         }
+        status.setIndexBytes(HeapGauge.INDEXES.bytes())
+                .setMaxHeapBytes(Runtime.getRuntime().maxMemory());
+        IndexMemory.shortage(status).ifPresent(status::addWarnings);
         lockWarning().ifPresent(status::addWarnings);
+        groups.all().forEach(group -> status.addAllWarnings(group.catchUpWarnings()));
         groups.all().forEach(group -> group.repair().history().warning().ifPresent(status::addWarnings));
         groups.scrubber().warning(usage.bytes()).ifPresent(status::addWarnings);
         return status.setCluster(identity.cluster().toString())
@@ -185,6 +191,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .addAllMembers(members.all())
                 .addAllSpares(members.learners().stream().map(Member::getId).toList())
                 .setDiskBytes(usage.byName().getOrDefault(group.id(), 0L))
+                .setRunningChecksum(member.runningChecksum()) // read first: it is cleared after the result is set
                 .setChecksum(member.checksum())
                 .setFailedChecksum(member.failedChecksum())
                 .setTrouble(trouble(group));

@@ -8,10 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.ClusterTiming;
+import kvstore.cluster.contacts.NodeIds;
 import kvstore.io.Disk;
 import kvstore.io.DiskSpace;
 import kvstore.io.RealDisk;
@@ -21,6 +23,8 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Log compaction: purges the segments whose entries the store has flushed to SSTables, except the newest. Usually a
@@ -34,6 +38,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Not thread-safe.
  */
 final class LogRetention {
+    private static final Logger LOG = LoggerFactory.getLogger(LogRetention.class);
+
     /** Maximum size of the unflushed log as a multiple of the memtable size: 128 MB with a node's 16 MB memtable. */
     private static final int MAX_MEMTABLES = 8;
 
@@ -56,7 +62,21 @@ final class LogRetention {
 
     private volatile @Nullable CorruptSegment corrupt;
 
+    /** The warning for each snapshot receiver whose entries were purged, until it has caught up or is down. */
+    private final Map<LogSender, String> outpaced = new ConcurrentHashMap<>();
+
     private long lastFlushedNanos = System.nanoTime();
+
+    private enum Resource {
+        DISK("free up disk space on this node"),
+        HEAP("give this node a larger heap");
+
+        private final String remedy;
+
+        Resource(String remedy) {
+            this.remedy = remedy;
+        }
+    }
 
     /** @param directory the directory of the Ratis log */
     LogRetention(
@@ -83,6 +103,7 @@ final class LogRetention {
     /** Purges the log if possible, and flushes the store if necessary. Call periodically. */
     void look() throws IOException {
         List<LogSegment> segments = LogSegment.in(directory, DISK);
+        outpaced.keySet().retainAll(Transport.of(member).catchingUp());
         purgeCorruptSegment(segments);
         if (machine.hasMoreOnDisk()) {
             lastFlushedNanos = System.nanoTime();
@@ -130,7 +151,9 @@ final class LogRetention {
     private void purge(List<LogSegment> segments) throws IOException {
         long durable = machine.takeSnapshot();
         long firstKept = Math.min(durable + 1, segments.get(segments.size() - 1).first());
-        if (!isDiskFull.getAsBoolean()) {
+        if (isDiskFull.getAsBoolean()) {
+            Transport.of(member).catchingUp().forEach(sender -> outpace(sender, Resource.DISK));
+        } else {
             firstKept = Math.min(firstKept, firstRetained(segments, durable));
         }
         if (firstKept > segments.get(0).last()) {
@@ -144,9 +167,8 @@ final class LogRetention {
         long entries = RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), receiver.groupCount());
         long first = Long.MAX_VALUE;
 
-        RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(space, entries);
         RetentionLimit lagging = prefersLog.getAsBoolean()
-                ? receiving
+                ? RetentionLimit.forSnapshotReceiver(space, entries).forAbsentMember()
                 : RetentionLimit.forLaggingMember(machine.snapshotBytes(), space, entries);
         for (long index : commitIndexes().values()) {
             boolean needsSnapshot =
@@ -156,13 +178,33 @@ final class LogRetention {
             }
         }
 
+        // Few snapshots are transferred at a time, so a receiver may use the share of all groups.
+        RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(
+                space, RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), 1));
         for (LogSender sender : Transport.of(member).catchingUp()) {
             long index = sender.matchIndex();
-            if (fits(from(index, segments), durable, receiving)) {
+            List<LogSegment> needed = from(index, segments);
+            if (fits(needed, durable, receiving)) {
                 first = Math.min(first, index);
+            } else if (!needed.isEmpty()) {
+                outpace(sender, bytes(needed) > receiving.bytes() ? Resource.DISK : Resource.HEAP);
             }
         }
         return first;
+    }
+
+    private void outpace(LogSender sender, Resource lacking) {
+        String warning = NodeIds.nameOf(sender.getFollowerId().toString())
+                + " must fetch another snapshot, because this node could not retain all writes during the transfer;"
+                + " write less until it has caught up, or " + lacking.remedy;
+        if (outpaced.put(sender, warning) == null) {
+            LOG.warn(warning);
+        }
+    }
+
+    /** Returns a warning for each member that cannot catch up from its snapshot. Any thread may call this. */
+    List<String> warnings() {
+        return List.copyOf(outpaced.values());
     }
 
     /**

@@ -5,6 +5,7 @@ import static kvstore.cluster.contacts.TimingOption.REPLICA_CLOSE_TIMEOUT;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -332,6 +333,11 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     /** Returns the corruption that replication has found in the log, until {@link #shortenLog} has purged it. */
     public Optional<CorruptionException> damage() {
         return retention.damage();
+    }
+
+    /** Returns a warning for each member whose snapshot transfer the writes have outpaced. */
+    public List<String> catchUpWarnings() {
+        return retention.warnings();
     }
 
     /** Opens the log for a repair of the store. */

@@ -18,7 +18,7 @@ record RetentionLimit(long bytes, long entries) {
     /** The retained entries of all groups together may take an eighth of the heap. */
     private static final int HEAP_DIVISOR = 8;
 
-    /** Few snapshots are transferred at a time, so a transfer may exceed its group's share of the heap. */
+    /** Lets a transfer finish even with a small heap. */
     private static final long MIN_ENTRIES_AFTER_SNAPSHOT = 200_000;
 
     /** A tenth of the disk stays free, up to this size: twice the default threshold at which puts are rejected. */
@@ -44,8 +44,13 @@ record RetentionLimit(long bytes, long entries) {
      * would force another transfer, and so on. The log may take half of the space that would be free without it.
      */
     static RetentionLimit forSnapshotReceiver(Optional<DiskSpace> disk, long entries) {
-        long freeBytes = disk.map(DiskSpace::freeBytes).orElse(MAX_BYTES);
-        return new RetentionLimit(Math.min(freeBytes, MAX_BYTES), Math.max(entries, MIN_ENTRIES_AFTER_SNAPSHOT));
+        return new RetentionLimit(
+                disk.map(DiskSpace::freeBytes).orElse(MAX_BYTES), Math.max(entries, MIN_ENTRIES_AFTER_SNAPSHOT));
+    }
+
+    /** Returns this limit for a member that may never return. */
+    RetentionLimit forAbsentMember() {
+        return new RetentionLimit(Math.min(bytes, MAX_BYTES), entries);
     }
 
     boolean allows(long logBytes, long flushedEntries) {

@@ -34,6 +34,14 @@ class RetentionLimitTest {
     }
 
     @Test
+    void logForASnapshotReceiverMayExceedAGigabyte() {
+        RetentionLimit limit = RetentionLimit.forSnapshotReceiver(disk(50_000, 200_000), 1_000);
+
+        assertThat(limit.allows(50_000L << 20, 1_000)).isTrue();
+        assertThat(limit.forAbsentMember().bytes()).isEqualTo(1 << 30);
+    }
+
+    @Test
     void groupsShareAnEighthOfTheHeap() {
         assertThat(RetentionLimit.entriesPerGroup(512 << 20, 1)).isEqualTo(209_715);
         assertThat(RetentionLimit.entriesPerGroup(512 << 20, 8)).isEqualTo(26_214);
