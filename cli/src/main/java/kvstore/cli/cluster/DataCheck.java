@@ -20,7 +20,8 @@ import kvstore.net.Login;
  * Replica consistency check: all replicas of a group compute a checksum at the same log index.
  *
  * <p>A replica that is created during the check may start after that index, and then never produces the checksum. The
- * request is therefore retried, with a doubling timeout because large groups take long to checksum.
+ * request is therefore retried if a replica has passed the index, but is not computing the checksum. The timeout doubles,
+ * because nodes before release 0.7.0 do not report a running checksum.
  */
 public final class DataCheck {
     private static final long LOOK_MILLIS = 50;
@@ -74,17 +75,37 @@ public final class DataCheck {
             Set<String> missing = found.entrySet().stream()
                     .filter(group -> !areAllThere(group.getKey(), group.getValue()))
                     .map(Map.Entry::getKey)
-                    .collect(Collectors.toSet());
+                    .collect(Collectors.toCollection(HashSet::new));
             if (missing.isEmpty()) {
                 return List.copyOf(found.values());
             }
-            if (System.nanoTime() - begunNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
+            missing.retainAll(skipped(all));
+            if (!missing.isEmpty() && System.nanoTime() - begunNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
                 begin(all, missing);
                 timeoutMillis *= 2;
                 begunNanos = System.nanoTime();
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }
+    }
+
+    /** Returns the groups with a replica that will not produce the newest checksum of its group. */
+    private Set<String> skipped(List<NodeState> all) {
+        List<GroupStatus> replicas =
+                all.stream().flatMap(node -> node.groups().stream()).toList();
+        Map<String, Long> newest = new HashMap<>(entries);
+        replicas.forEach(replica -> newest.merge(replica.getGroup(), newestChecksum(replica), Math::max));
+        return replicas.stream()
+                .filter(replica -> {
+                    long index = newest.getOrDefault(replica.getGroup(), 0L);
+                    return replica.getApplied() >= index && newestChecksum(replica) < index;
+                })
+                .map(GroupStatus::getGroup)
+                .collect(Collectors.toSet());
+    }
+
+    private static long newestChecksum(GroupStatus replica) {
+        return Math.max(replica.getRunningChecksum(), replica.getChecksum().getIndex());
     }
 
     private void requireNoFailedChecksum(List<NodeState> all) throws IOException {

@@ -20,6 +20,26 @@ class DataCheckTest {
     /** The log index at which each of two nodes computes its checksum. */
     private final List<Long> entries = new ArrayList<>(List.of(0L, 0L));
 
+    /** The number of further status requests during which both nodes are still computing their checksums. */
+    private int pollsUntilDone;
+
+    @Test
+    void slowChecksumIsRequestedOnlyOnce() throws Exception {
+        pollsUntilDone = 5;
+        List<String> requests = new ArrayList<>();
+        DataCheck check = new DataCheck(
+                new TwoNodes(),
+                (through, group) -> {
+                    requests.add(group);
+                    entries.replaceAll(entry -> COPIED);
+                    return COPIED;
+                },
+                0);
+
+        assertThat(check.compare()).containsExactly(List.of(checksum(COPIED), checksum(COPIED)));
+        assertThat(requests).hasSize(1);
+    }
+
     @Test
     void aCopyThatArrivedLaterThanTheQuestionIsAskedAgain() throws Exception {
         DataCheck check = new DataCheck(new TwoNodes(), (through, group) -> take(), 0);
@@ -52,13 +72,16 @@ class DataCheckTest {
 
         @Override
         public ClusterState state() {
+            pollsUntilDone--;
             return new ClusterState(List.of(node("n1", entries.get(0)), node("n2", entries.get(1))));
         }
 
-        private static NodeState node(String name, long entry) {
+        private NodeState node(String name, long entry) {
             GroupStatus group = GroupStatus.newBuilder()
                     .setGroup("a")
-                    .setChecksum(checksum(entry))
+                    .setApplied(COPIED + 1)
+                    .setRunningChecksum(pollsUntilDone > 0 ? entry : 0)
+                    .setChecksum(checksum(pollsUntilDone > 0 ? 0 : entry))
                     .build();
             return NodeState.remote(
                     Member.newBuilder().setId(name).build(),
