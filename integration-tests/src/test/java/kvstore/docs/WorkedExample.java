@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -26,13 +27,27 @@ public final class WorkedExample {
     public static WorkedExample of(String exercise) throws IOException {
         for (Chapter chapter : Chapter.all()) {
             String steps = String.join("\n", chapter.section("Steps"));
-            int heading = steps.indexOf("### Exercise `" + exercise + "`");
-            if (heading >= 0) {
-                return new WorkedExample(steps.substring(
-                        steps.indexOf("*Example.*", heading), steps.indexOf("<summary>Recipe", heading)));
+            if (steps.contains(heading(exercise))) {
+                return in(steps, exercise);
             }
         }
         throw new IllegalArgumentException("no chapter has this heading: exercise=" + exercise);
+    }
+
+    /** Like {@link #of}, for a stage of the final project, whose page is no chapter. */
+    public static WorkedExample ofProject(String stage) throws IOException {
+        return in(Files.readString(Documentation.root().resolve("docs/week9/project.md")), "project/" + stage);
+    }
+
+    private static WorkedExample in(String page, String exercise) {
+        assertThat(page).contains(heading(exercise));
+        int heading = page.indexOf(heading(exercise));
+        return new WorkedExample(
+                page.substring(page.indexOf("*Example.*", heading), page.indexOf("<summary>Recipe", heading)));
+    }
+
+    private static String heading(String exercise) {
+        return "### Exercise `" + exercise + "`";
     }
 
     /** Asserts that a table row has these adjacent cells. */

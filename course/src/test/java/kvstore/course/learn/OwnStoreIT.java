@@ -164,7 +164,7 @@ class OwnStoreIT {
         student.solve(WEEK8);
         Student.edit(
                 student.source(WEEK8, "raft/Leader"),
-                "reads.add(waiting(request));",
+                "reads\\.add\\(.*;",
                 "state.then(new Answer(request, Result.DONE));");
         run.variable("KV_WORKING_COPY", student.copy(WEEK8).toString());
 
