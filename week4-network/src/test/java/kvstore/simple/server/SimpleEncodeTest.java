@@ -12,37 +12,42 @@ import org.junit.jupiter.api.Test;
 class SimpleEncodeTest {
     @Test
     void lineRepliesStartWithTheirType() throws IOException {
-        assertThat(encoded(Reply.ok())).isEqualTo("+OK\r\n");
-        assertThat(encoded(new Reply.Failure("ERR no"))).isEqualTo("-ERR no\r\n");
-        assertThat(encoded(new Reply.Int(-5_000_000_000L))).isEqualTo(":-5000000000\r\n");
+        assertEncodes(Reply.ok(), "+OK\r\n");
+        assertEncodes(new Reply.Failure("ERR no"), "-ERR no\r\n");
+        assertEncodes(new Reply.Int(-5_000_000_000L), ":-5000000000\r\n");
     }
 
     @Test
     void bulkKeepsItsBytes() throws IOException {
-        assertThat(encoded(new Reply.Bulk(new byte[] {'\r', '\n', -1}))).isEqualTo("$3\r\n\r\n\377\r\n");
+        assertEncodes(new Reply.Bulk(new byte[] {'\r', '\n', -1}), "$3\r\n\r\n\377\r\n");
+    }
+
+    @Test
+    void lengthCountsBytesNotCharacters() throws IOException {
+        assertEncodes(new Reply.Bulk(bytes("é")), "$2\r\n\303\251\r\n");
+        assertEncodes(new Reply.Array(List.of(bytes("é"))), "*1\r\n$2\r\n\303\251\r\n");
     }
 
     @Test
     void nilDiffersFromAnEmptyValue() throws IOException {
-        assertThat(encoded(Reply.nil())).isEqualTo("$-1\r\n");
-        assertThat(encoded(new Reply.Bulk(new byte[0]))).isEqualTo("$0\r\n\r\n");
+        assertEncodes(Reply.nil(), "$-1\r\n");
+        assertEncodes(new Reply.Bulk(new byte[0]), "$0\r\n\r\n");
     }
 
     @Test
     void arrayIsACountAndBulks() throws IOException {
-        assertThat(encoded(new Reply.Array(List.of(bytes("a"), bytes("bc")))))
-                .isEqualTo("*2\r\n$1\r\na\r\n$2\r\nbc\r\n");
-        assertThat(encoded(new Reply.Array(List.of()))).isEqualTo("*0\r\n");
+        assertEncodes(new Reply.Array(List.of(bytes("a"), bytes("bc"))), "*2\r\n$1\r\na\r\n$2\r\nbc\r\n");
+        assertEncodes(new Reply.Array(List.of()), "*0\r\n");
     }
 
     @Test
     void errorMessageCannotForgeASecondReply() throws IOException {
-        assertThat(encoded(new Reply.Failure("ERR a\r\n+OK"))).isEqualTo("-ERR a  +OK\r\n");
+        assertEncodes(new Reply.Failure("ERR a\r\n+OK"), "-ERR a  +OK\r\n");
     }
 
-    private static String encoded(Reply reply) throws IOException {
+    private static void assertEncodes(Reply reply, String expected) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         Resp.writeReply(out, reply);
-        return out.toString(ISO_8859_1);
+        assertThat(Wire.visible(out.toString(ISO_8859_1))).as("%s", reply).isEqualTo(Wire.visible(expected));
     }
 }

@@ -8,6 +8,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
 
 class SimpleServerTest {
@@ -18,7 +19,9 @@ class SimpleServerTest {
 
     @Test
     void pipelinedCommandsAreAnsweredInOrder() throws IOException {
-        assertThat(serve("*1\r\n$1\r\nA\r\n*1\r\n$1\r\nB\r\n")).isEqualTo("+A\r\n+B\r\n");
+        String replies = serve("*1\r\n$1\r\nA\r\n*1\r\n$1\r\nB\r\n");
+
+        assertThat(Wire.visible(replies)).isEqualTo(Wire.visible("+A\r\n+B\r\n"));
     }
 
     @Test
@@ -36,6 +39,33 @@ class SimpleServerTest {
     @Test
     void socketIsClosedIfTheClientDisconnectsInsideACommand() throws IOException {
         assertThat(serve("*1\r\n$4\r\nPI")).doesNotContain("+");
+    }
+
+    @Test
+    void replyIsSentBeforeTheNextCommandArrives() throws Exception {
+        try (ServerSocket listener = Wire.listen();
+                Socket client = Wire.connect(listener.getLocalPort());
+                Socket accepted = listener.accept()) {
+            Future<Boolean> served = Wire.inBackground(() -> {
+                Server.serve(accepted, ECHO);
+                return true;
+            });
+
+            ping(client);
+
+            client.shutdownOutput();
+            assertThat(served.get()).isTrue();
+        }
+    }
+
+    @Test
+    void acceptedConnectionStaysOpen() throws IOException {
+        try (Server server = Server.start(0, ECHO);
+                Socket client = Wire.connect(server.port())) {
+            for (int i = 0; i < 100; i++) {
+                ping(client);
+            }
+        }
     }
 
     @Test

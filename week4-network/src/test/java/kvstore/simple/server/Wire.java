@@ -11,6 +11,7 @@ import java.net.Socket;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import kvstore.codec.Printable;
 
 /** Bytes as text, one character per byte, and loopback sockets whose reads time out. */
 final class Wire {
@@ -37,6 +38,11 @@ final class Wire {
 
     static InputStream input(String text) {
         return input(text, Integer.MAX_VALUE);
+    }
+
+    /** Escapes line ends and other unprintable bytes, so that a failed assertion shows them. */
+    static String visible(String text) {
+        return Printable.of(text.getBytes(ISO_8859_1)).replace("\\x0D", "\\r").replace("\\x0A", "\\n");
     }
 
     static ServerSocket listen() throws IOException {
