@@ -1,5 +1,6 @@
 package kvstore.docs;
 
+import static kvstore.simple.check.Fixtures.DATA;
 import static kvstore.simple.check.Fixtures.bytes;
 import static kvstore.simple.check.Fixtures.put;
 import static kvstore.simple.check.Fixtures.tombstone;
@@ -12,7 +13,14 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
+import kvstore.KeyValueStore;
+import kvstore.StoreOptions;
+import kvstore.io.sim.SimulatedDisk;
 import kvstore.simple.KeyValue;
+import kvstore.simple.map.SimpleMapEngine;
+import kvstore.simple.server.Command;
+import kvstore.simple.server.Handler;
+import kvstore.simple.server.Reply;
 import org.jspecify.annotations.Nullable;
 
 /** The worked example of an exercise, for tests that compute its contents with the reference solution. */
@@ -65,6 +73,35 @@ public final class WorkedExample {
                 .map(entry -> entry.split("=", 2))
                 .map(parts -> parts.length == 2 ? put(parts[0], parts[1]) : tombstone(parts[0].replace(" deleted", "")))
                 .toList();
+    }
+
+    /** Opens a new store on a simulated disk. */
+    public static KeyValueStore emptyStore() throws IOException {
+        return new SimpleMapEngine().open(DATA, StoreOptions.defaults().withDisk(new SimulatedDisk()));
+    }
+
+    /** Parses a command whose words are separated by spaces. */
+    public static Command command(String line) {
+        return Command.of((Object[]) line.split(" ", -1));
+    }
+
+    /** Executes a command, and returns its reply in the notation of the chapters, or the name of its exception. */
+    public static String resultOf(Handler handler, String line) {
+        try {
+            return shown(handler.handle(command(line)));
+        } catch (IllegalArgumentException | IOException e) {
+            return e.getClass().getSimpleName();
+        }
+    }
+
+    /** Returns a reply in the notation of the chapters, which show only the code of a failure. */
+    public static String shown(Reply reply) {
+        if (reply instanceof Reply.Status status) {
+            return status.text();
+        } else if (reply instanceof Reply.Failure failure) {
+            return failure.message().split(" ", 2)[0];
+        }
+        return reply instanceof Reply.Int number ? Long.toString(number.value()) : reply.toString();
     }
 
     public static String hex(byte[] bytes, int from, int to) {
