@@ -22,10 +22,15 @@ final class Chapters {
     static final String LOST_ANSWERS = "docs/week4/03-lost-answers.md";
     static final String TOO_MUCH = "docs/week4/04-too-many-too-much.md";
 
+    static final String RING = "docs/week5/01-which-server.md";
+    static final String REBALANCING = "docs/week5/03-moving.md";
     static final String WHICH_SERVER = "docs/week5/tuned-01-which-server.md";
     static final String ONE_STORE = "docs/week5/02-one-store.md";
     static final String CLIENT_SHARDING = "docs/week5/tuned-02-one-store.md";
 
+    static final String LOG_SHIPPING = "docs/week6/01-copy-while-it-changes.md";
+    static final String ACKNOWLEDGEMENTS = "docs/week6/02-who-has-a-write.md";
+    static final String FENCING = "docs/week6/03-two-leaders.md";
     static final String COPIES = "docs/week6/tuned-01-copy-while-it-changes.md";
     static final String CONFIRMED = "docs/week6/tuned-02-who-has-a-write.md";
     static final String TWO_LEADERS = "docs/week6/tuned-03-two-leaders.md";

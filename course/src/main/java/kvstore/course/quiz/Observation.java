@@ -1,6 +1,7 @@
 package kvstore.course.quiz;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The observed result of running a question's scenario.
@@ -11,5 +12,12 @@ import java.util.List;
 record Observation(String answer, List<String> description) {
     Observation {
         description = List.copyOf(description);
+    }
+
+    /** Returns the later observation's answer, with the descriptions of both. */
+    Observation followedBy(Observation later) {
+        return new Observation(
+                later.answer,
+                Stream.concat(description.stream(), later.description.stream()).toList());
     }
 }

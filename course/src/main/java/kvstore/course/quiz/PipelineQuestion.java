@@ -21,11 +21,8 @@ final class PipelineQuestion implements QuestionKind {
         String number = keys.get(0);
         String text = keys.get(1);
         int begin = 1 + random.nextInt(50);
-        int more = 2 + random.nextInt(8);
-        List<String> commands =
-                new ArrayList<>(List.of("INCR " + number, "INCRBY " + number + " " + more, "GET " + number));
-        List<String> results =
-                new ArrayList<>(List.of("" + (begin + 1), "" + (begin + 1 + more), "" + (begin + 1 + more)));
+        List<String> commands = new ArrayList<>(List.of("INCR " + number, "INCR " + number, "GET " + number));
+        List<String> results = new ArrayList<>(List.of("" + (begin + 1), "" + (begin + 2), "" + (begin + 2)));
         int wrong = random.nextInt(2);
         commands.add(wrong, "INCR " + text);
         List<String> all = new ArrayList<>(results);

@@ -44,23 +44,31 @@ public final class Quiz {
                     new PipelineQuestion(),
                     new HalfCommandQuestion(),
                     new RepeatedCommandQuestion(),
-                    new DeclaredLengthQuestion()),
+                    new DeeperQuestion(new DeclaredLengthQuestion())),
             quiz(
                     "week5",
-                    new MovedKeysQuestion(),
-                    new NeedlessMovesQuestion(),
-                    new NewOwnerQuestion(),
-                    new MultiKeyBatchQuestion(),
-                    new MergedScanQuestion(),
-                    new ServerListMismatchQuestion()),
+                    new RingShareQuestion(),
+                    new StoppedShardQuestion(),
+                    new StaleCopyQuestion(),
+                    new InterruptedJoinQuestion(),
+                    new DeeperQuestion(new MovedKeysQuestion()),
+                    new DeeperQuestion(new NeedlessMovesQuestion()),
+                    new DeeperQuestion(new NewOwnerQuestion()),
+                    new DeeperQuestion(new MultiKeyBatchQuestion()),
+                    new DeeperQuestion(new MergedScanQuestion()),
+                    new DeeperQuestion(new ServerListMismatchQuestion())),
             quiz(
                     "week6",
-                    new CopyWhileWritingQuestion(),
-                    new NextChangeQuestion(),
-                    new LostLeaderDataQuestion(),
-                    new ConfirmedWritesQuestion(),
-                    new PartitionedReadQuestion(),
-                    new OldLeaderQuestion()),
+                    new ReplicateQuestion(),
+                    new UnshippedWritesQuestion(),
+                    new WriteInDoubtQuestion(),
+                    new ReplacedPrimaryQuestion(),
+                    new DeeperQuestion(new CopyWhileWritingQuestion()),
+                    new DeeperQuestion(new NextChangeQuestion()),
+                    new DeeperQuestion(new LostLeaderDataQuestion()),
+                    new DeeperQuestion(new ConfirmedWritesQuestion()),
+                    new DeeperQuestion(new PartitionedReadQuestion()),
+                    new DeeperQuestion(new OldLeaderQuestion())),
             quiz(
                     "week7",
                     new VoteQuestion(),
@@ -138,6 +146,11 @@ public final class Quiz {
     /** The number of questions. They are numbered from 1. */
     public int size() {
         return kinds.size();
+    }
+
+    /** Returns whether a question is about the tuned code. Such questions are the last of their week. */
+    boolean isDeeper(int number) {
+        return kinds.get(number - 1) instanceof DeeperQuestion;
     }
 
     /** Returns the topic of a question. */

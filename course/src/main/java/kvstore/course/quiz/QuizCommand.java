@@ -57,6 +57,9 @@ public final class QuizCommand implements Callable<Integer> {
     @Nullable
     Integer number;
 
+    @Option(names = "--deeper", description = "Also ask the questions that --list marks as the deeper track.")
+    boolean deeper;
+
     @Option(names = "--list", description = "List the topics of the questions.")
     boolean list;
 
@@ -81,8 +84,12 @@ public final class QuizCommand implements Callable<Integer> {
             session.list();
             return ExitStatus.DONE;
         }
-        List<Integer> asked =
-                number == null ? IntStream.rangeClosed(1, quiz.size()).boxed().toList() : List.of(number);
+        List<Integer> asked = number != null
+                ? List.of(number)
+                : IntStream.rangeClosed(1, quiz.size())
+                        .filter(question -> deeper || !quiz.isDeeper(question))
+                        .boxed()
+                        .toList();
         try (LineSource answers = answers()) {
             session.ask(asked, answers);
         }

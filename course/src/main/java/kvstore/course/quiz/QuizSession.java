@@ -47,10 +47,11 @@ public final class QuizSession {
         say(quiz.week() + ", seed " + seed
                 + ": predict what happens, then the engine runs. Type a letter, or a number if no answers are listed."
                 + " An empty line skips the question; Ctrl-D ends the quiz.");
+        boolean single = numbers.size() == 1;
         for (int number : numbers) {
             Question question = quiz.question(number, seed);
             out.println("");
-            say("Question " + number + " of " + quiz.size() + ": " + quiz.title(number));
+            say("Question " + number + " of " + (single ? quiz.size() : numbers.size()) + ": " + quiz.title(number));
             show(question);
             String prediction = predicted(question, answers);
             if (prediction == null) {
@@ -59,10 +60,11 @@ public final class QuizSession {
             }
             explain(question, prediction);
         }
+        String deeper = numbers.stream().anyMatch(quiz::isDeeper) ? " --deeper" : "";
         out.println("");
         say("Score: " + right + " right, " + wrong + " wrong, " + passed + " skipped of " + numbers.size()
-                + (numbers.size() == 1 ? " question" : " questions") + ". 'kv quiz " + quiz.week() + " --seed " + seed
-                + (numbers.size() == 1 ? " --question " + numbers.get(0) : "") + "' asks the same again.");
+                + (single ? " question" : " questions") + ". 'kv quiz " + quiz.week() + " --seed " + seed
+                + (single ? " --question " + numbers.get(0) : deeper) + "' asks the same again.");
     }
 
     private void show(Question question) throws IOException {

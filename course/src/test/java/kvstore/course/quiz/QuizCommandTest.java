@@ -44,6 +44,18 @@ class QuizCommandTest {
     }
 
     @Test
+    void deeperTrackIsAskedOnlyOnRequest() {
+        assertThat(run.input("\n".repeat(10)).kv("quiz", "week6", "--seed", "3"))
+                .isZero();
+        assertThat(run.output()).contains("Question 4 of 4").doesNotContain("deeper", "tuned-");
+
+        assertThat(run.input("\n".repeat(10)).kv("quiz", "week6", "--seed", "3", "--deeper"))
+                .isZero();
+        assertThat(run.output().replaceAll("\\s+", " "))
+                .contains("Question 10 of 10", "(deeper track)", "'kv quiz week6 --seed 3 --deeper' asks");
+    }
+
+    @Test
     void rightNumberIsRightAndAWrongOneIsExplained() {
         run.input("\n").kv("quiz", "week2", "--seed", "5", "--question", "4");
         int answer = Integer.parseInt(answer());
