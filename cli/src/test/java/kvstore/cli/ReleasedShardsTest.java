@@ -25,11 +25,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Opens data that 0.3.0 to 0.5.0 each wrote: four nodes with three shards after writes across them, with etcd keys
+ * Opens data that 0.3.0 to 0.6.0 each wrote: four nodes with three shards after writes across them, with etcd keys
  * in format 5; their backup; and a store of each simple engine. Never regenerate the archives.
  */
 @ParameterizedClass
-@ValueSource(strings = {"fde75ba2", "57d7f7fc", "faab44a9"})
+@ValueSource(strings = {"fde75ba2", "57d7f7fc", "faab44a9", "baea370a"})
 class ReleasedShardsTest {
     private static final StoreOptions OPTIONS = StoreOptions.defaults().withMemtableBytes(1 << 20);
 

@@ -69,7 +69,7 @@ class RollingUpgradeIT {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @ParameterizedTest
-    @ValueSource(strings = {"327ff945", "ffe21a13", "fde75ba2", "57d7f7fc", "faab44a9"})
+    @ValueSource(strings = {"327ff945", "ffe21a13", "fde75ba2", "57d7f7fc", "faab44a9", "baea370a"})
     void noRequestFailsAndNothingIsLostOnTheWayThereAndBack(String commit) throws Exception {
         Path released = jarOf(commit);
         LocalCluster cluster = beginWithTheReleasedProgram(released);
@@ -124,7 +124,7 @@ class RollingUpgradeIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"57d7f7fc", "faab44a9"})
+    @ValueSource(strings = {"57d7f7fc", "faab44a9", "baea370a"})
     void releaseWithTheHoldCanReturnAfterTheFormatIsRaised(String commit) throws Exception {
         Path released = jarOf(commit);
         LocalCluster cluster = beginWithTheReleasedProgram(released);
