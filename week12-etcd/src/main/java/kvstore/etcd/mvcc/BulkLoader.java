@@ -26,6 +26,7 @@ public final class BulkLoader {
     private final MvccKeys keySpace;
     private final Records records;
     private final Leases leases;
+    private final long clockMillis;
     private final WriteBatch batch = new WriteBatch();
     private int keys;
     private ByteString largestKey = ByteString.EMPTY;
@@ -33,6 +34,12 @@ public final class BulkLoader {
 
     /** @param store has no records of the etcd API yet */
     public BulkLoader(KeyValueStore store) throws IOException {
+        this(store, 0);
+    }
+
+    /** @param clockMillis the logical time from which the TTLs of the leases count */
+    BulkLoader(KeyValueStore store, long clockMillis) throws IOException {
+        this.clockMillis = clockMillis;
         this.keySpace = new MvccKeys(store, Budget.UNLIMITED);
         this.store = store;
         this.records = keySpace.records();
@@ -74,7 +81,7 @@ public final class BulkLoader {
 
     /** Adds a lease with its full TTL, because its owner needs time to find the new cluster. */
     public void addLease(long id, long ttlSeconds) throws IOException {
-        var unused = leases.renew(id, ttlSeconds, 0);
+        var unused = leases.renew(id, ttlSeconds, clockMillis);
         flushIfFull();
     }
 

@@ -33,7 +33,7 @@ public final class EtcdExtension implements Extension {
     public long restore(Reader source, KeyValueStore target, Restore restore) throws IOException {
         MvccKeys keys = new MvccKeys(source, Budget.UNLIMITED);
         keys.adoptFormat(restore.settings());
-        BulkLoader loader = new BulkLoader(target);
+        BulkLoader loader = new BulkLoader(target, restore.clockMillis());
         if (restore.withData()) {
             BulkReader.leases(keys, loader::addLease);
             keys.forEach(KeySpan.ALL, MvccKeys.LATEST, (key, version) -> {

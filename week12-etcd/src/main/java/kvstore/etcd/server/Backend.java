@@ -22,6 +22,7 @@ import kvstore.ReadSet.Read;
 import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.requests.InlineReads;
 import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.RestoreApplier;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.CountCache;
 import kvstore.etcd.mvcc.EtcdException;
@@ -140,6 +141,9 @@ final class Backend implements Replica, Closeable {
     }
 
     private void requireEnabled() {
+        if (host.isRestoring()) {
+            throw new CompletionException(RestoreApplier.unavailable());
+        }
         if (revision() == 0) {
             throw new EtcdException(
                     Status.Code.FAILED_PRECONDITION,

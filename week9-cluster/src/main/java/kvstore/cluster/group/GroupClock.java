@@ -1,5 +1,6 @@
 package kvstore.cluster.group;
 
+import kvstore.cluster.v1.Progress;
 import kvstore.consensus.Consensus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,9 +22,14 @@ final class GroupClock {
         this.clock = new LogClock(timer::nanoTime);
     }
 
-    /** Returns the current logical time. Valid only on the leader. */
+    /** Returns the current logical time. Valid only on the leader. It stands still during a restore, as do the TTLs. */
     long millis() {
-        return clock.advanceFrom(machine.store().progress().getClockMillis(), log.term());
+        Progress progress = machine.store().progress();
+        if (progress.getRestoring()) {
+            clock.stop();
+            return progress.getClockMillis();
+        }
+        return clock.advanceFrom(progress.getClockMillis(), log.term());
     }
 
     /** Returns whether the current time must be written to the log. */

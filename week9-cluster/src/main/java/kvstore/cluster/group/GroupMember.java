@@ -27,6 +27,8 @@ import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.Placement;
 import kvstore.cluster.v1.ReplicaHealth;
+import kvstore.cluster.v1.RestoreState;
+import kvstore.cluster.v1.RestoreStep;
 import kvstore.cluster.v1.SettingsReply;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.NotProposedException;
@@ -137,6 +139,21 @@ public final class GroupMember implements Closeable {
     /** Proposes a new placement to the cluster's first group. Completes when it has been applied locally. */
     public CompletableFuture<?> place(Placement placement) {
         return propose(LogEntry.newBuilder().setPlacement(placement));
+    }
+
+    /** Proposes a step of a restore. Completes when it has been applied locally. */
+    public CompletableFuture<?> restore(RestoreStep step) {
+        return propose(LogEntry.newBuilder().setRestore(step));
+    }
+
+    /** Returns the group's restore according to the locally applied state, which has no plan if none has begun. */
+    public RestoreState restoreState() {
+        return machine.store().restore();
+    }
+
+    /** Returns whether the group serves no clients, because a restore has begun and not finished. */
+    public boolean isRestoring() {
+        return machine.store().progress().getRestoring();
     }
 
     /** Makes all replicas compute a checksum at the same log index. Completes with that index. */

@@ -23,6 +23,11 @@ final class LogClock {
         this.nanoTime = nanoTime;
     }
 
+    /** Stops counting. The next {@link #advanceFrom} continues from the time in the log, as in a new term. */
+    synchronized void stop() {
+        term = -1;
+    }
+
     /** @param inLog the time recorded in the log; in a new term, the only value that all members agree on */
     synchronized long advanceFrom(long inLog, long currentTerm) {
         long now = nanoTime.getAsLong();

@@ -153,7 +153,7 @@ final class ClusterSettings {
      *
      * @throws IOException if a retry may succeed
      */
-    private void enable(ClusterFeature feature) throws IOException {
+    void enable(ClusterFeature feature) throws IOException {
         if (feature.isEnabled(currentSettings(), member.group())) {
             return;
         }

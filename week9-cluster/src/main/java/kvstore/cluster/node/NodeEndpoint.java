@@ -56,6 +56,8 @@ import kvstore.cluster.v1.NoteBackupReply;
 import kvstore.cluster.v1.NoteBackupRequest;
 import kvstore.cluster.v1.ReadIndexReply;
 import kvstore.cluster.v1.ReadIndexRequest;
+import kvstore.cluster.v1.RestoreReply;
+import kvstore.cluster.v1.RestoreRequest;
 import kvstore.cluster.v1.SettingsReply;
 import kvstore.cluster.v1.StateChunk;
 import kvstore.cluster.v1.StatusRequest;
@@ -89,6 +91,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
     private final NodeRights rights;
     private final ClusterSettings settings;
     private final BackupCuts cuts;
+    private final RestoreService restores;
 
     NodeEndpoint(
             HostedGroups groups,
@@ -101,6 +104,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
             ClusterSettings settings,
             BackupCuts cuts) {
         this.cuts = cuts;
+        this.restores = new RestoreService(groups, settings);
         this.settings = settings;
         this.groups = groups;
         this.balancer = balancer;
@@ -332,7 +336,13 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
 
     @Override
     public void balance(BalanceRequest request, StreamObserver<BalanceReply> asker) {
-        answer(asker, () -> balancer.balance(request));
+        answer(asker, () -> {
+            if (groups.first().member().isRestoring() && groups.placement().getVersion() == 0) {
+                throw new IllegalArgumentException(
+                        "a backup is being restored into this cluster; shard it when the restore is complete");
+            }
+            return balancer.balance(request);
+        });
     }
 
     @Override
@@ -353,6 +363,11 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
     @Override
     public void noteBackup(NoteBackupRequest request, StreamObserver<NoteBackupReply> asker) {
         answer(asker, status.lastBackup()::note);
+    }
+
+    @Override
+    public void restore(RestoreRequest request, StreamObserver<RestoreReply> asker) {
+        answer(asker, () -> restores.run(request));
     }
 
     /** Runs the work on a thread that may block. The work can detect cancellation through its gRPC context. */

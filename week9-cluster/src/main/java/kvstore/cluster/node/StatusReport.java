@@ -196,6 +196,9 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setFailedChecksum(member.failedChecksum())
                 .setTrouble(trouble(group));
         group.repair().damage().ifPresent(status::setDamage);
+        if (member.restoreState().hasPlan()) {
+            status.setRestore(member.restoreState().toBuilder().clearPositions());
+        }
         status.setRepairs(group.repair().history().repairs());
         member.leader()
                 .ifPresentOrElse(

@@ -35,6 +35,8 @@ import kvstore.cluster.v1.NodeGrpc;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.ReadIndexReply;
 import kvstore.cluster.v1.ReadIndexRequest;
+import kvstore.cluster.v1.RestoreReply;
+import kvstore.cluster.v1.RestoreRequest;
 import kvstore.cluster.v1.SettingsReply;
 import kvstore.cluster.v1.StatusRequest;
 import kvstore.cluster.v1.TakeChecksumReply;
@@ -165,6 +167,11 @@ public class PeerClient implements Closeable {
      */
     public SettingsReply changeSetting(ChangeSettingRequest request) throws IOException {
         return ask(CHANGE_TIMEOUT, node -> node.changeSetting(request));
+    }
+
+    /** Applies a step of a restore to a group with a replica on this node, and returns the group's state. */
+    public RestoreReply restore(RestoreRequest request) throws IOException {
+        return ask(CALL_TIMEOUT, node -> node.restore(request));
     }
 
     public ReadIndexReply readIndex(ReadIndexRequest request) throws IOException {

@@ -8,6 +8,7 @@ import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.peers.Neighbours;
+import kvstore.net.RefusedException;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Failure;
@@ -41,6 +42,14 @@ public final class DiskSpaceGuard {
     Failure refusalOf(Write write) {
         Failure now = refusal;
         return now != null && write.getChangesList().stream().anyMatch(DiskSpaceGuard::addsData) ? now : null;
+    }
+
+    /** Throws the error that a put would get now, if any. */
+    void requireSpace() throws RefusedException {
+        Failure now = refusal;
+        if (now != null) {
+            throw new RefusedException(now.getReason(), now.getMessage());
+        }
     }
 
     private static boolean addsData(Change change) {

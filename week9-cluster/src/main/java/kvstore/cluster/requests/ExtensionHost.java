@@ -17,9 +17,11 @@ import kvstore.cluster.group.RequestCoalescer;
 import kvstore.cluster.peers.Forwarder;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.state.Extension;
+import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.ReplicaHealth;
+import kvstore.cluster.v1.RestoreState;
 import kvstore.io.Reasons;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Failures;
@@ -156,10 +158,19 @@ public final class ExtensionHost {
     /** Runs a read on a snapshot of this replica. It may block on the disk, and is repeated if the store is replaced. */
     public <T> T read(Read<T> read) throws IOException {
         return member.use(store -> {
+            RestoreState before = store.restore();
             try (Snapshot snapshot = store.everything()) {
+                if (RestoreApplier.isRunning(before) || !before.equals(store.restore())) {
+                    throw RestoreApplier.unavailable();
+                }
                 return read.from(snapshot);
             }
         });
+    }
+
+    /** Returns whether this replica serves no reads, because a backup is being restored. */
+    public boolean isRestoring() {
+        return member.isRestoring();
     }
 
     /** Returns the extension's revision on this replica, or 0 if the extension is not enabled here yet. */

@@ -23,6 +23,7 @@ import kvstore.cluster.peers.QuorumDiagnosis;
 import kvstore.cluster.state.GroupSnapshot;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
+import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.ReplicaHealth;
 import kvstore.cluster.v1.ShardCall;
@@ -307,6 +308,9 @@ public final class GroupService implements Closeable {
     }
 
     private @Nullable Failure rejectionOf(Write write) {
+        if (member.isRestoring()) {
+            return Failures.of(RestoreApplier.unavailable());
+        }
         Failure noRoom = disks.refusalOf(write);
         if (noRoom != null && member.leads()) {
             return noRoom;
@@ -318,6 +322,11 @@ public final class GroupService implements Closeable {
         } catch (IOException | IllegalArgumentException | UnsupportedOperationException e) {
             return Failures.of(e);
         }
+    }
+
+    /** Throws the error that a put would get because the disks are full. */
+    public void requireSpace() throws RefusedException {
+        disks.requireSpace();
     }
 
     private void write(List<Request> requests, Consumer<Reply> answer) {
@@ -420,7 +429,8 @@ public final class GroupService implements Closeable {
     }
 
     private <T> CompletableFuture<T> unavailable(Throwable cause) {
-        RefusedException refused = new RefusedException(Reason.UNAVAILABLE, why());
+        RefusedException refused =
+                member.isRestoring() ? RestoreApplier.unavailable() : new RefusedException(Reason.UNAVAILABLE, why());
         refused.initCause(cause);
         return CompletableFuture.failedFuture(refused);
     }

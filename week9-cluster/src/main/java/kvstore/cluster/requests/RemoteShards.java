@@ -137,7 +137,7 @@ public final class RemoteShards {
                     ? snapshot(group, attempts - 1)
                     : CompletableFuture.failedFuture(new RefusedException(
                             Reason.UNAVAILABLE,
-                            "this scan is blocked by a shard without a leader: " + failure.getMessage()));
+                            "this scan is blocked by an unavailable shard: " + failure.getMessage()));
         });
     }
 

@@ -11,6 +11,7 @@ import kvstore.cluster.peers.StalenessBound;
 import kvstore.cluster.state.GroupCursor;
 import kvstore.cluster.state.GroupSnapshot;
 import kvstore.cluster.state.GroupStore;
+import kvstore.cluster.state.RestoreApplier;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Event;
 import kvstore.net.v1.Failure;
@@ -92,6 +93,9 @@ final class WatchedGroup implements WatchedEntries {
     public @Nullable Failure refusal(int slots) {
         if (member.slotCount() != slots) { // the client would miss the changes of the slots that have moved
             return Failures.of(GroupStore.moved());
+        }
+        if (member.isRestoring()) {
+            return Failures.of(RestoreApplier.unavailable());
         }
         boolean fresh = freshness
                 .staleness()

@@ -1,15 +1,21 @@
 package kvstore.cluster.state;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import kvstore.Cursor;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.cluster.v1.Client;
+import kvstore.cluster.v1.Progress;
 import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
@@ -40,6 +46,18 @@ final class ClientSessions {
 
     private ClientSessions(long forgotten) {
         this.forgotten = forgotten;
+    }
+
+    /** Reads the table from a store. The first group allocates all client IDs, so there any unknown ID has expired. */
+    static ClientSessions load(KeyValueStore store, SlotOwnership division, Progress progress) throws IOException {
+        Map<Long, Client> records = new HashMap<>();
+        try (Cursor cursor = store.scan(KeyRange.prefix(new byte[] {0, RECORD}))) {
+            while (cursor.next()) {
+                records.put(number(cursor.key()), record(cursor.value()));
+            }
+        }
+        boolean first = division.slots().isAll() || division.placement().getVersion() > 0;
+        return load(records, first ? Long.MAX_VALUE : progress.getForgottenClients());
     }
 
     /**

@@ -28,7 +28,10 @@ public enum ClusterFeature {
     /** The extension's second record layout, and the rules that come with it. */
     UPGRADED_EXTENSION(6, 5, "0.3.0", Settings.FORMAT),
     /** Writes across shards, and conditions on deadlines. */
-    TWO_PHASE_COMMIT(7, 6, "0.3.0", "two-phase-commit");
+    TWO_PHASE_COMMIT(7, 6, "0.3.0", "two-phase-commit"),
+
+    /** The steps of a restore into a running cluster. */
+    RESTORE(8, 7, "0.7.0", "restore");
 
     /** The first release with clusters. It supports sharding, but none of these features. */
     public static final String BASE_RELEASE = "0.2.0-SNAPSHOT (327ff945)";
@@ -81,6 +84,11 @@ public enum ClusterFeature {
         return setting;
     }
 
+    /** Returns whether a setting records enabled features, and is therefore not a user or a limit. */
+    public static boolean isSetting(String name) {
+        return Stream.of(values()).anyMatch(feature -> feature.setting.equals(name));
+    }
+
     private boolean hasOwnSetting() {
         return !setting.equals(Settings.FORMAT);
     }
@@ -129,7 +137,7 @@ public enum ClusterFeature {
      */
     public RuntimeException rejection(String message) {
         return switch (this) {
-            case SETTINGS, EXTENSION, UPGRADED_EXTENSION -> new IllegalArgumentException(message);
+            case SETTINGS, EXTENSION, UPGRADED_EXTENSION, RESTORE -> new IllegalArgumentException(message);
             case TRANSACTIONS -> new UnsupportedOperationException(message);
             case TWO_PHASE_COMMIT -> new CrossSlotException(message);
         };
@@ -146,6 +154,8 @@ public enum ClusterFeature {
             case TWO_PHASE_COMMIT ->
                 "nothing was written: the first write across shards needs all nodes to support two-phase commit, and "
                         + obstacle + ", or give the keys the same {tag}";
+            case RESTORE ->
+                "nothing was restored: all nodes must support a restore into a running cluster, and " + obstacle;
         };
     }
 
@@ -156,6 +166,7 @@ public enum ClusterFeature {
             case TRANSACTIONS -> "the first transaction";
             case EXTENSION, UPGRADED_EXTENSION -> "this format of the etcd API";
             case TWO_PHASE_COMMIT -> "the first write across shards";
+            case RESTORE -> "a restore into a running cluster";
         };
         return "nothing was changed: " + use + " would limit a rollback, and node " + node
                 + " holds format changes; 'kv cluster set format auto' allows them";
@@ -179,7 +190,7 @@ public enum ClusterFeature {
             case TRANSACTIONS -> "this cluster uses transactions, which the release of the new node does not support";
             case EXTENSION -> "this cluster uses the etcd API, which the release of the new node does not support";
             case UPGRADED_EXTENSION -> "this cluster uses a newer etcd format than the release of the new node";
-            case TWO_PHASE_COMMIT -> "this cluster uses a newer log format than the release of the new node";
+            case TWO_PHASE_COMMIT, RESTORE -> "this cluster uses a newer log format than the release of the new node";
         };
     }
 }

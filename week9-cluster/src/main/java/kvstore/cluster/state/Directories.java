@@ -2,6 +2,8 @@ package kvstore.cluster.state;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
+import kvstore.directory.FileNames;
 import kvstore.io.Disk;
 
 /** Deletes directories that are no longer in use. */
@@ -20,6 +22,19 @@ public final class Directories {
                 }
             }
             disk.deleteDirectory(directory);
+        }
+    }
+
+    /** Creates a directory in which a store can open files, given by name, without modifying them. */
+    static void overlay(Disk disk, Map<String, Path> files, Path scratch) throws IOException {
+        disk.createDirectories(scratch);
+        for (Map.Entry<String, Path> file : files.entrySet()) {
+            Path name = scratch.resolve(file.getKey());
+            if (FileNames.tableNumber(file.getKey()).isPresent()) {
+                disk.pointTo(file.getValue(), name); // SSTables are immutable
+            } else if (!file.getKey().equals(FileNames.LOCK)) {
+                disk.copy(file.getValue(), name);
+            }
         }
     }
 }

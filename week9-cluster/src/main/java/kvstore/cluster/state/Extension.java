@@ -39,7 +39,7 @@ public interface Extension {
     boolean isLiveKey(byte[] key, byte[] value) throws IOException;
 
     /**
-     * Copies the live data of an earlier cluster into the store of a new one, whose clock starts at 0.
+     * Copies the live data of an earlier cluster into the store of a new one.
      *
      * @return the number of keys
      */
@@ -52,8 +52,14 @@ public interface Extension {
      * @param revision the new cluster's first revision, above any that the earlier one can have issued
      * @param time for {@link InitialRevision#shortAbove}
      * @param withData if false, only the revision is continued
+     * @param clockMillis the new cluster's logical time, from which TTLs count
      */
-    record Restore(Map<String, ByteString> settings, long revision, Instant time, boolean withData) {}
+    record Restore(Map<String, ByteString> settings, long revision, Instant time, boolean withData, long clockMillis) {
+        /** Describes a restore into a store whose clock starts at 0. */
+        public Restore(Map<String, ByteString> settings, long revision, Instant time, boolean withData) {
+            this(settings, revision, time, withData, 0);
+        }
+    }
 
     /**
      * Applies the commands of log entries. It must be deterministic: results and records may depend only on the log.

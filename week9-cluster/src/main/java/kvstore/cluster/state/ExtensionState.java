@@ -35,9 +35,15 @@ public final class ExtensionState {
                 && write.getChanges(0).getKind() == Change.Kind.EXTENSION;
     }
 
-    /** Opens the extension once the settings enable it. Call between log entries. */
-    void follow(Settings settings) throws IOException {
-        if (active == null && settings.format() >= ClusterFeature.EXTENSION.nodeFormat()) {
+    /**
+     * Opens the extension once the settings enable it. Call between log entries.
+     *
+     * @param restoring whether its records are being replaced, in which case it is inactive until they are complete
+     */
+    void follow(Settings settings, boolean restoring) throws IOException {
+        if (restoring) {
+            active = null;
+        } else if (active == null && settings.format() >= ClusterFeature.EXTENSION.nodeFormat()) {
             Extension extension = Extension.load();
             active = new Active(extension, extension.open(store, settings.all()));
         }
@@ -114,7 +120,7 @@ public final class ExtensionState {
     }
 
     /** As {@link Extension#restore}. */
-    long restoreInto(KeyValueStore target, Extension.Restore restore) throws IOException {
+    public long restoreInto(KeyValueStore target, Extension.Restore restore) throws IOException {
         Active current = active;
         return current == null ? 0 : current.extension.restore(store, target, restore);
     }

@@ -5,29 +5,24 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import kvstore.CheckpointMode;
-import kvstore.Cursor;
 import kvstore.Durability;
 import kvstore.KeyRange;
-import kvstore.KeyValueStore;
 import kvstore.LocalStore;
 import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.StoreStats;
 import kvstore.WriteBatch;
-import kvstore.cluster.v1.Client;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.OwnedSlots;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.cluster.v1.Progress;
-import kvstore.directory.FileNames;
-import kvstore.io.Disk;
+import kvstore.cluster.v1.RestoreState;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Found;
@@ -40,9 +35,10 @@ import org.jspecify.annotations.Nullable;
  * records the entry's index, so the store always knows where to resume.
  *
  * <p><b>Format.</b> A store of the {@code leveled} engine. Keys with prefix 1 are user data ({@link StoredEntry}). Keys
- * with prefix 0 are metadata: {@code p}, the {@link Progress}; {@code c} with an eight-byte ID, a {@link Client};
+ * with prefix 0 are metadata: {@code p}, the {@link Progress}; {@code c} with an eight-byte ID, a client session;
  * {@code t}, the {@link ExpiryIndex}; {@code s} and {@code g}, the {@link SlotOwnership}; {@code o}, the
- * {@link Settings}; {@code x} and {@code d}, the {@link LockTable}. Keys with prefix 2 belong to the {@link Extension}.
+ * {@link Settings}; {@code x} and {@code d}, the {@link LockTable}; {@code r}, the {@link RestoreApplier}.
+ * Keys with prefix 2 belong to the {@link Extension}.
  *
  * <p><b>Durability.</b> The store has no WAL, because the Raft log serves as one. After a restart, unflushed entries
  * are replayed from {@link #progress}.
@@ -80,9 +76,12 @@ public final class GroupStore implements Closeable {
     private final LockTable locks;
     private final StepApplier steps;
     private final KeyHistory history;
-    private final RecentChanges changes;
+    private final RestoreApplier restore;
     private final ExtensionState extension;
     private volatile Position position;
+
+    /** Replaced by a restore, after which no watch can resume. */
+    private volatile RecentChanges changes;
 
     /** The expiry time of the newest log entry, set before its batch is written. */
     private volatile long applyingMillis;
@@ -107,7 +106,8 @@ public final class GroupStore implements Closeable {
         this.changes = RecentChanges.sharingMemory(progress.getRevision());
         this.position = new Position(progress, store.lastOperation());
         this.extension = new ExtensionState(store);
-        extension.follow(settings);
+        this.restore = new RestoreApplier(store, entries, batch);
+        extension.follow(settings, progress.getRestoring());
     }
 
     /** The result of applying a log entry: the outcome of each write, and the first client ID that it allocated. */
@@ -137,16 +137,7 @@ public final class GroupStore implements Closeable {
      *     store
      */
     public static GroupStore open(Map<String, Path> files, Path scratch, StoreOptions options) throws IOException {
-        Disk disk = options.disk();
-        disk.createDirectories(scratch);
-        for (Map.Entry<String, Path> file : files.entrySet()) {
-            Path name = scratch.resolve(file.getKey());
-            if (FileNames.tableNumber(file.getKey()).isPresent()) {
-                disk.pointTo(file.getValue(), name); // SSTables are immutable
-            } else if (!file.getKey().equals(FileNames.LOCK)) {
-                disk.copy(file.getValue(), name);
-            }
-        }
+        Directories.overlay(options.disk(), files, scratch);
         return open(scratch, options.withoutCompaction());
     }
 
@@ -161,7 +152,7 @@ public final class GroupStore implements Closeable {
             return new GroupStore(
                     new MonitoredStore(store, directory, options.disk()),
                     division,
-                    ClientSessions.load(clientRecords(store), forgotten(division, progress)),
+                    ClientSessions.load(store, division, progress),
                     ExpiryIndex.load(store, expiredAtOnce),
                     progress);
         } catch (IOException | RuntimeException | Error e) {
@@ -173,25 +164,6 @@ public final class GroupStore implements Closeable {
 
     private static Progress progress(byte @Nullable [] stored) throws IOException {
         return stored == null ? Progress.getDefaultInstance() : Progress.parseFrom(stored);
-    }
-
-    /**
-     * Returns the highest client ID that counts as expired if it has no session. The first group allocates all client
-     * IDs, so there any unknown ID has expired.
-     */
-    private static long forgotten(SlotOwnership division, Progress progress) {
-        boolean first = division.slots().isAll() || division.placement().getVersion() > 0;
-        return first ? Long.MAX_VALUE : progress.getForgottenClients();
-    }
-
-    private static Map<Long, Client> clientRecords(KeyValueStore store) throws IOException {
-        Map<Long, Client> records = new HashMap<>();
-        try (Cursor cursor = store.scan(KeyRange.prefix(new byte[] {0, ClientSessions.RECORD}))) {
-            while (cursor.next()) {
-                records.put(ClientSessions.number(cursor.key()), ClientSessions.record(cursor.value()));
-            }
-        }
-        return records;
     }
 
     /**
@@ -213,6 +185,8 @@ public final class GroupStore implements Closeable {
                 settings.apply(write, batch);
                 extension.configure(settings);
                 outcomes.add(Outcome.done(0));
+            } else if (before.getRestoring()) {
+                outcomes.add(Outcome.LOCKED);
             } else if (ExtensionState.isCommand(write)) {
                 outcomes.add(extension.apply(write, index));
             } else if (Steps.isStep(write)) {
@@ -224,20 +198,28 @@ public final class GroupStore implements Closeable {
         for (int i = 1; i <= entry.getNewClients(); i++) {
             clients.add(before.getClients() + i, clock);
         }
+        if (entry.hasRestore()) {
+            restore.apply(entry.getRestore(), !hasBeenWritten() && locks.isEmpty() && !division.isDividing());
+        }
         clients.save(clock, batch);
         extension.addTo(batch);
-        boolean placed = entry.hasPlacement() && division.isNext(entry.getPlacement());
+        boolean placed = isPlacedBy(entry);
         if (placed) {
             division.save(entry.getPlacement(), batch);
         }
         Progress after = writeBatch(term, index, before.getClients() + entry.getNewClients());
         // Keys that are due but not yet removed disappear without a change, as do those of a new shard.
-        history.add(index, batch, division.slots().isAll() || isDividedBy(entry) || entries.hasExpired());
+        boolean changesAll = division.slots().isAll() || isDividedBy(entry) || entries.hasExpired();
+        history.add(index, batch, changesAll || entry.hasRestore());
         locks.end();
         entries.end();
         extension.end();
         settings.use();
-        extension.follow(settings);
+        restore.use();
+        extension.follow(settings, after.getRestoring());
+        if (before.getRestoring() && !after.getRestoring()) {
+            changes = RecentChanges.sharingMemory(after.getRevision());
+        }
         if (placed) {
             division.use(entry.getPlacement());
         }
@@ -260,7 +242,9 @@ public final class GroupStore implements Closeable {
      */
     private Progress writeBatch(long term, long index, long allocatedClients) throws IOException {
         Progress.Builder progress = Progress.newBuilder()
-                .setClients(allocatedClients)
+                .setClients(
+                        Math.max(allocatedClients, restore.pending().getPlan().getClients()))
+                .setRestoring(RestoreApplier.isRunning(restore.pending()))
                 .setPrepared(locks.pendingCount())
                 .setExpiryLagMillis(entries.clockMillis() - entries.expiryMillis())
                 .setForgottenClients(clients.isFirst() ? 0 : clients.forgotten());
@@ -310,7 +294,24 @@ public final class GroupStore implements Closeable {
      * entry is applied.
      */
     public boolean isDividedBy(LogEntry entry) {
-        return entry.hasPlacement() && division.isDividedBy(entry.getPlacement());
+        return isPlacedBy(entry) && Bootstrap.areIn(entry.getPlacement());
+    }
+
+    /** A restore keeps the slots in place. Replicas may still move. */
+    private boolean isPlacedBy(LogEntry entry) {
+        return entry.hasPlacement()
+                && division.isNext(entry.getPlacement())
+                && !(progress().getRestoring() && Bootstrap.areIn(entry.getPlacement()));
+    }
+
+    /** Returns the group's restore, which has no plan if none has begun. */
+    public RestoreState restore() {
+        return restore.state();
+    }
+
+    /** Returns whether the group has ever had a key, even of the extension, whose revisions start at 1. */
+    public boolean hasBeenWritten() {
+        return progress().getRevision() > 0 || extension.revision() > 1;
     }
 
     /** Turns such a checkpoint into the initial data of a new shard. The store must then be closed and reopened. */
@@ -361,6 +362,7 @@ public final class GroupStore implements Closeable {
      * @param clockMillis the leader's current logical time, used to compute the remaining TTL
      */
     public Found get(ByteString key, long clockMillis) throws IOException {
+        RestoreApplier.requireComplete(position.progress);
         // Read the clock first: a later log entry cannot extend a deadline that has passed by this time.
         long appliedMillis = ExpiryIndex.expiryMillis(position.progress);
         StoredEntry entry = stored(key);
@@ -418,7 +420,9 @@ public final class GroupStore implements Closeable {
             if (slots.count() == 0) {
                 throw moved();
             }
-            return new GroupSnapshot(stored, slots, progress(stored.get(PROGRESS)));
+            Progress progress = progress(stored.get(PROGRESS));
+            RestoreApplier.requireComplete(progress);
+            return new GroupSnapshot(stored, slots, progress);
         } catch (IOException | RuntimeException | Error e) {
             try (stored) {
                 throw e;
@@ -432,6 +436,7 @@ public final class GroupStore implements Closeable {
      */
     public @Nullable GroupSnapshot trySnapshot() throws IOException {
         Position applied = position; // read first: the slots are published before the position
+        RestoreApplier.requireComplete(applied.progress);
         SlotRange slots = division.slots();
         Snapshot stored = store.snapshot();
         if (store.lastOperation() == applied.operation && slots.count() > 0) {

@@ -36,7 +36,7 @@ public final class InitialRevision {
     private long revision;
 
     /** @throws IOException if the time is implausible, as on a machine whose clock was never set */
-    InitialRevision(Instant now) throws IOException {
+    public InitialRevision(Instant now) throws IOException {
         this(now, micros(now));
     }
 
@@ -73,7 +73,7 @@ public final class InitialRevision {
      *
      * @throws IOException if the result would be too close to 2^53
      */
-    void raiseAbove(long sourceRevision) throws IOException {
+    public void raiseAbove(long sourceRevision) throws IOException {
         if (sourceRevision < ticks) {
             return;
         }
@@ -95,7 +95,7 @@ public final class InitialRevision {
         return now;
     }
 
-    long get() {
+    public long get() {
         return revision;
     }
 }

@@ -103,6 +103,11 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
         return revision;
     }
 
+    /** Continues at the revision of a restore, without a change for each revision in between. */
+    void skipTo(long restoredRevision) {
+        revision = restoredRevision;
+    }
+
     /** Returns the revisions created by the current log entry. The list is reused for the next entry. */
     List<RecentChanges.Made> revisions() {
         return revisions;

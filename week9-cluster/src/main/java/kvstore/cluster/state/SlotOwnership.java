@@ -51,9 +51,9 @@ final class SlotOwnership implements KeyFilter {
         return placement;
     }
 
-    /** Returns whether the placement is the next version and starts shards. */
-    boolean isDividedBy(Placement next) {
-        return isNext(next) && Bootstrap.areIn(next);
+    /** Returns whether some shards of the placement have yet to start. */
+    boolean isDividing() {
+        return !Bootstrap.waiting(placement).isEmpty();
     }
 
     boolean isNext(Placement next) {

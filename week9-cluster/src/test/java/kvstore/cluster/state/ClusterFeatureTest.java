@@ -26,7 +26,8 @@ class ClusterFeatureTest {
         "TRANSACTIONS, 4, 3, format=3, format=3, UnsupportedOperationException",
         "EXTENSION, 5, 4, format=4, format=4, IllegalArgumentException",
         "UPGRADED_EXTENSION, 6, 5, format=5, format=5, IllegalArgumentException",
-        "TWO_PHASE_COMMIT, 7, 6, two-phase-commit=, format=3 two-phase-commit=g, CrossSlotException"
+        "TWO_PHASE_COMMIT, 7, 6, two-phase-commit=, format=3 two-phase-commit=g, CrossSlotException",
+        "RESTORE, 8, 7, restore=, format=3 restore=g, IllegalArgumentException"
     })
     void versionsRequestsWritesAndErrorsAreAsReleased(
             ClusterFeature feature, int logVersion, int nodeFormat, String request, String write, String error) {
