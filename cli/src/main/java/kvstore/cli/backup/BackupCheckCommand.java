@@ -3,6 +3,7 @@ package kvstore.cli.backup;
 import static kvstore.cli.command.FlagGroup.TUNING;
 
 import java.io.IOException;
+import kvstore.cli.command.BackupLocations;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;

@@ -7,6 +7,7 @@ import java.io.IOException;
 import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.ConnectedNodes;
 import kvstore.cli.cluster.admin.ClusterCommand;
+import kvstore.cli.command.BackupLocations;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
@@ -80,7 +81,7 @@ public final class BackupCommand extends Subcommand {
             return backUp(new BackupDirectory(BackupLocations.directory(directory), RealDisk.instance()));
         }
         try (ScratchDirectory scratch = ScratchDirectory.create(context)) {
-            return backUp(BackupLocations.bucket(directory, scratch, context));
+            return backUp(BackupLocations.target(directory, scratch, context));
         }
     }
 
@@ -88,12 +89,8 @@ public final class BackupCommand extends Subcommand {
         ClusterNodes nodes = ClusterCommand.nodes(context);
         String address = nodes.ask(NodeClient::address);
         Login login = nodes.login();
-        // Behind forwarded ports, the other nodes are reachable only at the addresses that the user gave.
-        String addresses = nodes instanceof ConnectedNodes connected
-                ? address + "," + String.join(",", connected.given())
-                : address;
         BackupRun.Result done = BackupRun.run(
-                addresses,
+                addresses(address, nodes),
                 login,
                 target,
                 keep == null ? BackupRun.KEEP_ALL : keep,
@@ -106,6 +103,13 @@ public final class BackupCommand extends Subcommand {
                 + "; backup verified");
         recordTime(address, login);
         return ExitStatus.DONE;
+    }
+
+    /** Adds the addresses that the user gave, because behind forwarded ports the other nodes are reachable only there. */
+    static String addresses(String reached, ClusterNodes nodes) {
+        return nodes instanceof ConnectedNodes connected
+                ? reached + "," + String.join(",", connected.given())
+                : reached;
     }
 
     /** Updates the time that the status and the stale-backup alert use. The backup is valid even if this fails. */

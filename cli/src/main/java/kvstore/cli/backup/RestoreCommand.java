@@ -3,6 +3,7 @@ package kvstore.cli.backup;
 import static kvstore.cli.command.FlagGroup.CLUSTER;
 import static kvstore.cli.command.FlagGroup.TUNING;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import kvstore.KeyRange;
 import kvstore.cli.cluster.ClusterNodes;
 import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.cluster.admin.FirstNode;
+import kvstore.cli.command.BackupLocations;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
@@ -19,9 +21,11 @@ import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.ContinuedCluster;
+import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.KvClient;
 import kvstore.production.backup.BackupSelector;
+import kvstore.production.backup.ClusterRestore;
 import kvstore.production.backup.MissingEntries;
 import kvstore.production.backup.StoredBackup;
 import org.jspecify.annotations.Nullable;
@@ -36,17 +40,21 @@ import picocli.CommandLine.Parameters;
         description = "Restores a backup into a new cluster, or missing keys into a running one.",
         footer = {
             "",
+            "With --into-empty, fills a new, running cluster of any size. If it is",
+            "interrupted, the same command resumes it.",
             "With --data, creates the first node of a new cluster in that directory.",
-            "Without it, writes the keys that are missing from a running cluster and leaves",
+            "With neither, writes the keys that are missing from a running cluster and leaves",
             "existing keys unchanged. To restore another cluster's backup, name its manifest.",
             "",
             "Examples:",
+            "  kv restore /backups/shop --into-empty --connect 10.0.0.1:7401",
             "  kv restore /backups/shop --data new",
             "  kv restore /backups/shop --prefix shop: --connect 10.0.0.1:7401"
         })
 @Uses({CLUSTER, TUNING})
 public final class RestoreCommand extends Subcommand {
     private static final Duration STATUS_TIMEOUT = Duration.ofSeconds(30);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
     @Parameters(
             paramLabel = "DIR",
@@ -56,6 +64,15 @@ public final class RestoreCommand extends Subcommand {
     @Option(names = "--prefix", description = "Only keys with this prefix.")
     @Nullable
     String prefix;
+
+    @Option(
+            names = "--into-empty",
+            description = "Restore everything into a running cluster that has never had keys. It serves no clients"
+                    + " until the restore is complete.")
+    boolean intoEmpty;
+
+    /** When progress is printed next. Written by one of the restore's threads at a time. */
+    private long nextProgressNanos = System.nanoTime();
 
     @Mixin
     FirstNode node = new FirstNode();
@@ -67,14 +84,51 @@ public final class RestoreCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         KeyRange range = prefix == null ? KeyRange.all() : KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
+        if (intoEmpty && context.flags().data != null) {
+            throw new IllegalArgumentException("--into-empty fills a running cluster, and --data creates a node;"
+                    + " replace --data with --connect and the address of a node");
+        }
         try (ScratchDirectory scratch = ScratchDirectory.create(context)) {
             BackupSelector backups = BackupLocations.select(directory, scratch, context);
-            String result = context.flags().data == null
-                    ? intoRunning(backups, range, scratch.path())
-                    : intoNew(backups.only(), range, scratch.path());
-            context.printDone(result);
+            if (intoEmpty) {
+                context.printDone(intoEmpty(backups.only(), scratch.path()));
+            } else if (context.flags().data == null) {
+                context.printDone(intoRunning(backups, range, scratch.path()));
+            } else {
+                context.printDone(intoNew(backups.only(), range, scratch.path()));
+            }
         }
         return ExitStatus.DONE;
+    }
+
+    private String intoEmpty(StoredBackup backup, Path scratch) throws IOException, InterruptedException {
+        node.requireNone();
+        ClusterNodes nodes = ClusterCommand.nodes(context);
+        String addresses = BackupCommand.addresses(nodes.ask(NodeClient::address), nodes);
+        context.note("kv: restoring " + backup.name());
+        if (prefix != null) {
+            warnOfEtcd(backup);
+        }
+        ClusterRestore.Result done = new ClusterRestore(
+                        backup,
+                        ByteString.copyFromUtf8(prefix == null ? "" : prefix),
+                        scratch,
+                        context.flags().storeOptions())
+                .into(addresses, nodes.login(), this::show);
+        if (!done.keptSettings().isEmpty()) {
+            context.note("kv: warning: the cluster has kept its own " + String.join(", ", done.keptSettings())
+                    + " instead of the backup's; 'kv users' and 'kv cluster set' change them");
+        }
+        return EntryCount.format(done.keys()) + " restored; the cluster serves clients";
+    }
+
+    /** Prints lines instead of a bar, because a long restore usually writes to a log. */
+    private void show(ClusterRestore.Progress progress) {
+        if (progress.keys() > 0 && System.nanoTime() - nextProgressNanos >= 0) {
+            nextProgressNanos = System.nanoTime() + PROGRESS_INTERVAL.toNanos();
+            context.note("kv: " + EntryCount.format(progress.keys()) + " so far; " + progress.shardsRead() + " of the"
+                    + " backup's " + progress.shards() + (progress.shards() == 1 ? " shard" : " shards") + " done");
+        }
     }
 
     private String intoNew(StoredBackup backup, KeyRange range, Path scratch) throws IOException {
@@ -92,7 +146,7 @@ public final class RestoreCommand extends Subcommand {
 
     private void warnOfEtcd(StoredBackup backup) {
         if (backup.hasEtcd()) {
-            context.note("kv: the keys of the etcd API are left out; restore them with --data and without --prefix,"
+            context.note("kv: the keys of the etcd API are left out; restore them into a new cluster without --prefix,"
                     + " and copy single keys from that cluster with etcdctl");
         }
     }

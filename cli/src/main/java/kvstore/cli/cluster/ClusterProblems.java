@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import kvstore.cli.terminal.EntryCount;
 import kvstore.cluster.members.Quorum;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.peers.LinkFaults;
@@ -84,6 +85,11 @@ final class ClusterProblems {
         problems.addAll(cutsIn(state));
         problems.addAll(LinkFaults.describe(state.linkFaults()));
         problems.addAll(last);
+        state.restore()
+                .ifPresent(restore -> problems.add("the cluster serves no clients until the restore of "
+                        + restore.getPlan().getBackupName() + " is complete, with "
+                        + EntryCount.format(restore.getKeys())
+                        + " so far; if 'kv restore --into-empty' has stopped, run it again"));
         return problems;
     }
 

@@ -326,6 +326,10 @@ public final class ClusterReport {
         fields.put(
                 "rollback_log_version",
                 rollback.format().map(FormatStatus::getRequiredLogVersion).orElse(null));
+        state.restore().ifPresent(restore -> {
+            fields.put("restoring_backup", restore.getPlan().getBackupName());
+            fields.put("restored_keys", restore.getKeys());
+        });
         fields.put("format_held", rollback.isHeld());
         fields.put("tolerated_node_failures", tolerance.nodes());
         fields.put(

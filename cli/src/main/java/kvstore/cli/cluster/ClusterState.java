@@ -12,12 +12,14 @@ import kvstore.cluster.peers.Connectivity;
 import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.LinkFault;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
+import kvstore.cluster.v1.RestoreState;
 
 /** The statuses of a cluster's nodes at one point in time. */
 public final class ClusterState {
@@ -152,6 +154,18 @@ public final class ClusterState {
                 .map(placed ->
                         "slots " + placed.getFirstSlot() + " to " + (placed.getFirstSlot() + placed.getSlots() - 1))
                 .orElse("the cluster metadata");
+    }
+
+    /** Returns the restore that keeps the cluster from serving clients, with the keys that all groups have so far. */
+    Optional<RestoreState> restore() {
+        List<GroupStatus> groups = groups();
+        long keys =
+                groups.stream().mapToLong(group -> group.getRestore().getKeys()).sum();
+        return groups.stream()
+                .map(GroupStatus::getRestore)
+                .filter(RestoreApplier::isRunning)
+                .findFirst()
+                .map(restore -> restore.toBuilder().setKeys(keys).build());
     }
 
     /** Returns whether the cluster is sharded. */

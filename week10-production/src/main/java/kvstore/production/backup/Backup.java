@@ -61,13 +61,19 @@ record Backup(UUID cluster, String software, List<Group> groups, int format) {
      * @param node the id of the source node
      */
     record Group(
-            String id,
-            int firstSlot,
-            int slots,
-            long revision,
-            long clockMillis,
-            String node,
-            List<StoredFile> files) {}
+            String id, int firstSlot, int slots, long revision, long clockMillis, String node, List<StoredFile> files) {
+        /** Describes the store that these files contain. */
+        static Group of(String id, GroupStore store, String node, List<StoredFile> files) {
+            return new Group(
+                    id,
+                    store.slots().getFirstSlot(),
+                    store.slots().getSlots(),
+                    store.progress().getRevision() + store.extension().revision(),
+                    store.progress().getClockMillis(),
+                    node,
+                    files);
+        }
+    }
 
     /**
      * A file of a shard's store.

@@ -17,11 +17,10 @@ import kvstore.StoreOptions;
 import kvstore.UnsupportedFormatException;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.state.Bootstrap;
+import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.v1.NodeStatus;
-import kvstore.cluster.v1.OwnedSlots;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
-import kvstore.cluster.v1.Progress;
 import kvstore.net.Login;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -256,22 +255,12 @@ public final class BackupRun {
         List<Backup.StoredFile> stored = download.transfer();
         try (OpenedGroup opened =
                 OpenedGroup.open(stored, files::find, files.path().resolve("opened"), options)) {
-            Progress progress = opened.store().progress();
+            RestoreApplier.requireComplete(opened.store().progress());
             format = Math.max(format, Backup.formatFor(opened.store()));
-            OwnedSlots slots = opened.store().slots();
             if (isScanned(stored.stream().mapToLong(Backup.StoredFile::size).sum())) {
                 entries += opened.count();
             }
-            earlier.put(
-                    download.group(),
-                    new Backup.Group(
-                            download.group(),
-                            slots.getFirstSlot(),
-                            slots.getSlots(),
-                            progress.getRevision() + opened.store().extension().revision(),
-                            progress.getClockMillis(),
-                            download.node(),
-                            stored));
+            earlier.put(download.group(), Backup.Group.of(download.group(), opened.store(), download.node(), stored));
             return opened.store().placement();
         } catch (CorruptionException | NoSuchFileException | IllegalArgumentException e) {
             // A reused table may be the cause, so the retry transfers every file and replaces those that differ.

@@ -2,6 +2,7 @@ package kvstore.production.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -64,6 +65,17 @@ public final class StoredBackup {
         return name;
     }
 
+    /** Returns the SHA-256 of the manifest, which identifies the backup under any name and in any location. */
+    String sha256() {
+        MessageDigest digest = Sha256.begin();
+        digest.update(backup.encode());
+        return Sha256.text(digest);
+    }
+
+    List<Backup.Group> groups() {
+        return backup.groups();
+    }
+
     /** Returns the id of the cluster that was backed up. */
     public UUID cluster() {
         return backup.cluster();
@@ -115,21 +127,26 @@ public final class StoredBackup {
 
     /** An action on one opened shard. */
     @FunctionalInterface
-    private interface Step {
+    interface Step {
         void run(OpenedGroup group) throws IOException;
     }
 
-    private void forEachGroup(Path scratch, StoreOptions options, Step step) throws IOException {
+    void forEachGroup(Path scratch, StoreOptions options, Step step) throws IOException {
         // Tables verify each block as it is read. A store would take corruption at the end of its other files for a
         // torn write, and silently drop data.
         verifyFiles(file -> !file.isTable());
         for (Backup.Group group : backup.groups()) {
-            try (OpenedGroup opened = OpenedGroup.open(
-                    group.files(), target::file, scratch.resolve(anyName()), options.withDisk(target.disk()))) {
-                step.run(opened);
-            } catch (CorruptionException e) {
-                throw notWhole("it is damaged (" + e.getMessage() + ")");
-            }
+            use(group, scratch, options, step);
+        }
+    }
+
+    /** Runs an action on one shard, whose files {@link #forEachGroup} has verified. */
+    void use(Backup.Group group, Path scratch, StoreOptions options, Step step) throws IOException {
+        try (OpenedGroup opened = OpenedGroup.open(
+                group.files(), target::file, scratch.resolve(anyName()), options.withDisk(target.disk()))) {
+            step.run(opened);
+        } catch (CorruptionException e) {
+            throw notWhole("it is damaged (" + e.getMessage() + ")");
         }
     }
 

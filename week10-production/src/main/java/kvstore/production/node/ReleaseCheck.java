@@ -25,7 +25,9 @@ public final class ReleaseCheck {
         long entries = 0;
         for (String group : node.groups()) {
             try (StoppedNode.Data data = node.open(group, scratch.resolve(group), options, (store, next) -> {})) {
-                entries += data.store().slotCount() == 0 ? 0 : count(data.store());
+                boolean servesKeys =
+                        data.store().slotCount() > 0 && !data.store().progress().getRestoring();
+                entries += servesKeys ? count(data.store()) : 0;
             }
         }
         return entries;

@@ -25,6 +25,8 @@ import kvstore.cluster.state.Directories;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
+import kvstore.production.backup.BackupTarget;
+import kvstore.production.backup.OfflineBackup;
 
 /**
  * Recovers the data of a cluster that has lost its quorum from the directories of the surviving nodes. For each Raft
@@ -247,11 +249,31 @@ public final class Recovery {
 
     /** Restores the selected replica of each group into the first node of a new cluster. */
     public void restore(ContinuedCluster next) throws IOException {
-        var unused = read(Optional.of(next));
+        var unused = read(Optional.of((group, store, shard) -> {
+            if (shard.isPresent()) {
+                next.add(store, shard.get());
+            } else {
+                next.add(store, KeyRange.all());
+            }
+        }));
+    }
+
+    /** Writes the selected replica of each group as a backup, and returns the path or URL of its manifest. */
+    public String backUp(BackupTarget target) throws IOException {
+        try (OfflineBackup backup = new OfflineBackup(target, scratch, options)) {
+            var unused = read(Optional.of(backup::add));
+            return backup.finish(nodes.get(0).cluster(), nodes.get(0).firstGroup());
+        }
+    }
+
+    /** Receives the recovered data, as {@link OfflineBackup#add} does. */
+    @FunctionalInterface
+    private interface Sink {
+        void add(String group, GroupStore store, Optional<PlacedGroup> shard) throws IOException;
     }
 
     /** Reads all groups, adding them to {@code next} if present, and returns the number of slots without a replica. */
-    private int read(Optional<ContinuedCluster> next) throws IOException {
+    private int read(Optional<Sink> next) throws IOException {
         Set<String> found = new HashSet<>(newest.keySet());
         // A newly created shard may have no replica yet. Its data is then still in the first group.
         DivisionListener begins = (store, placement) -> {
@@ -277,27 +299,31 @@ public final class Recovery {
         return missing;
     }
 
-    private static void add(Optional<ContinuedCluster> next, GroupStore store, PlacedGroup group) throws IOException {
+    private static void add(Optional<Sink> next, GroupStore store, PlacedGroup group) throws IOException {
         if (next.isPresent()) {
-            next.get().add(store, group);
+            next.get().add(group.getGroup(), store, Optional.of(group));
         }
     }
 
     /** Adds the selected replica of a group, and returns the placement stored in that replica. */
-    private Placement add(Optional<ContinuedCluster> next, String group, DivisionListener listener) throws IOException {
+    private Placement add(Optional<Sink> next, String group, DivisionListener listener) throws IOException {
         return use(path -> {
             try (StoppedNode.Data data =
                     Objects.requireNonNull(newest.get(group), group).node().open(group, path, options, listener)) {
+                if (data.store().progress().getRestoring()) {
+                    throw new IOException("these nodes have only a part of the backup "
+                            + data.store().restore().getPlan().getBackupName() + "; restore it into a new cluster");
+                }
                 if (next.isPresent()) {
                     transactions.complete(group, data.store());
-                    next.get().add(data.store(), KeyRange.all());
+                    next.get().add(group, data.store(), Optional.empty());
                 }
                 return data.store().placement();
             }
         });
     }
 
-    private boolean addDivided(Optional<ContinuedCluster> next, PlacedGroup group) throws IOException {
+    private boolean addDivided(Optional<Sink> next, PlacedGroup group) throws IOException {
         List<CorruptionException> damage = new ArrayList<>();
         for (StoppedNode node : nodes) {
             boolean added = use(path -> {

@@ -9,11 +9,14 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.Status;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import kvstore.cluster.v1.BackUpRequest;
 import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.NodeGrpc;
+import kvstore.cluster.v1.RestoreRequest;
+import kvstore.cluster.v1.RestoreStep;
 import kvstore.net.Audit;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
@@ -60,6 +63,14 @@ final class AuditedCalls implements ServerInterceptor {
         };
     }
 
+    /** Omits the keys and values. */
+    private static String describe(RestoreRequest request) {
+        RestoreStep step = request.getStep();
+        String kind = step.getKindCase().name().toLowerCase(Locale.ROOT);
+        return "group " + request.getGroup() + ": " + (request.hasStep() ? kind : "read")
+                + (step.hasBegin() ? " " + step.getBegin().getBackupName() : "");
+    }
+
     /** Describes a request for the audit log. Omits setting values, which may contain password hashes. */
     private static String describe(Object request) {
         if (request instanceof ChangeSettingRequest change) {
@@ -68,6 +79,9 @@ final class AuditedCalls implements ServerInterceptor {
         }
         if (request instanceof BackUpRequest backUp) {
             return "group " + backUp.getGroup();
+        }
+        if (request instanceof RestoreRequest restore) {
+            return describe(restore);
         }
         return TextFormat.printer().emittingSingleLine(true).printToString((MessageOrBuilder) request);
     }

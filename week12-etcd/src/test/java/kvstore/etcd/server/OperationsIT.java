@@ -15,6 +15,7 @@ import static kvstore.etcd.testing.Requests.watch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.Proxy;
@@ -23,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,9 +46,11 @@ import kvstore.etcd.v3.AlarmResponse;
 import kvstore.etcd.v3.MoveLeaderRequest;
 import kvstore.etcd.v3.RangeResponse;
 import kvstore.io.RealDisk;
+import kvstore.net.Login;
 import kvstore.net.link.Encryption;
 import kvstore.production.backup.BackupDirectory;
 import kvstore.production.backup.BackupRun;
+import kvstore.production.backup.ClusterRestore;
 import kvstore.production.backup.StoredBackup;
 import kvstore.production.recovery.Recovery;
 import kvstore.production.settings.SettingsClient;
@@ -54,6 +58,8 @@ import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The etcd key space under the operations of a cluster. */
 @LongTest
@@ -109,6 +115,42 @@ class OperationsIT {
                     .as("an old watch must not resume")
                     .isEqualTo(after.getHeader().getRevision());
 
+            client.call(revoke(1), put("a", "3"));
+            assertThat(describe(client.range(all()))).containsExactly("a=3");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void restoreIntoARunningClusterServesTheKeysAndLeasesOnlyOnceItIsComplete(boolean enabledBefore) throws Exception {
+        Path backups = directory.resolve("backups");
+        RangeResponse before;
+        try (EtcdCluster cluster = EtcdCluster.enabled(1, directory.resolve("old"))) {
+            fill(cluster.leader().client());
+            before = cluster.leader().client().range(all());
+            var unused = BackupRun.run(
+                    cluster.leader().node().address(),
+                    new BackupDirectory(backups, RealDisk.instance()),
+                    1,
+                    TestCluster.options());
+        }
+        ClusterRestore restore = new ClusterRestore(
+                StoredBackup.find(backups, RealDisk.instance()), ByteString.EMPTY, directory, TestCluster.options());
+        try (EtcdCluster next =
+                new EtcdCluster(directory.resolve("next"), Encryption.NONE, TestCluster.FAST).create(1)) {
+            EtcdClient client = (enabledBefore ? next.enable() : next).leader().client();
+            String address = next.leader().node().address();
+            assertThatThrownBy(() -> restore.into(address, Login.NONE, progress -> {
+                        throw new CancellationException();
+                    }))
+                    .isInstanceOf(CancellationException.class);
+            assertThatThrownBy(() -> client.range(all())).hasMessageContaining("being restored");
+
+            assertThat(restore.into(address, Login.NONE, progress -> {}).keys()).isEqualTo(2);
+
+            RangeResponse after = client.range(all());
+            assertThat(after.getKvsList()).isEqualTo(before.getKvsList());
+            assertThat(after.getHeader().getRevision()).isGreaterThan(RestoredData.DISTANCE);
             client.call(revoke(1), put("a", "3"));
             assertThat(describe(client.range(all()))).containsExactly("a=3");
         }

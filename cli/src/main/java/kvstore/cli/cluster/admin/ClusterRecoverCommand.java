@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import kvstore.StoreOptions;
+import kvstore.cli.command.BackupLocations;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
@@ -22,8 +23,10 @@ import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.net.Slots;
+import kvstore.production.backup.BackupTarget;
 import kvstore.production.recovery.Recovery;
 import kvstore.production.recovery.UnresolvedTransactions;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,12 +37,13 @@ import picocli.CommandLine.Option;
         description = "Creates a new cluster from the surviving nodes after a permanent loss of quorum.",
         footer = {
             "",
-            "Without --data, only reports what the nodes contain and what would be lost. The",
-            "old nodes' directories are not modified. All nodes must be stopped.",
+            "Without --data or --backup, only reports what the nodes contain and what would be",
+            "lost. The old nodes' directories are not modified. All nodes must be stopped.",
             "",
             "Examples:",
             "  kv cluster recover --from /var/lib/kvstore",
-            "  kv cluster recover --from /var/lib/kvstore --data new"
+            "  kv cluster recover --from /var/lib/kvstore --data new",
+            "  kv cluster recover --from n1 n2 n5 --backup /backups/recovered"
         })
 @Uses({LOCATION, TUNING})
 final class ClusterRecoverCommand extends Subcommand {
@@ -55,8 +59,18 @@ final class ClusterRecoverCommand extends Subcommand {
             description = "The directories of all surviving nodes.")
     List<Path> from = List.of();
 
-    @Option(names = "--accept-loss", description = "With --data: proceed even if writes or keys may be missing.")
+    @Option(
+            names = "--accept-loss",
+            description = "With --data or --backup: proceed even if writes or keys may be missing.")
     boolean acceptsLoss;
+
+    @Option(
+            names = "--backup",
+            paramLabel = "DIR",
+            description = "Write the data as a backup to this directory or s3://bucket/prefix, for 'kv restore"
+                    + " --into-empty'.")
+    @Nullable
+    String backup;
 
     @Mixin
     FirstNode node = new FirstNode();
@@ -69,17 +83,22 @@ final class ClusterRecoverCommand extends Subcommand {
     public Integer call() throws IOException {
         StoreOptions options = context.flags().storeOptions();
         boolean begins = context.flags().data != null;
+        if (begins && backup != null) {
+            throw new IllegalArgumentException("--data creates a node, and --backup writes a backup; give one of them");
+        }
         if (begins) {
             ContinuedCluster.requireNothing(context.flags().directoryPath(), options.disk());
         } else {
             node.requireNone();
         }
         try (ScratchDirectory scratch = ScratchDirectory.create(context)) {
-            return recover(Recovery.from(from, scratch.path(), options), begins, options);
+            BackupTarget target = backup == null ? null : BackupLocations.target(backup, scratch, context);
+            return recover(Recovery.from(from, scratch.path(), options), begins, target, options);
         }
     }
 
-    private int recover(Recovery recovery, boolean begins, StoreOptions options) throws IOException {
+    private int recover(Recovery recovery, boolean begins, @Nullable BackupTarget target, StoreOptions options)
+            throws IOException {
         for (List<Recovery.Copy> ofNode : recovery.copies().stream()
                 .collect(Collectors.groupingBy(Recovery.Copy::node, LinkedHashMap::new, Collectors.toList()))
                 .values()) {
@@ -89,18 +108,25 @@ final class ClusterRecoverCommand extends Subcommand {
         for (UnresolvedTransactions.Incomplete transaction : recovery.incompleteTransactions()) {
             context.out().println(describe(transaction));
         }
-        if (!begins) {
-            context.out().println("nothing was changed; to create a new cluster from this data, add --data new");
+        if (!begins && target == null) {
+            context.out()
+                    .println(
+                            "nothing was changed; to create a new cluster from this data, add --data new, or --backup DIR if it needs shards");
             return ExitStatus.DONE;
         }
         if (!isWhole && !acceptsLoss) {
             throw new IllegalArgumentException("nothing was changed, because data may be missing; restore a backup,"
                     + " or recover the newest readable state with --accept-loss");
         }
-        Path data = context.flags().directoryPath();
-        try (ContinuedCluster next = ContinuedCluster.begin(data, node.member(), options)) {
-            recovery.restore(next);
-            context.printDone(node.finish(next, data));
+        if (target == null) {
+            Path data = context.flags().directoryPath();
+            try (ContinuedCluster next = ContinuedCluster.begin(data, node.member(), options)) {
+                recovery.restore(next);
+                context.printDone(node.finish(next, data));
+            }
+        } else {
+            context.printDone("Backup written; start a new cluster, and fill it with 'kv restore "
+                    + recovery.backUp(target) + " --into-empty --connect ADDRESS'");
         }
         context.out()
                 .println("never start the old nodes again: "
