@@ -328,7 +328,7 @@ class LayersIT {
             .resideOutsideOfPackages("kvstore.net.link", "kvstore.ports") // kvstore.ports is test support
             .and()
             // The learner's own sockets, on loopback only.
-            .resideOutsideOfPackages("kvstore.simple.server", "kvstore.simple.raft")
+            .resideOutsideOfPackages("kvstore.simple.server", "kvstore.simple.raft", "kvstore.simple.operations")
             .should()
             .callCodeUnitWhere(describe(
                     "it connects or listens",

@@ -2,6 +2,7 @@ package kvstore.course.launch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import kvstore.simple.leveled.SimpleLeveledEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,14 +32,14 @@ import kvstore.simple.raft.NodeFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The processes of one of weeks 4 to 9, with their files in one directory. The file {@code RUN} records the week and
+ * The processes of one of weeks 4 to 10, with their files in one directory. The file {@code RUN} records the week and
  * the first port; weeks 7 and 8 have the files of a {@link RaftCluster} instead. Week 9 has a cluster in a
  * subdirectory for each group.
  */
 public final class Deployment {
     private static final String RUN = "RUN";
     private static final Pattern RUN_LINES =
-            Pattern.compile("processes format 1\n(week[4569]) from port ([0-9]{1,5})\n");
+            Pattern.compile("processes format 1\n(week[4569]|week10) from port ([0-9]{1,5})\n");
     private static final int MAX_RUN_BYTES = 128;
 
     private static final int MIN_PORT = 1024;
@@ -138,6 +139,11 @@ public final class Deployment {
         } else {
             requireFreePorts(new Layout(directory).of(week, port), "--port");
         }
+        if (week == Week.WEEK10) {
+            int basePort = port + 1 - ClusterFile.REDIS_PORT_DISTANCE;
+            ClusterFile.create(
+                    directory.resolve(ServiceMain.CLUSTER), Groups.NODES, basePort, new SimpleLeveledEngine());
+        }
         Files.createDirectories(directory);
         publish(
                 directory,
@@ -195,6 +201,9 @@ public final class Deployment {
         List<LocalProcess> stopped =
                 selected.stream().filter(process -> !running.contains(process)).toList();
         requireFreePorts(stopped, "--port and a new --data");
+        for (LocalProcess process : stopped) {
+            process.checkPassword();
+        }
         reportCrashes(stopped, environment);
         program.recordIn(directory);
         launch(stopped, program.launcher(environment), environment);
@@ -268,12 +277,22 @@ public final class Deployment {
 
     /** Kills the named processes, or all. Returns the names of those that were running. */
     public List<String> stop(List<String> names, Environment environment) throws IOException, InterruptedException {
+        return stop(names, false, environment);
+    }
+
+    /** Like {@link #stop(List, Environment)}; with {@code sigterm}, each process may finish its work first. */
+    public List<String> stop(List<String> names, boolean sigterm, Environment environment)
+            throws IOException, InterruptedException {
         List<String> killed = new ArrayList<>();
         List<LocalProcess> selected = select(names);
         for (LocalProcess process : selected) {
             Optional<ProcessHandle> handle = process.handle();
             if (handle.isPresent()) {
-                LocalProcess.kill(handle.get());
+                if (sigterm) {
+                    LocalProcess.terminate(handle.get());
+                } else {
+                    LocalProcess.kill(handle.get());
+                }
                 killed.add(process.name());
             }
         }

@@ -1,5 +1,7 @@
 package kvstore.course.launch;
 
+import kvstore.course.standalone.ServiceProcess;
+import kvstore.simple.raft.ClusterFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,11 +38,12 @@ final class Layout {
             case WEEK7 -> 7771;
             case WEEK8 -> 7881;
             case WEEK9 -> 7940;
+            case WEEK10 -> 7040;
             default -> throw new IllegalArgumentException("no processes: week=" + week);
         };
     }
 
-    /** Returns the processes of week 4, 5 or 6. */
+    /** Returns the processes of week 4, 5, 6 or 10. */
     List<LocalProcess> of(Week week, int first) {
         return switch (week) {
             case WEEK4 -> List.of(process("server", SERVER, false, List.of(first, first + 1)));
@@ -56,8 +59,30 @@ final class Layout {
                         process("a", REPLICA, false, List.of(first), first + 1),
                         process("b", REPLICA, false, List.of(first + 1)),
                         process("c", REPLICA, true, List.of(first + 2)));
+            case WEEK10 -> services(first);
             default -> throw new IllegalArgumentException("no fixed processes: week=" + week);
         };
+    }
+
+    /** Returns the single server of week 10, and its optional Raft nodes on the following ports. */
+    private List<LocalProcess> services(int first) {
+        Path store = directory.resolve(ServiceMain.SERVER).resolve(ServiceProcess.STORE);
+        List<LocalProcess> processes = new ArrayList<>(List.of(service(ServiceMain.SERVER, store, first, false)));
+        for (int node = 1; node <= Groups.NODES; node++) {
+            Path log = directory.resolve(ServiceMain.CLUSTER).resolve("n" + node).resolve(NodeFiles.LOG);
+            processes.add(service("n" + node, log, first + node, true));
+        }
+        return processes;
+    }
+
+    private LocalProcess service(String name, Path store, int port, boolean isNode) {
+        List<Integer> ports = new ArrayList<>(List.of(port, port + ServiceProcess.METRICS_PORT_DISTANCE));
+        if (isNode) {
+            ports.add(port - ClusterFile.REDIS_PORT_DISTANCE + ClusterFile.PEER_PORT_DISTANCE);
+        }
+        List<String> arguments = List.of(
+                ServiceMain.class.getName(), directory.toAbsolutePath().toString(), name, Integer.toString(port));
+        return new LocalProcess(name, store, ports, arguments, isNode);
     }
 
     static List<LocalProcess> of(RaftCluster cluster) throws IOException {

@@ -2,6 +2,7 @@ package kvstore.course.launch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import kvstore.course.standalone.ServiceProcess;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -45,6 +46,22 @@ record LocalProcess(String name, Path store, List<Integer> ports, List<String> a
         } catch (IOException notYet) {
             return false;
         }
+    }
+
+    /** Rejects the start of a process of week 10 without a valid password. */
+    void checkPassword() throws IOException {
+        if (arguments.get(0).equals(ServiceMain.class.getName())) {
+            ServiceProcess.checkPassword(store.resolveSibling(""));
+        }
+    }
+
+    /** Sends SIGTERM to a process, and waits until it has exited. */
+    static void terminate(ProcessHandle process) throws IOException, InterruptedException {
+        if (!process.supportsNormalTermination()) {
+            throw new IllegalArgumentException("this operating system has no SIGTERM; leave out --sigterm");
+        }
+        process.destroy();
+        NodeProcesses.awaitEnd(process, STOP_SECONDS);
     }
 
     /** Kills a process like {@code kill -9}, and waits until it has exited. */

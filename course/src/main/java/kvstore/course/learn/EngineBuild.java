@@ -51,6 +51,15 @@ final class EngineBuild {
         return this;
     }
 
+    /** Leaves out the files of the current week's unwritten exercises, so that the reference classes run instead. */
+    void omitUnwritten() throws IOException {
+        for (Task task : exercises.tasks(track)) {
+            if (copy.stateOf(exercises, task) == WorkingCopy.State.STUB) {
+                exercises.files(task).forEach(file -> sources.remove(copy.file(file)));
+            }
+        }
+    }
+
     /** The weeks that contribute the student's code. */
     List<Week> ownWeeks() {
         return List.copyOf(ownWeeks);

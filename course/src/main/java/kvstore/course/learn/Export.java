@@ -2,6 +2,9 @@ package kvstore.course.learn;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import kvstore.course.standalone.StartService;
+import kvstore.course.standalone.StartServiceCluster;
+import kvstore.simple.operations.PasswordFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -58,7 +61,7 @@ public final class Export {
         }
         List<ExportedWeek> weeks = ExportedWeek.in(parent, root, notes);
         if (weeks.isEmpty()) {
-            throw new IOException("there is no working copy of weeks 1 to 9 in " + parent
+            throw new IOException("there is no working copy of weeks 1 to 10 in " + parent
                     + "; begin with 'kv learn start week1', or name their directory with --from");
         }
         for (ExportedWeek week : weeks) {
@@ -91,6 +94,9 @@ public final class Export {
             lines.add("Tests of " + unfinished + " need unfinished exercises, and are excluded in pom.xml.");
         }
         lines.addAll(List.of("In that directory:", "  mvn verify", "  java -jar target/store.jar"));
+        if (weeks.stream().anyMatch(week -> week.week() == Week.WEEK10 && week.works(weeks))) {
+            lines.add("The first start needs a password in the environment variable " + PasswordFile.VARIABLE + ".");
+        }
         return lines;
     }
 
@@ -107,6 +113,7 @@ public final class Export {
         Class<?> main = switch (latest) {
             case WEEK1, WEEK2, WEEK3 -> StartShell.class;
             case WEEK4, WEEK5, WEEK6 -> StartServer.class;
+            case WEEK10 -> hasWorkingRaft() ? StartServiceCluster.class : StartService.class;
             default -> entryPointOf(latest);
         };
         Week storage = latest.engine().isPresent() ? latest : Week.WEEK3;
@@ -147,12 +154,17 @@ public final class Export {
             files.put("pom.xml", pom.getBytes(UTF_8));
             String readme = ExportProject.readme(weeks, sources, main, storage, !blocked.isEmpty());
             files.put("README.md", readme.getBytes(UTF_8));
-            files.put(".gitignore", "/target/\n/data/\n".getBytes(UTF_8));
+            files.put(".gitignore", "/target/\n/data/\n/data-backups/\n".getBytes(UTF_8));
             services.forEach((service, provider) -> files.put(
                     "src/main/resources/META-INF/services/" + service.getName(),
                     (provider.getName() + "\n").getBytes(UTF_8)));
             return files;
         }
+    }
+
+    /** Returns whether the student has started a week that uses Raft, and its node has no stub. */
+    private boolean hasWorkingRaft() {
+        return weeks.stream().anyMatch(week -> (week.week().hasNodes() || week.week() == Week.WEEK9) && week.works(weeks));
     }
 
     private static Class<?> engineOf(Week week) {
@@ -169,6 +181,7 @@ public final class Export {
             case WEEK5 -> RouterMain.class;
             case WEEK6 -> ReplicaMain.class;
             case WEEK7, WEEK8 -> StartCluster.class;
+            case WEEK10 -> StartService.class;
             default -> StartShards.class;
         };
     }

@@ -88,7 +88,13 @@ final class ExportProject {
                         "design",
                         WeekFile.text("export/" + storage + ".template"),
                         "usage",
-                        WeekFile.text("export/" + main.getSimpleName() + ".template")));
+                        usage(main)));
+    }
+
+    private static String usage(Class<?> main) throws IOException {
+        return fill(
+                WeekFile.text("export/" + main.getSimpleName() + ".template"),
+                Map.of("operations", WeekFile.text("export/operations.template")));
     }
 
     private static String list(String heading, List<String> files) {

@@ -70,10 +70,13 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, WorkingCopy
         return states.get(task) == WorkingCopy.State.STUB;
     }
 
-    /** A Raft node needs the code of both its weeks. */
+    /** A Raft node needs the code of both its weeks. Week 10 also works without one. */
     private boolean hasWorkingBase(List<ExportedWeek> all) {
         Set<String> modules = new HashSet<>(Set.of(week().module()));
         week().prerequisites(week().storeTrack()).forEach(earlier -> modules.add(earlier.module()));
+        if (week() == Week.WEEK10) {
+            modules.remove(Week.WEEK8.module());
+        }
         return all.stream()
                 .filter(other ->
                         other.week() != week() && modules.contains(other.week().module()))

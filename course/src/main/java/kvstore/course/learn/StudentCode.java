@@ -13,7 +13,7 @@ import kvstore.cli.terminal.Escaping;
 import kvstore.lab.bugs.SourceTree;
 import org.jspecify.annotations.Nullable;
 
-/** The student's engines of weeks 1 to 3 and programs of weeks 4 to 9, for {@code --mine}. Notes go to standard error. */
+/** The student's engines of weeks 1 to 3 and programs of weeks 4 to 10, for {@code --mine}. Notes go to standard error. */
 public final class StudentCode {
     /** Names a working copy that was created with {@code --into}. */
     private static final String COPY_VARIABLE = "KV_WORKING_COPY";
@@ -107,16 +107,20 @@ public final class StudentCode {
         return classPath(StudentNodes.weekOf(copy), copy);
     }
 
-    /** Compiles a copy of weeks 4 to 9 with its earlier weeks, and returns the class path of its processes. */
+    /** Compiles a copy of weeks 4 to 10 with its earlier weeks, and returns the class path of its processes. */
     public String classPath(Week week, Path directory) throws IOException {
         Exercises exercises = Exercises.of(week, root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory, this::note);
         EngineBuild build = new EngineBuild(exercises, copy, week.storeTrack()).withCurrentWeek();
+        boolean usesOurs = week == Week.WEEK10; // every command passes through all of its exercises
+        if (usesOurs) {
+            build.omitUnwritten();
+        }
         List<String> classPath =
                 new ArrayList<>(List.of(compile(build, week.toString()).toString()));
         List<String> unwritten = copy.unwritten(exercises, week.storeTrack());
         if (!unwritten.isEmpty()) {
-            note("Not written yet: " + String.join(", ", unwritten));
+            note("Not written yet" + (usesOurs ? ", so our code is used: " : ": ") + String.join(", ", unwritten));
         }
 
         for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {

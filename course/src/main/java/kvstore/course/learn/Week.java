@@ -74,7 +74,7 @@ public enum Week {
 
     /** Whether {@code kv learn run} can start this week's program. */
     public boolean hasProcesses() {
-        return compareTo(WEEK4) >= 0 && compareTo(WEEK9) <= 0;
+        return compareTo(WEEK4) >= 0 && compareTo(WEEK10) <= 0;
     }
 
     /** Returns the earlier weeks, in other modules, on whose code a track of this week runs. */
@@ -88,12 +88,15 @@ public enum Week {
         if (this == WEEK9) {
             return List.of(WEEK1, WEEK2, WEEK3, WEEK4, WEEK5, WEEK8);
         }
+        if (this == WEEK10) {
+            return List.of(WEEK1, WEEK2, WEEK3, WEEK4, WEEK8);
+        }
         return this == WEEK4 ? withEngines() : List.of(WEEK1, WEEK2, WEEK3, WEEK4);
     }
 
     /** The weeks in which the student builds one store. */
     static Set<Week> ofOwnStore() {
-        return EnumSet.range(WEEK1, WEEK9);
+        return EnumSet.range(WEEK1, WEEK10);
     }
 
     /** The track that contributes to the student's store. */

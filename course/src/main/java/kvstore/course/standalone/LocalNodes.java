@@ -1,5 +1,6 @@
 package kvstore.course.standalone;
 
+import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,9 +18,13 @@ import kvstore.simple.server.Handler;
 /** The processes of a cluster. Each runs the same main class, with its name as the last argument. */
 final class LocalNodes {
     private static final int GROUP_SIZE = 3;
+    private static final long STOP_SECONDS = 30;
 
     private final Invocation invocation;
     private final Map<String, Member> members = new LinkedHashMap<>();
+
+    /** Set by the shutdown hook. */
+    private volatile boolean isStopping;
 
     private record Member(int port, Invocation.Program program) {}
 
@@ -38,6 +43,17 @@ final class LocalNodes {
      */
     void addGroup(String group, int firstPort, Function<KeyValueStore, Handler> commands) throws IOException {
         Path directory = invocation.directory().resolve(group);
+        addNodes(group, firstPort, name -> unused -> {
+            try (RaftServer node = new RaftServer(directory, name, new SimpleLeveledEngine(), commands)) {
+                node.listen();
+                node.run(line -> System.out.println(group + name + " " + line), answer -> {});
+            }
+        });
+    }
+
+    /** Like {@link #addGroup}, with the program of each node by its name in the group. */
+    void addNodes(String group, int firstPort, Function<String, Invocation.Program> programs) throws IOException {
+        Path directory = invocation.directory().resolve(group);
         int basePort = firstPort - ClusterFile.REDIS_PORT_DISTANCE;
         ClusterFile cluster = ClusterFile.isIn(directory)
                 ? ClusterFile.read(directory)
@@ -47,12 +63,7 @@ final class LocalNodes {
                     + (invocation.port() + cluster.firstPort() - basePort) + "; pass that port, or another directory");
         }
         for (String name : cluster.names()) {
-            add(group + name, cluster.redisPort(name), unused -> {
-                try (RaftServer node = new RaftServer(directory, name, new SimpleLeveledEngine(), commands)) {
-                    node.listen();
-                    node.run(line -> System.out.println(group + name + " " + line), answer -> {});
-                }
-            });
+            add(group + name, cluster.redisPort(name), programs.apply(name));
         }
     }
 
@@ -72,9 +83,7 @@ final class LocalNodes {
     }
 
     private void runAll(Class<?> main) throws IOException {
-        Runtime.getRuntime()
-                .addShutdownHook(
-                        new Thread(() -> ProcessHandle.current().children().forEach(ProcessHandle::destroyForcibly)));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::stopAll));
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<CompletableFuture<Void>> exits = new ArrayList<>();
         for (Map.Entry<String, Member> member : members.entrySet()) {
@@ -95,6 +104,21 @@ final class LocalNodes {
             exits.add(process.onExit().thenRun(() -> System.out.println(name + " has exited")));
         }
         exits.forEach(CompletableFuture::join);
-        throw new IOException("all processes have exited");
+        if (!isStopping) {
+            throw new IOException("all processes have exited");
+        }
+    }
+
+    /** Sends SIGTERM to the processes, and kills those that do not exit in time. */
+    private void stopAll() {
+        isStopping = true;
+        List<ProcessHandle> children = ProcessHandle.current().children().toList();
+        children.forEach(ProcessHandle::destroy);
+        for (ProcessHandle child : children) {
+            child.onExit()
+                    .completeOnTimeout(child, STOP_SECONDS, TimeUnit.SECONDS)
+                    .join()
+                    .destroyForcibly();
+        }
     }
 }

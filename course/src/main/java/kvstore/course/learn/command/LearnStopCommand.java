@@ -2,6 +2,7 @@ package kvstore.course.learn.command;
 
 import static kvstore.cli.command.FlagGroup.DATA;
 
+import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,9 @@ final class LearnStopCommand extends Subcommand {
     @Mixin
     ProcessArguments target = new ProcessArguments();
 
+    @Option(names = "--sigterm", description = "Send SIGTERM instead, and wait until the processes have exited.")
+    boolean sigterm;
+
     LearnStopCommand(CommandContext context) {
         super(context);
     }
@@ -31,9 +35,9 @@ final class LearnStopCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         Optional<Deployment> deployment = Deployment.in(target.week(), target.directory(context));
         List<String> killed =
-                deployment.isEmpty() ? List.of() : deployment.get().stop(target.processes, context.environment());
+                deployment.isEmpty() ? List.of() : deployment.get().stop(target.processes, sigterm, context.environment());
         for (String name : killed) {
-            context.out().println(name + " killed");
+            context.out().println(name + (sigterm ? " exited" : " killed"));
         }
         if (killed.isEmpty()) {
             context.out()

@@ -1,0 +1,52 @@
+package kvstore.course.standalone;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import kvstore.io.RealDisk;
+import kvstore.simple.leveled.SimpleLeveledEngine;
+import kvstore.simple.operations.Backend;
+import kvstore.simple.operations.BackupFolder;
+import kvstore.simple.operations.PasswordFile;
+import kvstore.simple.operations.PasswordHash;
+import kvstore.simple.operations.Service;
+import kvstore.simple.server.ServerMain;
+
+/**
+ * One process of week 10.
+ *
+ * @param directory the process's own directory, with its password hash and its stores
+ */
+public record ServiceProcess(String name, Path directory, int port, Path backups) {
+    /** The offset from a process's Redis port to the port of its metrics. */
+    public static final int METRICS_PORT_DISTANCE = 200;
+
+    /** The subdirectory with the store of a single server. */
+    public static final String STORE = "store";
+
+    /** Returns the directory for backups. It is beside the data directory, so that deleting the data spares it. */
+    public static Path backupsOf(Path data) {
+        return Path.of(data.toAbsolutePath().normalize() + "-backups");
+    }
+
+    /** Rejects a missing or invalid password before any file is created. */
+    public static void checkPassword(Path directory) throws IOException {
+        new PasswordFile(RealDisk.instance(), directory).check(System.getenv(PasswordFile.VARIABLE));
+    }
+
+    /** Starts a single server, on the store of week 4. */
+    public void startServer() throws IOException {
+        checkPassword(directory);
+        start(Backend.of(ServerMain.openStore(
+                SimpleLeveledEngine.class.getName(), directory.resolve(STORE).toString())));
+    }
+
+    /** Starts the service of an open backend, and stops it when the JVM exits. */
+    void start(Backend backend) throws IOException {
+        PasswordHash password =
+                new PasswordFile(RealDisk.instance(), directory).open(System.getenv(PasswordFile.VARIABLE));
+        BackupFolder folder = new BackupFolder(RealDisk.instance(), backups);
+        Service service = new Service(port, port + METRICS_PORT_DISTANCE, password, backend, folder);
+        service.stopOnExit(name);
+        System.out.println(name + " listens on port " + port + ", with metrics on port " + service.metricsPort());
+    }
+}

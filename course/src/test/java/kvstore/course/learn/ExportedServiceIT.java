@@ -1,0 +1,165 @@
+package kvstore.course.learn;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import kvstore.cli.Run;
+import kvstore.ports.FreePorts;
+import kvstore.programs.ChildProcess;
+import kvstore.repeat.LongTest;
+import kvstore.simple.operations.Login;
+import kvstore.simple.operations.PasswordFile;
+import kvstore.simple.server.Client;
+import kvstore.simple.server.Command;
+import kvstore.simple.server.Reply;
+import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Runs the export of a solved course as its README describes. */
+@LongTest
+class ExportedServiceIT {
+    private static final String PASSWORD = "correct horse";
+    private static final int NODES = 3;
+
+    /** More than one page of a backup. */
+    private static final int KEYS = 120;
+
+    private final Student student;
+    private final Path project;
+    private final Path log;
+    private final int port = FreePorts.firstOf(210);
+    private final List<Process> started = new ArrayList<>();
+
+    ExportedServiceIT(@TempDir Path directory) throws IOException {
+        student = new Student(directory.resolve("learn"));
+        project = directory.resolve("my-store");
+        log = directory.resolve("output.txt");
+    }
+
+    @AfterEach
+    void killProcesses() throws InterruptedException {
+        for (Process process : started) {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
+            process.destroyForcibly().waitFor();
+        }
+    }
+
+    @Test
+    void threeNodesWithAPasswordSurviveTheirLeaderAndAreRestoredFromTheirBackup() throws Exception {
+        student.solve(Week.ofOwnStore().toArray(Week[]::new));
+        export();
+        assertThat(new ExportedStore(project).verify()).contains("SimpleOperationsTest");
+        Process cluster = start();
+        for (int node = 0; node < NODES; node++) {
+            try (Client stranger = new Client(port + node)) {
+                assertThat(stranger.handle(Command.of("GET", 0))).isEqualTo(Login.NO_AUTH);
+                assertThat(stranger.handle(Command.of("AUTH", "guess"))).isEqualTo(Login.WRONG_PASSWORD);
+            }
+            try (Client client = logIn(node)) {
+                for (int key = node; key < KEYS; key += NODES) {
+                    await(client, Command.of("SET", key, "value " + key), Reply.ok());
+                }
+            }
+        }
+
+        int leader = killLeader();
+
+        try (Client survivor = logIn((leader + 1) % NODES)) {
+            assertHasAllKeys(survivor);
+            await(survivor, Command.of("SET", "after", "the failover"), Reply.ok());
+            await(survivor, Command.of("BACKUP", "first"), new Reply.Int(KEYS + 1));
+        }
+        cluster.destroy();
+        cluster.waitFor();
+        assertThat(matches("n\\d has shut down cleanly")).hasSize(NODES - 1);
+
+        Files.move(project.resolve("data"), project.resolve("lost"));
+        byte[] backup = Files.readAllBytes(project.resolve("data-backups/first.backup"));
+        Files.write(project.resolve("data-backups/cut.backup"), Arrays.copyOf(backup, backup.length / 2));
+        start();
+        try (Client client = logIn(0);
+                Client other = logIn(1)) {
+            assertThat(client.handle(Command.of("RESTORE", "cut")).toString()).contains("truncated");
+            await(client, Command.of("DBSIZE"), new Reply.Int(0));
+            await(client, Command.of("RESTORE", "first"), new Reply.Int(KEYS + 1));
+            assertHasAllKeys(other);
+        }
+    }
+
+    @Test
+    void withoutRaftTheExportStartsOneServer() throws IOException {
+        student.solve(Week.WEEK10);
+
+        export();
+
+        assertThat(project.resolve("pom.xml")).content().contains("StartService<");
+        assertThat(project.resolve("README.md")).content().contains(PasswordFile.VARIABLE);
+    }
+
+    private void export() {
+        Run run = new Run(student.directory());
+        assertThat(run.kv("learn", "export", project.toString(), "--from=" + student.directory()))
+                .as(run::errors)
+                .isZero();
+    }
+
+    private Process start() throws Exception {
+        Files.deleteIfExists(log);
+        ProcessBuilder store = new ExportedStore(project).start("data", Integer.toString(port));
+        store.environment().put(PasswordFile.VARIABLE, PASSWORD);
+        Process process = ChildProcess.start(store, log);
+        started.add(process);
+        Eventually.isTrue(() -> matches("listens on port").size() == NODES || !process.isAlive());
+        assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
+        return process;
+    }
+
+    /** Kills the leader of the highest term, and returns its index. */
+    private int killLeader() throws Exception {
+        String number = matches("n(\\d) \\S+ leader in term (\\d+)").stream()
+                .max(Comparator.comparingLong(line -> Long.parseLong(line.group(2))))
+                .orElseThrow()
+                .group(1);
+        long pid = Long.parseLong(
+                matches("n" + number + " is process (\\d+)").get(0).group(1));
+        ProcessHandle.of(pid).orElseThrow().destroyForcibly();
+        Eventually.present(() -> matches("n" + number + " has exited").stream().findFirst());
+        return Integer.parseInt(number) - 1;
+    }
+
+    private List<MatchResult> matches(String pattern) throws IOException {
+        return Pattern.compile(pattern).matcher(Files.readString(log)).results().toList();
+    }
+
+    private Client logIn(int node) throws IOException {
+        Client client = new Client(port + node, Duration.ofMinutes(2));
+        assertThat(client.handle(Command.of("AUTH", PASSWORD))).isEqualTo(Reply.ok());
+        return client;
+    }
+
+    private static void assertHasAllKeys(Client client) throws Exception {
+        for (int key = 0; key < KEYS; key++) {
+            await(client, Command.of("GET", key), new Reply.Bulk(("value " + key).getBytes(UTF_8)));
+        }
+    }
+
+    /** Retries while the command fails, because a busy machine causes elections. */
+    private static void await(Client client, Command command, Reply expected) throws Exception {
+        Reply reply = Eventually.present(
+                () -> Optional.of(client.handle(command)).filter(found -> !(found instanceof Reply.Failure)));
+        assertThat(reply).as("%s", command).isEqualTo(expected);
+    }
+}
