@@ -2,7 +2,6 @@ package kvstore.course.launch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import kvstore.simple.leveled.SimpleLeveledEngine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,6 +26,7 @@ import kvstore.directory.DataDirectory;
 import kvstore.io.RealDisk;
 import kvstore.simple.cluster.Groups;
 import kvstore.simple.cluster.RemoteGroups;
+import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.raft.NodeFiles;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,5 @@
 package kvstore.course.launch;
 
-import kvstore.course.standalone.ServiceProcess;
-import kvstore.simple.raft.ClusterFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,8 +9,10 @@ import java.util.stream.IntStream;
 import kvstore.course.learn.Week;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.course.raft.node.RaftNodeMain;
+import kvstore.course.standalone.ServiceProcess;
 import kvstore.simple.cluster.Groups;
 import kvstore.simple.leveled.SimpleLeveledEngine;
+import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.replication.ReplicaMain;
 import kvstore.simple.server.ServerMain;
@@ -69,7 +69,8 @@ final class Layout {
         Path store = directory.resolve(ServiceMain.SERVER).resolve(ServiceProcess.STORE);
         List<LocalProcess> processes = new ArrayList<>(List.of(service(ServiceMain.SERVER, store, first, false)));
         for (int node = 1; node <= Groups.NODES; node++) {
-            Path log = directory.resolve(ServiceMain.CLUSTER).resolve("n" + node).resolve(NodeFiles.LOG);
+            Path log =
+                    directory.resolve(ServiceMain.CLUSTER).resolve("n" + node).resolve(NodeFiles.LOG);
             processes.add(service("n" + node, log, first + node, true));
         }
         return processes;

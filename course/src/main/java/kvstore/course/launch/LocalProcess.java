@@ -2,7 +2,6 @@ package kvstore.course.launch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import kvstore.course.standalone.ServiceProcess;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -11,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kvstore.cli.cluster.NodeProcesses;
+import kvstore.course.standalone.ServiceProcess;
 import kvstore.directory.FileNames;
 import kvstore.io.RealDisk;
 import kvstore.net.link.Sockets;

@@ -2,9 +2,6 @@ package kvstore.course.learn;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import kvstore.course.standalone.StartService;
-import kvstore.course.standalone.StartServiceCluster;
-import kvstore.simple.operations.PasswordFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +23,8 @@ import kvstore.cli.command.Engines;
 import kvstore.cli.terminal.Failures;
 import kvstore.course.standalone.StartCluster;
 import kvstore.course.standalone.StartServer;
+import kvstore.course.standalone.StartService;
+import kvstore.course.standalone.StartServiceCluster;
 import kvstore.course.standalone.StartShards;
 import kvstore.course.standalone.StartShell;
 import kvstore.io.RealDisk;
@@ -33,6 +32,7 @@ import kvstore.simple.adapter.StoreFactory;
 import kvstore.simple.leveled.SimpleLeveledFactory;
 import kvstore.simple.lsm.SimpleLsmFactory;
 import kvstore.simple.map.SimpleMapFactory;
+import kvstore.simple.operations.PasswordFile;
 import kvstore.simple.replication.ReplicaMain;
 import kvstore.simple.server.ServerMain;
 import kvstore.simple.sharding.RouterMain;
@@ -164,7 +164,8 @@ public final class Export {
 
     /** Returns whether the student has started a week that uses Raft, and its node has no stub. */
     private boolean hasWorkingRaft() {
-        return weeks.stream().anyMatch(week -> (week.week().hasNodes() || week.week() == Week.WEEK9) && week.works(weeks));
+        return weeks.stream()
+                .anyMatch(week -> (week.week().hasNodes() || week.week() == Week.WEEK9) && week.works(weeks));
     }
 
     private static Class<?> engineOf(Week week) {

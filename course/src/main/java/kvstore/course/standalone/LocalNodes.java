@@ -1,6 +1,5 @@
 package kvstore.course.standalone;
 
-import java.util.concurrent.TimeUnit;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kvstore.KeyValueStore;
 import kvstore.simple.leveled.SimpleLeveledEngine;

@@ -14,7 +14,8 @@ public final class StartService {
             if (Files.isDirectory(directory)
                     && !Files.isDirectory(directory.resolve(ServiceProcess.STORE))
                     && !RealDisk.instance().list(directory).isEmpty()) {
-                throw new IllegalArgumentException("there are other files in " + directory + "; pass another directory");
+                throw new IllegalArgumentException(
+                        "there are other files in " + directory + "; pass another directory");
             }
             new ServiceProcess("server", directory, invocation.port(), ServiceProcess.backupsOf(directory))
                     .startServer();

@@ -69,7 +69,8 @@ public final class BackupFile {
     static byte[] trailer(byte[] file, int length) {
         CRC32C checksum = new CRC32C();
         checksum.update(file, 0, length);
-        return String.format(Locale.ROOT, "crc32c 0x%08X\n", checksum.getValue()).getBytes(US_ASCII);
+        return String.format(Locale.ROOT, "crc32c 0x%08X\n", checksum.getValue())
+                .getBytes(US_ASCII);
     }
 
     static IOException invalid() {

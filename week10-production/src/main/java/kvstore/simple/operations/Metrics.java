@@ -81,7 +81,8 @@ public final class Metrics implements Handler {
     public synchronized String prometheus() {
         StringBuilder text = new StringBuilder();
         declare(text, "store_commands_total", "counter", "Completed commands.");
-        commands.forEach((name, count) -> text.append("store_commands_total{command=\"" + name + "\"} " + count + "\n"));
+        commands.forEach(
+                (name, count) -> text.append("store_commands_total{command=\"" + name + "\"} " + count + "\n"));
         declare(text, "store_errors_total", "counter", "Commands that failed.");
         text.append("store_errors_total " + errors + "\n");
         declare(text, "store_latency_seconds", "histogram", "The time to execute a command.");

@@ -51,7 +51,9 @@ class SimpleAuthTest {
 
         try (InputStream in = Objects.requireNonNull(PasswordHash.class.getResourceAsStream("PasswordHash.class"))) {
             boolean callsIsEqual = new String(in.readAllBytes(), ISO_8859_1).contains("isEqual");
-            assertThat(callsIsEqual).as("PasswordHash calls MessageDigest.isEqual").isTrue();
+            assertThat(callsIsEqual)
+                    .as("PasswordHash calls MessageDigest.isEqual")
+                    .isTrue();
         }
     }
 

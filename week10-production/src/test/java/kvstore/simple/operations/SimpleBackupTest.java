@@ -22,7 +22,8 @@ import kvstore.simple.server.Reply;
 import org.junit.jupiter.api.Test;
 
 class SimpleBackupTest {
-    private static final String SETS = "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n*3\r\n$3\r\nSET\r\n$1\r\nb\r\n$1\r\n2\r\n";
+    private static final String SETS =
+            "*3\r\n$3\r\nSET\r\n$1\r\na\r\n$1\r\n1\r\n*3\r\n$3\r\nSET\r\n$1\r\nb\r\n$1\r\n2\r\n";
     private static final byte[] FILE = withTrailer("simple backup 1\n" + SETS);
     private static final Map<String, String> PAIRS = Map.of("a", "1", "b", "2");
 
@@ -134,8 +135,8 @@ class SimpleBackupTest {
     @Test
     void interruptedRestoreIsReportedAndCanBeRepeated() throws IOException {
         folder.write("monday", FILE);
-        Handler failsAtB = command ->
-                command.text(1).equals("b") ? new Reply.Failure("TRYAGAIN") : backups.handle(command);
+        Handler failsAtB =
+                command -> command.text(1).equals("b") ? new Reply.Failure("TRYAGAIN") : backups.handle(command);
         assertThatThrownBy(() -> send(new Backups(failsAtB, store.source(), folder), "RESTORE", "monday"))
                 .isInstanceOf(IOException.class);
 

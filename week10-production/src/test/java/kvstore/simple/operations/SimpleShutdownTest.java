@@ -156,7 +156,8 @@ class SimpleShutdownTest {
     }
 
     private static void awaitWaiting(Thread thread) throws Exception {
-        Eventually.isTrue(() -> thread.getState() != Thread.State.RUNNABLE && thread.getState() != Thread.State.BLOCKED);
+        Eventually.isTrue(
+                () -> thread.getState() != Thread.State.RUNNABLE && thread.getState() != Thread.State.BLOCKED);
     }
 
     private static <T> Future<T> inThread(Callable<T> call) {

@@ -2,7 +2,6 @@ package kvstore.course.learn.command;
 
 import static kvstore.cli.command.FlagGroup.DATA;
 
-import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -13,6 +12,7 @@ import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Deployment;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code kv learn stop WEEK [NAME...]}. */
 @Command(
@@ -34,8 +34,9 @@ final class LearnStopCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Optional<Deployment> deployment = Deployment.in(target.week(), target.directory(context));
-        List<String> killed =
-                deployment.isEmpty() ? List.of() : deployment.get().stop(target.processes, sigterm, context.environment());
+        List<String> killed = deployment.isEmpty()
+                ? List.of()
+                : deployment.get().stop(target.processes, sigterm, context.environment());
         for (String name : killed) {
             context.out().println(name + (sigterm ? " exited" : " killed"));
         }
