@@ -14,13 +14,13 @@ final class ResidentProcess implements Closeable {
     static final String OWN_PROCESS = "own";
 
     /**
-     * Commands in another directory or with JVM options, including every interactive shell of a page, run in a separate
-     * process.
+     * Commands in another directory, with a server's password or with JVM options, including every interactive shell of
+     * a page, run in a separate process.
      */
     // The subshell and "read -u" avoid redirections that would briefly replace the script's own stdin or stdout.
     private static final String SCRIPT = """
             #!/bin/bash
-            [ "$KV_JAVA_OPTS $PWD" = "%2$s" ] || exec %1$s "$@"
+            [ "$KV_JAVA_OPTS $PWD$STORE_PASSWORD" = "%2$s" ] || exec %1$s "$@"
             exec 9<>/dev/tcp/127.0.0.1/%3$s
             (echo $$ >&9)
             read -r -u 9 status

@@ -44,6 +44,7 @@ final class Sandbox implements Closeable {
 
     private final Path directory;
     private final List<ShellSession> open = new ArrayList<>();
+    private final StringBuilder exports = new StringBuilder();
     private int lastStatus;
 
     /** Creates a sandbox that runs every command as a process. */
@@ -87,8 +88,11 @@ final class Sandbox implements Closeable {
 
     /** Runs a command line with bash and returns its stdout and stderr. */
     String run(String command) throws IOException, InterruptedException {
-        // Each line runs in a new bash, which starts with the previous line's exit status.
-        ProcessBuilder builder = bash("(exit " + lastStatus + ")\n" + command);
+        // Each line runs in a new bash, which starts with the page's variables and the previous line's exit status.
+        if (command.startsWith("export ")) {
+            exports.append(command).append('\n');
+        }
+        ProcessBuilder builder = bash(exports + "(exit " + lastStatus + ")\n" + command);
         builder.redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()));
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
