@@ -22,7 +22,7 @@ final class ResidentJava {
     private static final String SOURCE = ".java";
 
     /** Source text that marks a program as unsafe to run here, because it would terminate the resident JVM. */
-    private static final String ENDS_JAVA = ".halt(";
+    private static final List<String> ENDS_JAVA = List.of(".halt(", "\"kill ");
 
     private ResidentJava() {}
 
@@ -39,7 +39,7 @@ final class ResidentJava {
         boolean usesStore = arguments.size() > 2 && arguments.subList(0, 2).equals(List.of("-cp", PROGRAM));
         List<String> words = usesStore ? arguments.subList(2, arguments.size()) : arguments;
         if (!words.get(0).endsWith(SOURCE)
-                || Files.readString(Path.of(words.get(0))).contains(ENDS_JAVA)) {
+                || ENDS_JAVA.stream().anyMatch(Files.readString(Path.of(words.get(0)))::contains)) {
             return Optional.empty();
         }
         Path source = Path.of(words.get(0));
