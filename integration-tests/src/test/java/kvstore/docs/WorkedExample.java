@@ -47,6 +47,11 @@ public final class WorkedExample {
         return in(Files.readString(Documentation.root().resolve("docs/week9/project.md")), "project/" + stage);
     }
 
+    /** Returns a whole page, for an example that belongs to no exercise. */
+    public static WorkedExample ofPage(String path) throws IOException {
+        return new WorkedExample(Files.readString(Documentation.root().resolve(path)));
+    }
+
     private static WorkedExample in(String page, String exercise) {
         assertThat(page).contains(heading(exercise));
         int heading = page.indexOf(heading(exercise));

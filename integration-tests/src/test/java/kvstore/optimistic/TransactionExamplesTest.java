@@ -13,6 +13,7 @@ import kvstore.ConflictException;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
@@ -23,9 +24,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the worked examples of chapters 11.2 and 11.3. */
+/** Checks the worked examples of chapters 11.1 to 11.3. */
 class TransactionExamplesTest {
     private static final String ROOMS = "room:09=ann, room:15=bob";
+
+    @Test
+    void snapshotKeepsTheShownValue() throws IOException {
+        WorkedExample example = WorkedExample.ofPage("docs/week11/01-anomalies.md");
+        try (KeyValueStore store = storeWith("balance=100");
+                Snapshot snapshot = store.snapshot()) {
+            store.put(bytes("balance"), bytes("110"));
+            example.hasRow("a put of 110", balance(store), balance(snapshot));
+
+            store.delete(bytes("balance"));
+            example.hasRow("a delete", balance(store), balance(snapshot));
+        }
+    }
 
     @Test
     void getsHaveTheShownResultsAndReadSet() throws IOException {
@@ -113,6 +127,11 @@ class TransactionExamplesTest {
 
     private static OptimisticTransaction begin(KeyValueStore store) throws IOException {
         return new OptimisticTransaction(store, Isolation.SERIALIZABLE, new Object());
+    }
+
+    private static String balance(Reader reader) throws IOException {
+        byte[] value = reader.get(bytes("balance"));
+        return value == null ? "absent" : text(value);
     }
 
     private static List<String> keysRead(OptimisticTransaction transaction) {
