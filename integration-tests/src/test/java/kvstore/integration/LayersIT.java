@@ -281,6 +281,14 @@ class LayersIT {
             .ignoreDependency(resideInAPackage("kvstore.net"), resideInAPackage("kvstore.net.*"));
 
     @ArchTest
+    static final ArchRule addressIsNotUsedByTheClassesThatItUses = noClasses()
+            .that()
+            .haveNameMatching("kvstore\\.net\\.link\\.(HostResolver|PortProbe).*")
+            .should()
+            .dependOnClassesThat()
+            .haveNameMatching("kvstore\\.net\\.(Address|link\\.Sockets)");
+
+    @ArchTest
     static void thePartsOfTheNetworkUseOnlyEarlierOnes(JavaClasses classes) {
         checkOrder(classes, "kvstore.net.", "link", "client", "watches", "store", "server", "resp", "redis");
     }

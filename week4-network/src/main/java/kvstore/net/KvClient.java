@@ -143,7 +143,7 @@ public final class KvClient implements ClusterStore {
     /** Connects with a login and a retry timeout, as in {@link #connect(String, Duration)}. */
     public static KvClient connect(String addresses, Login login, Duration maxWait) throws IOException {
         List<Address> parsed = Address.parseAll(addresses);
-        HostResolver.SYSTEM.prefetch(parsed);
+        parsed.forEach(address -> HostResolver.SYSTEM.prefetch(address.host()));
         KvClient client = new KvClient(parsed, login, maxWait);
         try {
             FirstConnection.await(client.route, parsed);

@@ -57,7 +57,7 @@ public final class HandshakeState {
     /** @throws IllegalArgumentException if the server advertises a malformed address */
     synchronized void received(HelloReply reply) {
         addresses = reply.getAddressesList().stream().map(Address::parse).toList();
-        HostResolver.SYSTEM.prefetch(addresses);
+        addresses.forEach(address -> HostResolver.SYSTEM.prefetch(address.host()));
 
         if (isOfAnotherCluster(reply) && client.value() > GENERATION) {
             left.add(client.cluster());

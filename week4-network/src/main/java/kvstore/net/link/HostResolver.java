@@ -3,6 +3,7 @@ package kvstore.net.link;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -13,7 +14,6 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import kvstore.io.BackgroundThreads;
-import kvstore.net.Address;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -82,12 +82,16 @@ public final class HostResolver {
         }
     }
 
-    /** Looks hosts up in the background, so that a later failover to one of them does not depend on DNS. */
-    public void prefetch(List<Address> addresses) {
-        for (Address address : addresses) {
-            if (!isLiteral(address.host())) {
-                name(address.host()).startLookup();
-            }
+    /** Returns the current or last known address of a host, for a blocking socket. */
+    InetSocketAddress socketAddress(String host, int port, Duration timeout) throws IOException {
+        return new InetSocketAddress(
+                resolve(host, Timeouts.DNS_FALLBACK_TO_NODE, timeout).get(0), port);
+    }
+
+    /** Looks a host up in the background, so that a later failover to it does not depend on DNS. */
+    public void prefetch(String host) {
+        if (!isLiteral(host)) {
+            name(host).startLookup();
         }
     }
 

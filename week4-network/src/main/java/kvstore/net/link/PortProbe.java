@@ -6,7 +6,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Objects;
-import kvstore.net.Address;
 
 /** Checks whether a TCP port is open or in use. */
 public final class PortProbe {
@@ -15,8 +14,8 @@ public final class PortProbe {
     /** Connects to a port and disconnects immediately. */
     public static boolean isOpen(String host, int port) {
         try (Socket socket = new Socket()) {
-            socket.connect(
-                    Sockets.resolve(new Address(host, port), Timeouts.DNS), (int) Timeouts.CONNECT_AT_ONCE.toMillis());
+            socket.connect(HostResolver.SYSTEM.socketAddress(host, port, Timeouts.DNS), (int)
+                    Timeouts.CONNECT_AT_ONCE.toMillis());
             return true;
         } catch (IOException unreachable) {
             return false;

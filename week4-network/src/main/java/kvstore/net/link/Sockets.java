@@ -7,7 +7,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
-import java.util.List;
 import kvstore.net.Address;
 
 /** Helpers for blocking TCP sockets, as used by the Raft transport with one thread per connection. */
@@ -29,8 +28,7 @@ public final class Sockets {
     }
 
     static InetSocketAddress resolve(Address address, Duration timeout) throws IOException {
-        List<InetAddress> found = HostResolver.SYSTEM.resolve(address.host(), Timeouts.DNS_FALLBACK_TO_NODE, timeout);
-        return new InetSocketAddress(found.get(0), address.port());
+        return HostResolver.SYSTEM.socketAddress(address.host(), address.port(), timeout);
     }
 
     /** Listens with {@code SO_REUSEADDR}, so that a restarted server can bind its port immediately. */

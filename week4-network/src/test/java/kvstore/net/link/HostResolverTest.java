@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
-import kvstore.net.Address;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -87,7 +86,7 @@ class HostResolverTest {
     @Test
     void prefetchedNameSurvivesAnOutage() throws Exception {
         response.complete("10.0.0.1");
-        resolver.prefetch(List.of(Address.parse("kv1:7401")));
+        resolver.prefetch("kv1");
         Eventually.isTrue(() -> lookups.get() == 1);
 
         assertThat(resolveWith(UNKNOWN)).isEqualTo("10.0.0.1");
