@@ -207,6 +207,12 @@ public final class ServedStore implements StoreService, Closeable {
 
     @Override
     public WatchReceiver.Source watch(WatchRequest request, WatchReceiver client) {
+        if (!request.getGroup().isEmpty()) {
+            client.fail(Failures.of(
+                    Reason.UNSUPPORTED,
+                    "this server is not sharded; watch without a group: group=" + request.getGroup()));
+            return WatchReceiver.NOTHING;
+        }
         return watches().watch(request, client);
     }
 

@@ -136,7 +136,7 @@ public final class FakeShardedCluster implements Closeable {
         private void ask(Request request, Consumer<Reply> answer) {
             List<ByteString> keys = keys(request);
             if (keys.isEmpty()) {
-                entries.ask(List.of(request), answer);
+                store(request, answer);
                 return;
             }
             ToIntFunction<ByteString> together =
@@ -159,7 +159,16 @@ public final class FakeShardedCluster implements Closeable {
             if (request.hasWrite()) {
                 writes.add(request.getWrite());
             }
-            entries.ask(List.of(request), reply -> answer.accept(leader == number ? reply : withHint(reply, half)));
+            store(request, reply -> answer.accept(leader == number ? reply : withHint(reply, half)));
+        }
+
+        /** Removes the client ID, which the single server that stores the entries would reject. */
+        private void store(Request request, Consumer<Reply> answer) {
+            Request.Builder anonymous = request.toBuilder();
+            if (request.hasWrite()) {
+                anonymous.getWriteBuilder().clearClient();
+            }
+            entries.ask(List.of(anonymous.build()), answer);
         }
 
         private Reply withHint(Reply reply, int half) {

@@ -44,16 +44,23 @@ public final class Successors {
         }
         List<Write> writes = new ArrayList<>();
         long bytes = first.getSerializedSize();
+        long lastNumber = first.getNumber();
         for (Successor successor : request.getSuccessorsList()) {
             Write next = first.toBuilder()
                     .setNumber(successor.getNumber())
                     .setChanges(0, successor.getChange())
                     .build();
             bytes += next.getSerializedSize();
-            if (writes.size() == MAX_COUNT || bytes > MAX_BYTES || !mayFollow(first, next) || !isAdmitted.test(next)) {
+            boolean isNew = next.getNumber() > lastNumber; // a repeated number would be dropped as a duplicate
+            if (writes.size() == MAX_COUNT
+                    || bytes > MAX_BYTES
+                    || !isNew
+                    || !mayFollow(first, next)
+                    || !isAdmitted.test(next)) {
                 break;
             }
             writes.add(next);
+            lastNumber = next.getNumber();
         }
         return writes;
     }

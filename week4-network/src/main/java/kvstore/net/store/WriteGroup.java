@@ -9,6 +9,7 @@ import kvstore.Limits;
 import kvstore.Snapshot;
 import kvstore.WriteBatchInternal;
 import kvstore.net.link.WriteLimits;
+import kvstore.net.link.WriteRules;
 import kvstore.net.store.PendingBatch.Value;
 import kvstore.net.store.WriteEvaluator.Refusal;
 import kvstore.net.v1.Change;
@@ -144,6 +145,11 @@ final class WriteGroup {
      * writes.
      */
     private static void check(Write write) {
+        if (write.getClient() != 0) {
+            throw new UnsupportedOperationException("a single server does not deduplicate writes; send the client ID"
+                    + " that Hello returns, which is 0, and do not retry them: client="
+                    + Long.toUnsignedString(write.getClient()));
+        }
         for (Condition condition : write.getConditionsList()) {
             if (condition.getHoldsCase() == Condition.HoldsCase.HOLDS_NOT_SET) {
                 throw new UnsupportedOperationException(
@@ -157,6 +163,7 @@ final class WriteGroup {
                 throw new UnsupportedOperationException(
                         "this server can only put, delete and touch: kind=" + change.getKindValue());
             }
+            WriteRules.check(change);
             WriteLimits.OF_STORES.check(
                     change.getKey().size(), change.getValue().size());
             checkExpiring(change, change.getValue());

@@ -24,6 +24,10 @@ public record WatchedKeys(boolean exact, ByteString bytes) {
             case PREFIX -> new WatchedKeys(false, request.getPrefix());
             case WHAT_NOT_SET -> throw new IllegalArgumentException("a watch names a key or a prefix");
         };
+        if (keys.exact && keys.bytes.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "a key has at least one byte; to watch all keys, give an empty prefix: keyBytes=0");
+        }
         if (keys.bytes.size() > maxKeyBytes) {
             throw new IllegalArgumentException("no key here has more than " + maxKeyBytes
                     + " bytes, so nothing would be seen: keyBytes=" + keys.bytes.size());

@@ -25,8 +25,14 @@ final class Acknowledgement {
             return reply.setFound(result).setLogIndex(outcome.version()).build();
         }
         return switch (outcome.kind()) {
-            case DONE, OUTDATED ->
+            case DONE ->
                 reply.setWritten(Written.newBuilder().setVersion(outcome.version()))
+                        .build();
+            case OUTDATED ->
+                reply.setFailure(Failures.of(
+                                Reason.FAILED,
+                                "the write's number is below a waiting_from that its client has sent, so the cluster"
+                                        + " does not know whether it was applied; give a new write a higher number"))
                         .build();
             case REFUSED -> reply.setWritten(refused(outcome)).build();
             case CLIENT_FORGOTTEN ->
@@ -43,9 +49,12 @@ final class Acknowledgement {
     /** @param outcomes those of the request's write and of a prefix of its successors */
     static Reply withSuccessors(Request request, List<Outcome> outcomes) {
         Reply.Builder reply = of(request, outcomes.get(0)).toBuilder();
+        if (reply.hasFailure()) {
+            return reply.build();
+        }
         outcomes.stream()
                 .skip(1)
-                .takeWhile(outcome -> outcome.kind() == Outcome.Kind.DONE || outcome.kind() == Outcome.Kind.OUTDATED)
+                .takeWhile(outcome -> outcome.kind() == Outcome.Kind.DONE)
                 .forEach(outcome -> reply.addSuccessorVersions(outcome.version()));
         return reply.build();
     }

@@ -11,12 +11,13 @@ import kvstore.cluster.state.ExtensionState;
 import kvstore.net.Slots;
 import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SingleShard;
+import kvstore.net.link.WriteRules;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Write;
 
 /**
- * Validates writes before they are proposed. A log entry larger than the replication message limit would cost the group
+ * Validates writes before they are proposed, so that a new rule does not change the replay of a log. A log entry larger than the replication message limit would cost the group
  * its leader.
  */
 public final class ClusterLimits {
@@ -32,11 +33,12 @@ public final class ClusterLimits {
 
     private ClusterLimits() {}
 
-    /** Rejects a write that exceeds a limit, with a message that names the limit. */
+    /** Rejects a write that exceeds a limit or has a field that would be ignored, with a message that names it. */
     static void check(Write write) {
         if (ExtensionState.isCommand(write) && write.getSerializedSize() <= MAX_COMMAND_BYTES) {
             return; // the extension validates its commands
         }
+        checkNumbers(write);
         write.getConditionsList().forEach(ClusterLimits::check);
         write.getChangesList().forEach(ClusterLimits::check);
         // The node adds the caller and user fields, so they do not count toward the client's size limit.
@@ -52,6 +54,24 @@ public final class ClusterLimits {
         }
         if (ReadConditions.isCommit(write)) {
             checkCommit(write);
+        }
+    }
+
+    /** Rejects the numbers with which a new write would be dropped as a duplicate, or a retry applied twice. */
+    private static void checkNumbers(Write write) {
+        long number = write.getNumber();
+        long waitingFrom = write.getWaitingFrom();
+        if (write.getClient() == 0 && (number != 0 || waitingFrom != 0)) {
+            throw new IllegalArgumentException("a numbered write needs the client ID that Hello returns: client=0");
+        }
+        if (write.getClient() != 0 && number <= 0) {
+            throw new IllegalArgumentException("a write with a client ID needs a sequence number from 1 to 2^63 - 1;"
+                    + " count the client's writes in Write.number: number=" + Long.toUnsignedString(number));
+        }
+        if (Long.compareUnsigned(waitingFrom, number) > 0) {
+            throw new IllegalArgumentException("a client awaits the reply to the write that it sends, so waiting_from"
+                    + " is at most its number: number=" + number + ", waitingFrom="
+                    + Long.toUnsignedString(waitingFrom));
         }
     }
 
@@ -78,9 +98,9 @@ public final class ClusterLimits {
                     + " ms (100 years); omit it for a key that never expires: ttlMillis="
                     + Long.toUnsignedString(ttlMillis));
         }
-        if (ttlMillis != 0 && change.getKeepTtl()) {
-            throw new IllegalArgumentException(
-                    "a put either keeps the TTL or sets a new one, but not both: ttlMillis=" + ttlMillis);
+        if (change.getDeadlineMillis() != 0) {
+            throw new UnsupportedOperationException("a cluster has a logical clock, and accepts no deadline; set only"
+                    + " ttl_millis: deadlineMillis=" + Long.toUnsignedString(change.getDeadlineMillis()));
         }
         if (change.getKind() == Change.Kind.SETTING) {
             throw new IllegalArgumentException(
@@ -97,6 +117,7 @@ public final class ClusterLimits {
             throw new UnsupportedOperationException(
                     "this node is older than the client and does not know such a change");
         }
+        WriteRules.check(change);
     }
 
     /** Returns the error for a client that sends an extension's command. */
