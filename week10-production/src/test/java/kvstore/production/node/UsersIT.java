@@ -352,6 +352,21 @@ class UsersIT {
     }
 
     @Test
+    void onlyAnAdministratorListsOtherConnections() throws Exception {
+        String login = "AUTH lister " + cluster.addUser("lister");
+        String node = cluster.running(cluster.leader()).redis();
+        try (TlsLineClient user = new TlsLineClient(node, cluster.nobody());
+                TlsLineClient admin = new TlsLineClient(node, cluster.admin())) {
+            String adminId = admin.ask("CLIENT ID").get(0).substring(1);
+            String userId = user.ask(login, "CLIENT ID").get(1).substring(1);
+
+            assertThat(user.ask("CLIENT LIST ID " + adminId + " " + userId).get(0))
+                    .startsWith("id=" + userId + " ");
+            assertThat(admin.ask("CLIENT LIST ID " + userId).get(0)).startsWith("id=" + userId + " ");
+        }
+    }
+
+    @Test
     void onlyAnAdministratorFlushesAndTheUsersSurvive() throws Exception {
         String login = "AUTH wiper " + cluster.addUser("wiper");
         change(users -> users.set(new Rights("wiper", List.of(), List.of(ByteString.EMPTY), false)));

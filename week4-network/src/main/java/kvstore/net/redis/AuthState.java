@@ -73,6 +73,16 @@ final class AuthState {
         }
     }
 
+    /** Returns whether {@link #checkAdmin} would admit the command. A refusal is not audited. */
+    boolean isAdmin(String command) {
+        try {
+            protection.admit(caller(), "redis/" + command);
+            return true;
+        } catch (RefusedException notAdmin) {
+            return false;
+        }
+    }
+
     /** @throws CommandException if the password is wrong; the client keeps its previous identity */
     void logIn(String user, String password) {
         Caller next = connected.get().withPassword(user, password);

@@ -96,7 +96,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         this.channel = channel;
         this.loop = new ClientLoop(channel);
         this.decoder = decoder;
-        this.session = new Session(info.connected(), addressOf(channel), access);
+        this.session = info.connected(addressOf(channel), access);
     }
 
     private static String addressOf(SocketChannel channel) {
@@ -168,7 +168,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
         waiting.clear();
         answers.clear();
         session.finish();
-        info.disconnected();
+        info.disconnected(session);
         report(0);
     }
 
@@ -335,6 +335,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter implements Cli
 
     private void finish(List<Answer> some) {
         info.executed(some.size());
+        session.markActive();
         actions.subList(0, some.size()).clear();
         answers.addAll(some);
         running = false;

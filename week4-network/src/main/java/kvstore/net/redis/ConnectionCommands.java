@@ -3,6 +3,8 @@ package kvstore.net.redis;
 import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import kvstore.net.redis.Command.Keys;
 
 /**
@@ -45,7 +47,7 @@ final class ConnectionCommands {
                     session.rename(ByteString.EMPTY);
                     session.access().logOut();
                     return Action.answer(out -> {
-                        out.speak(2);
+                        session.switchProtocol(2, out);
                         out.simple("RESET");
                     });
                 }),
@@ -96,7 +98,7 @@ final class ConnectionCommands {
         session.rename(name);
         return Action.answer(out -> {
             if (version != 0) {
-                out.speak(version);
+                session.switchProtocol(version, out);
             }
             greet(session, out);
         });
@@ -154,11 +156,53 @@ final class ConnectionCommands {
                 checkSize(words, 4, what);
                 yield Action.answer(Answer.OK);
             }
-            case "info", "list" ->
-                Action.answer(out -> out.verbatim("id=" + session.id() + " addr=" + session.address() + " name="
-                        + session.name().toStringUtf8() + " db=0 resp=" + out.version() + "\n"));
+            case "info" -> {
+                checkSize(words, 2, what);
+                yield describe(List.of(session), session);
+            }
+            case "list" -> {
+                Predicate<Session> filter = filter(words.subList(2, words.size()));
+                // A user must not learn the names and addresses of other users' clients.
+                List<Session> visible = session.access().isAdmin("client")
+                        ? session.access().shared().info().sessions()
+                        : List.of(session);
+                yield describe(visible.stream().filter(filter).toList(), session);
+            }
             default -> throw ServerCommands.unknownSubcommand(words);
         };
+    }
+
+    /** Parses the arguments of {@code CLIENT LIST}. Every connection has the type {@code normal}. */
+    private static Predicate<Session> filter(List<ByteString> arguments) {
+        if (arguments.isEmpty()) {
+            return session -> true;
+        }
+        String option = CommandArguments.lower(arguments.get(0));
+        if (option.equals("type") && arguments.size() == 2) {
+            ByteString type = arguments.get(1);
+            return switch (CommandArguments.lower(type)) {
+                case "normal" -> session -> true;
+                case "master", "replica", "slave", "pubsub" -> session -> false;
+                default ->
+                    throw new CommandException("ERR Unknown client type '" + CommandTable.quoted(type, 128) + "'");
+            };
+        }
+        if (!option.equals("id") || arguments.size() < 2) {
+            throw CommandException.syntax();
+        }
+        try {
+            Set<Long> ids =
+                    arguments.stream().skip(1).map(CommandArguments::integer).collect(Collectors.toSet());
+            return session -> ids.contains(session.id());
+        } catch (CommandException e) {
+            throw new CommandException("ERR Invalid client ID");
+        }
+    }
+
+    private static Action describe(List<Session> sessions, Session caller) {
+        caller.markActive();
+        return Action.answer(
+                out -> out.verbatim(sessions.stream().map(Session::describe).collect(Collectors.joining())));
     }
 
     private static void checkSize(List<ByteString> words, int size, String what) {

@@ -4,9 +4,14 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Turns commands into actions. Between {@code MULTI} and {@code EXEC}, most commands are only queued. */
 final class Interpreter {
+    private static final Logger LOG = LoggerFactory.getLogger(Interpreter.class);
+
     private static final Set<String> AT_ONCE = Set.of("exec", "discard", "multi", "watch", "quit", "reset");
 
     /** Commands that need no authentication, and may change the identity used for later commands. */
@@ -21,7 +26,12 @@ final class Interpreter {
     /** Words that indicate an HTTP request, possibly a cross-protocol attack from a web page. */
     private static final Set<String> HTTP = Set.of("post", "host:");
 
+    /** The unsupported commands that load or run Lua scripts. */
+    private static final Set<String> SCRIPTS =
+            Set.of("eval", "evalsha", "eval_ro", "evalsha_ro", "script", "fcall", "fcall_ro", "function");
+
     private final CommandTable table;
+    private final AtomicBoolean hasWarnedOfScripts = new AtomicBoolean();
 
     Interpreter(CommandTable table) {
         this.table = table;
@@ -49,7 +59,11 @@ final class Interpreter {
                 checkAllowedInTransaction(command);
             }
         } catch (CommandException e) {
-            if (HTTP.contains(CommandArguments.lower(words.get(0)))) {
+            String name = CommandArguments.lower(words.get(0));
+            if (SCRIPTS.contains(name)) {
+                warnOfScripts(name, session);
+            }
+            if (HTTP.contains(name)) {
                 session.end();
                 return Action.answer(Answer.SILENCE);
             }
@@ -66,6 +80,18 @@ final class Interpreter {
             return command.prepare(words, session);
         } catch (CommandException e) {
             return Action.answer(e.answer());
+        }
+    }
+
+    /** Logs the first script, because some libraries hide the error from their application. */
+    private void warnOfScripts(String command, Session session) {
+        if (hasWarnedOfScripts.compareAndSet(false, true)) {
+            LOG.warn(
+                    "a Redis client sent {}, but Lua scripts are not supported. Some libraries hide the error:"
+                            + " django-redis loses concurrent increments, and Laravel does not release its locks; see"
+                            + " docs/redis.md for alternatives. Further scripts are not logged: client={}",
+                    command.toUpperCase(Locale.ROOT),
+                    session.address());
         }
     }
 

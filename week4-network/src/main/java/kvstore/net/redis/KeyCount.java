@@ -1,6 +1,7 @@
 package kvstore.net.redis;
 
 import java.io.IOException;
+import java.util.DoubleSummaryStatistics;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,15 +23,18 @@ final class KeyCount {
     private final Executor workers;
     private final AtomicBoolean counting = new AtomicBoolean();
     private volatile long nextNanos = System.nanoTime();
-    private volatile long latest;
+    private volatile Keyspace latest = new Keyspace(0, 0, 0);
+
+    /** The number of keys, the number of those that expire, and their mean remaining TTL. */
+    record Keyspace(long keys, long expiring, long meanTtlMillis) {}
 
     KeyCount(StoreService service, Executor workers) {
         this.service = service;
         this.workers = workers;
     }
 
-    /** Returns the last count, or 0 if there is none yet, and starts a recount if one is due. */
-    long latest() {
+    /** Returns the last count, or zeros if there is none yet, and starts a recount if one is due. */
+    Keyspace latest() {
         if (System.nanoTime() - nextNanos >= 0 && counting.compareAndSet(false, true)) {
             long began = System.nanoTime();
             Callbacks.whenDone(
@@ -45,9 +49,16 @@ final class KeyCount {
         return latest;
     }
 
-    private static long countAndClose(Snapshot snapshot) {
-        try (snapshot) {
-            return of(snapshot);
+    private static Keyspace countAndClose(Snapshot snapshot) {
+        try (snapshot;
+                Cursor cursor = snapshot.scan(KeyRange.all())) {
+            long keys = 0;
+            DoubleSummaryStatistics ttls = new DoubleSummaryStatistics(); // a long sum could overflow
+            while (cursor.next()) {
+                keys++;
+                cursor.timeToLive().ifPresent(left -> ttls.accept((double) left.toMillis()));
+            }
+            return new Keyspace(keys, ttls.getCount(), (long) ttls.getAverage());
         } catch (IOException e) {
             throw new CompletionException(e);
         }

@@ -2,15 +2,17 @@ package kvstore.net.redis;
 
 import java.lang.management.ManagementFactory;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The server statistics that {@code INFO} reports. Thread-safe. */
+/** The server statistics and sessions that {@code INFO} and {@code CLIENT LIST} report. Thread-safe. */
 final class ServerInfo {
     private final long startedNanos = System.nanoTime();
-    private final AtomicInteger clients = new AtomicInteger();
+    private final NavigableMap<Long, Session> sessions = new ConcurrentSkipListMap<>();
     private final AtomicLong connections = new AtomicLong();
     private final AtomicLong commands = new AtomicLong();
     private final KeyCount keys;
@@ -24,18 +26,20 @@ final class ServerInfo {
         port = onPort;
     }
 
-    /** Counts a new connection, and returns its client ID. */
-    long connected() {
-        clients.incrementAndGet();
-        return connections.incrementAndGet();
+    /** Registers a new connection, and returns its session. */
+    Session connected(String address, AuthState access) {
+        Session session = new Session(connections.incrementAndGet(), address, access);
+        sessions.put(session.id(), session);
+        return session;
     }
 
-    void disconnected() {
-        clients.decrementAndGet();
+    void disconnected(Session session) {
+        sessions.remove(session.id());
     }
 
-    int clients() {
-        return clients.get();
+    /** Returns the sessions of all open connections, oldest first. */
+    List<Session> sessions() {
+        return List.copyOf(sessions.values());
     }
 
     void executed(int count) {
@@ -68,12 +72,13 @@ final class ServerInfo {
         server.put("redis_version", ServerCommands.REDIS_VERSION);
         server.put("redis_mode", "standalone");
         server.put("os", System.getProperty("os.name"));
+        server.put("arch_bits", Integer.getInteger("sun.arch.data.model", Long.SIZE));
         server.put("process_id", ProcessHandle.current().pid());
         server.put("tcp_port", port);
         server.put("uptime_in_seconds", (System.nanoTime() - startedNanos) / 1_000_000_000L);
         sections.put("Server", server);
         Map<String, Object> connected = new LinkedHashMap<>();
-        connected.put("connected_clients", clients.get());
+        connected.put("connected_clients", sessions.size());
         connected.put("blocked_clients", 0);
         sections.put("Clients", connected);
         sections.put(
@@ -91,8 +96,10 @@ final class ServerInfo {
         stats.put("total_commands_processed", commands.get());
         sections.put("Stats", stats);
         sections.put("Replication", Map.of("role", "master"));
-        long count = keys.latest();
-        sections.put("Keyspace", count > 0 ? Map.of("db0", "keys=" + count) : Map.of());
+        sections.put("Cluster", Map.of("cluster_enabled", 0)); // clients need no Redis Cluster protocol
+        KeyCount.Keyspace count = keys.latest();
+        String database = "keys=" + count.keys() + ",expires=" + count.expiring() + ",avg_ttl=" + count.meanTtlMillis();
+        sections.put("Keyspace", count.keys() > 0 ? Map.of("db0", database) : Map.of());
         return sections;
     }
 }

@@ -3,14 +3,24 @@ package kvstore.net.redis;
 import com.google.protobuf.ByteString;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The per-connection state that persists between commands. Confined to the client's network thread. */
+/** The per-connection state that persists between commands. Confined to the client's network thread, except for {@link #describe}. */
 final class Session {
+    private static final int NO_TRANSACTION = -1;
+
     private final long id;
     private final String address;
     private final AuthState access;
-    private ByteString name = ByteString.EMPTY;
+    private final long connectedNanos = System.nanoTime();
+
+    // Other connections read these for CLIENT LIST.
+    private volatile ByteString name = ByteString.EMPTY;
+    private volatile int protocol = 2;
+    private volatile long activeNanos = connectedNanos;
+    private volatile int queuedCommands = NO_TRANSACTION;
+
     private boolean ending;
     private @Nullable Transaction transaction;
 
@@ -41,6 +51,33 @@ final class Session {
 
     void rename(ByteString to) {
         name = to;
+    }
+
+    /** Switches the connection to a version of RESP, starting with the reply that is being written. */
+    void switchProtocol(int version, RespWriter out) {
+        protocol = version;
+        out.speak(version);
+    }
+
+    /** Records that commands have been executed. */
+    void markActive() {
+        activeNanos = System.nanoTime();
+        queuedCommands =
+                transaction == null ? NO_TRANSACTION : transaction.commands().size();
+    }
+
+    /**
+     * Returns the connection's line of {@code CLIENT LIST}. The sizes of Redis' buffers have no equivalent, but redis-py
+     * requires the fields.
+     */
+    String describe() {
+        long now = System.nanoTime();
+        int queued = queuedCommands;
+        return "id=" + id + " addr=" + address + " name=" + name.toStringUtf8()
+                + " age=" + TimeUnit.NANOSECONDS.toSeconds(now - connectedNanos)
+                + " idle=" + TimeUnit.NANOSECONDS.toSeconds(now - activeNanos)
+                + " flags=" + (queued == NO_TRANSACTION ? "N" : "x") + " db=0 sub=0 psub=0 ssub=0 multi=" + queued
+                + " qbuf=0 qbuf-free=0 argv-mem=0 multi-mem=0 obl=0 oll=0 omem=0 tot-mem=0 resp=" + protocol + "\n";
     }
 
     /** Whether the connection is closed after the last answer. */
