@@ -121,6 +121,6 @@ class EtcdImportTest {
     void missingFileIsNotTakenForAnEndpoint() {
         assertThat(importFrom(directory.resolve("typo.db"))).isNotZero();
 
-        assertThat(run.errors()).contains("typo.db is neither a file nor an endpoint");
+        assertThat(run.errors()).contains("typo.db is neither a regular file nor an endpoint");
     }
 }

@@ -2,6 +2,7 @@ package kvstore.cli.data;
 
 import static kvstore.cli.command.FlagGroup.STORE;
 
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileSystemException;
@@ -57,7 +58,9 @@ public final class ImportCommand extends Subcommand {
         try (InputStream in = standardInput ? context.environment().in() : open(Path.of(file))) {
             // Start reading before opening the store, so that a wrong file name or format creates no store.
             EntrySource entries = PrefetchedSource.of(flags.open(in, file));
-            OptionalLong size = standardInput ? OptionalLong.empty() : OptionalLong.of(Files.size(Path.of(file)));
+            OptionalLong size = standardInput || !Files.isRegularFile(Path.of(file))
+                    ? OptionalLong.empty()
+                    : OptionalLong.of(Files.size(Path.of(file)));
             long imported;
             long staying;
             long expired;
@@ -87,6 +90,8 @@ public final class ImportCommand extends Subcommand {
         if (Files.isDirectory(file)) {
             throw new FileSystemException(file.toString(), null, "is a directory, not a file");
         }
-        return Files.newInputStream(file);
+        // The stream of a channel seeks in available(), which a pipe cannot. Its errors are more specific, though.
+        boolean isPipeOrDevice = Files.isReadable(file) && !Files.isRegularFile(file);
+        return isPipeOrDevice ? new FileInputStream(file.toFile()) : Files.newInputStream(file);
     }
 }

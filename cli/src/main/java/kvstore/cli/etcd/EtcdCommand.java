@@ -152,7 +152,7 @@ public final class EtcdCommand extends CommandGroup {
                 }
             }
             if (!ENDPOINT.matcher(source.strip()).matches()) {
-                throw new IllegalArgumentException(source + " is neither a file nor an endpoint; give a file of"
+                throw new IllegalArgumentException(source + " is neither a regular file nor an endpoint; give a file of"
                         + " 'etcdctl snapshot save', or a URL such as http://10.0.0.9:2379");
             }
             SourceEtcd.Options options = new SourceEtcd.Options(

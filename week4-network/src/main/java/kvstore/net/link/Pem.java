@@ -37,6 +37,10 @@ public final class Pem {
             throw new IOException("there is no " + file + "; 'kv certs create' makes directories of certificates");
         }
         try (ReadFile in = disk.openRead(file)) {
+            if (in.size() == 0) {
+                throw new IOException(
+                        file + " is empty, or is a pipe; give a regular file with a certificate or a key");
+            }
             if (in.size() > MAX_BYTES) {
                 throw new IOException(
                         file + " has " + in.size() + " bytes, which is too much for a certificate or a key");
