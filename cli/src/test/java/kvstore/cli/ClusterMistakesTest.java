@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import kvstore.cli.cluster.LocalCluster;
@@ -76,6 +77,21 @@ class ClusterMistakesTest {
             assertThat(run.errors()).contains("This cannot be undone.", "Continue?", "nothing was changed");
         }
         assertThat(directory.resolve("cluster/n2/NODE")).exists();
+    }
+
+    @Test
+    void restartAsksBeforeItReplacesANodeWhoseDirectoryIsMissing() throws IOException {
+        create();
+        Files.move(directory.resolve("cluster/n2"), directory.resolve("unmounted"));
+        Run run = new Run(directory)
+                .terminals(new Terminals(true, true, true, true))
+                .input("n\n");
+
+        assertThat(run.kv("--data", cluster(), "cluster", "restart", "2")).isEqualTo(2);
+
+        assertThat(run.errors())
+                .contains("n2 has no directory", "This cannot be undone.", "Continue?", "nothing was changed");
+        assertThat(directory.resolve("cluster/n2")).doesNotExist();
     }
 
     @Test

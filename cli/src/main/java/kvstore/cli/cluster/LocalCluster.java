@@ -257,7 +257,7 @@ public final class LocalCluster implements ClusterNodes {
      */
     public List<LocalNode> restart(@Nullable String name) throws IOException, InterruptedException {
         List<LocalNode> nodes = existingNodes();
-        if (name != null && nodes.stream().noneMatch(node -> node.name().equals(NodeNames.of(name)))) {
+        if (name != null && !hasDirectory(name)) {
             return List.of(members().replace(name, (bytes, all) -> {}));
         }
         List<LocalNode> stopped = new ArrayList<>();
@@ -268,6 +268,11 @@ public final class LocalCluster implements ClusterNodes {
         }
         start(stopped);
         return stopped;
+    }
+
+    /** Returns whether a node has a directory. If not, {@link #restart} replaces the node. */
+    public boolean hasDirectory(String name) throws IOException {
+        return existingNodes().stream().anyMatch(node -> node.name().equals(NodeNames.of(name)));
     }
 
     /** Returns the membership operations. */

@@ -9,11 +9,13 @@ import java.util.stream.Collectors;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** {@code kv cluster restart [NODE]}. */
@@ -23,7 +25,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "A node whose directory is gone is replaced only if you name it as NODE. The new",
-            "node gets the data from the other replicas.",
+            "node gets the data from the other replicas, and the old directory can never",
+            "rejoin. On a terminal, the command asks first.",
             "",
             "Example: kv cluster restart n1"
         })
@@ -36,6 +39,9 @@ final class ClusterRestartCommand extends Subcommand {
     @Nullable
     String node;
 
+    @Mixin
+    Confirmation confirmation = new Confirmation();
+
     ClusterRestartCommand(CommandContext context) {
         super(context);
     }
@@ -43,6 +49,11 @@ final class ClusterRestartCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         LocalCluster cluster = ClusterCommand.of(context);
+        if (node != null
+                && !cluster.hasDirectory(node)
+                && !isReplacementConfirmed(cluster.members().nameOf(node))) {
+            return ExitStatus.USAGE;
+        }
         List<LocalNode> started = cluster.restart(node);
         String names = started.stream().map(LocalNode::name).collect(Collectors.joining(", "));
         context.printDone(names.isEmpty() ? "All nodes are running" : names + " started");
@@ -59,5 +70,11 @@ final class ClusterRestartCommand extends Subcommand {
                     + String.join(", ", awaited));
         }
         return ExitStatus.DONE;
+    }
+
+    private boolean isReplacementConfirmed(String name) throws IOException {
+        return confirmation.isGiven(
+                context,
+                name + " has no directory, so a new node will replace it and copy the data from the other replicas");
     }
 }
