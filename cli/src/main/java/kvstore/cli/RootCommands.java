@@ -63,13 +63,18 @@ final class RootCommands {
     @SuppressWarnings("try") // the resources are never referenced
     private int run(IntSupplier command, Path path, UserDirectory directory) throws IOException, InterruptedException {
         if (CERTIFICATES.contains(name) && !directory.hasOneOwner()) { // keys may be separated deliberately
-            context.note("kv: warning: " + path + " has files of several users, so the new files belong to root;"
+            context.note("kv: warning: " + path
+                    + " has files of several users, so the command remains root and the new files belong to root;"
                     + " transfer them with 'chown' to the user who reads them");
             return command.getAsInt();
         }
         Optional<String> lockout = directory.lockout();
         lockout.ifPresent(text -> context.note("kv: warning: " + text));
-        if (lockout.isEmpty() && !writesElsewhere()) {
+        if (lockout.isPresent()) {
+            context.note(directory.remainsRoot("the directory has files of root"));
+        } else if (writesElsewhere()) {
+            context.note(directory.remainsRoot("it may write files outside the directory"));
+        } else {
             boolean privileged = !LOCAL_CLUSTER.contains(name) && !CERTIFICATES.contains(name);
             OwnerProcess process = new OwnerProcess(directory, parsed.originalArgs(), privileged);
             OptionalInt status = process.tryRun(context);

@@ -73,6 +73,41 @@ class RootCommandsIT {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"$KV\" export output",
+                "\"$KV\" import /dev/fd/5 5< /dev/null",
+                "chown root data/wal.log; \"$KV\" compact",
+                "chown daemon data; \"$KV\" compact",
+                "setpriv --bounding-set=-setuid \"$KV\" compact"
+            })
+    void commandThatRemainsRootWarnsAndNamesTheOwner(String command) throws Exception {
+        assertThat(run("\"$KV\" put a 1 2>&1")).doesNotContain("warning");
+
+        assertThat(run(command + " 2>&1"))
+                .containsOnlyOnce("the command remains root, because ")
+                .contains("'sudo -u nobody'");
+    }
+
+    @Test
+    void commandHasTheSupplementaryGroupsOfTheOwner() throws Exception {
+        assertThat(run("""
+                mkfifo input
+                "$KV" import input &
+                exec 3> input # blocks until the second JVM reads
+                grep Groups: "/proc/$(pgrep --parent $!)/status"
+                exec 3>&-; wait $!
+                """).split("\\s+")).contains(run("id -G nobody").split("\\s+"));
+    }
+
+    @Test
+    void ownerNeedsNoAccount() throws Exception {
+        assertThat(run("chown 54321:54321 data; \"$KV\" put a 1 2>&1")).doesNotContain("warning");
+
+        assertThat(run("find data ! -uid 54321")).isEmpty();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"root", "daemon"})
     void storeKeepsItsOwnerInTheDirectoryOfAnotherUser(String user) throws Exception {
         run("\"$KV\" put a 1; chown " + user + " data; \"$KV\" compact");

@@ -3,10 +3,12 @@ package kvstore.cli.owner;
 import java.io.File;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -55,14 +57,12 @@ public final class OwnerProcess {
     /**
      * Runs the command, and forwards signals to it. Killing this JVM kills the command.
      *
-     * @return the exit status; empty if the command was not started, because it cannot run as the owner
+     * @return the exit status; empty, after a warning, if the command cannot run as the owner and was not started
      */
     public OptionalInt tryRun(CommandContext context) throws IOException, InterruptedException {
-        if (!canInheritOptions()) {
-            context.note("kv: warning: the command remains root, because a second JVM cannot take its JVM options");
-            return OptionalInt.empty();
-        }
-        if (!isPossible()) {
+        Optional<String> obstacle = obstacle();
+        if (obstacle.isPresent()) {
+            context.note(directory.remainsRoot(obstacle.get()));
             return OptionalInt.empty();
         }
         if (!privileged) {
@@ -81,7 +81,7 @@ public final class OwnerProcess {
             if (prepared) {
                 throw e;
             }
-            context.note("kv: warning: the command remains root: " + e.getMessage());
+            context.note(directory.remainsRoot("it has no temporary directory (" + e.getMessage() + ")"));
             return OptionalInt.empty();
         }
     }
@@ -98,19 +98,31 @@ public final class OwnerProcess {
                         name -> Stream.of(System.getenv().getOrDefault(name, "").split("\\s+", -1)));
     }
 
-    /** Returns whether the system permits the change of user, and the command would work afterwards. */
-    private boolean isPossible() throws IOException, InterruptedException {
-        if (!Files.isExecutable(SETPRIV) || arguments.stream().anyMatch(NOT_INHERITED.asPredicate())) {
-            return false;
+    /** Returns why the system forbids the change of user, or why the command would fail afterwards; empty if neither. */
+    private Optional<String> obstacle() throws IOException, InterruptedException {
+        if (!canInheritOptions()) {
+            return Optional.of("a second JVM cannot take its JVM options");
+        }
+        if (arguments.stream().anyMatch(NOT_INHERITED.asPredicate())) {
+            return Optional.of("a second JVM cannot inherit the file descriptor that an argument names");
+        }
+        if (!Files.isExecutable(SETPRIV)) {
+            return Optional.of(SETPRIV + " from util-linux is missing");
         }
         String program = classPath.split(File.pathSeparator, -1)[0];
         String path = directory.path().toString();
         // An owner must not be able to keep the command privileged by making their own directory read-only.
         String access = Inode.of(directory.path()).uid() == directory.uid() ? "-d" : "-w";
         Process test = asOwner(List.of("test", "-x", java(), "-a", "-r", program, "-a", access, path))
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
-        return test.waitFor() == 0;
+        String error = new String(test.getErrorStream().readAllBytes(), StandardCharsets.UTF_8).strip();
+        if (test.waitFor() == 0) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                error.isEmpty()
+                        ? "the owner has no access to " + path + ", " + program + " or " + java()
+                        : "it cannot change its user (" + error + ")");
     }
 
     private int run(List<String> extraOptions, CommandContext context) throws IOException, InterruptedException {
@@ -148,12 +160,12 @@ public final class OwnerProcess {
         return Path.of(System.getProperty("java.home"), "bin", "java").toString();
     }
 
-    private ProcessBuilder asOwner(List<String> command) {
+    private ProcessBuilder asOwner(List<String> command) throws IOException {
         ProcessBuilder process = new ProcessBuilder(
                 SETPRIV.toString(),
                 "--reuid=" + Integer.toUnsignedString(directory.uid()),
                 "--regid=" + Integer.toUnsignedString(directory.gid() == Inode.ROOT ? NO_GROUP : directory.gid()),
-                "--clear-groups",
+                directory.ownerHasAccount() ? "--init-groups" : "--clear-groups",
                 "--no-new-privs",
                 "--pdeathsig=KILL");
         if (privileged) {

@@ -112,7 +112,7 @@ public final class UserDirectory {
             if (redirects) {
                 throw new IOException(file.path() + " is a " + (file.isSymbolicLink() ? "symbolic" : "hard")
                         + " link in another user's directory, which root does not follow; remove it, or run the command with 'sudo -u "
-                        + Files.getOwner(owner.path()).getName() + "'");
+                        + ownerName() + "'");
             }
         }
     }
@@ -156,6 +156,16 @@ public final class UserDirectory {
         return path;
     }
 
+    /** Returns the owner's name, or the user ID if the owner has no account. */
+    private String ownerName() throws IOException {
+        return Files.getOwner(owner.path()).getName();
+    }
+
+    /** Returns whether the user database knows the owner, and so the owner's supplementary groups. */
+    boolean ownerHasAccount() throws IOException {
+        return !ownerName().matches("-?[0-9]+");
+    }
+
     int uid() {
         return owner.uid();
     }
@@ -176,7 +186,7 @@ public final class UserDirectory {
 
     /** Describes a file of root that can lock the owner out, and the remedy; empty if there is none. */
     public Optional<String> lockout() throws IOException {
-        String user = Files.getOwner(owner.path()).getName();
+        String user = ownerName();
         String quoted = path.toString().matches("[\\w./-]+")
                 ? path.toString()
                 : "'" + path.toString().replace("'", "'\\''") + "'";
@@ -186,6 +196,13 @@ public final class UserDirectory {
                 .findFirst()
                 .map(file -> file.path() + " belongs to root, so " + user + " cannot use it; run: sudo chown -R " + user
                         + " " + quoted);
+    }
+
+    /** Returns the warning for a command that does not run as the owner. */
+    public String remainsRoot(String reason) throws IOException {
+        String user = ownerHasAccount() ? ownerName() : "\\#" + Integer.toUnsignedString(uid());
+        return "kv: warning: the command remains root, because " + reason + "; to avoid that, run it with 'sudo -u "
+                + user + "'";
     }
 
     /** Transfers all files to the owner, except for links that lead outside. */
