@@ -175,7 +175,7 @@ public final class EtcdApiMain {
                 "ranges of 100 keys/s, 8 in flight",
                 (store, time) -> ClosedLoop.rate(RANGES_IN_FLIGHT, time, store.jetcd::range));
         for (Store store : List.of(ours, etcd)) {
-            table.add("resident memory of all nodes, MB", store.name, Measurement.memoryMegabytes(store.nodes));
+            table.add("resident memory of all nodes, MiB", store.name, Measurement.memoryMebibytes(store.nodes));
         }
         measure(
                 "events/s, 1,000 watchers of one key",

@@ -82,7 +82,7 @@ final class Measurement {
             metrics.put("warm: linearizable gets/s, " + inFlight + " in flight", perSecond(inFlight, cluster::get));
         }
         measure("warm: scans/s, 100 keys each, " + SCANS_IN_FLIGHT + " in flight", this::scansPerSecond);
-        metrics.put("memory of three nodes, MB", memoryMegabytes(cluster.processes()));
+        metrics.put("memory of three nodes, MiB", memoryMebibytes(cluster.processes()));
     }
 
     /** Measures a metric, or skips it if the cluster does not support the operation. */
@@ -162,7 +162,7 @@ final class Measurement {
     }
 
     /** Returns the total resident memory of the processes. */
-    static double memoryMegabytes(List<ProcessHandle> processes) throws IOException {
+    static double memoryMebibytes(List<ProcessHandle> processes) throws IOException {
         long kilobytes = 0;
         for (ProcessHandle process : processes) {
             kilobytes += Files.readAllLines(Path.of("/proc", Long.toString(process.pid()), "status")).stream()

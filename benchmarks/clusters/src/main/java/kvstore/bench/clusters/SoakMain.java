@@ -1,5 +1,6 @@
 package kvstore.bench.clusters;
 
+import kvstore.bench.process.Jcmd;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -32,13 +33,16 @@ public final class SoakMain {
     private static final int FIRST_HTTP_PORT = 19_201;
     private static final int SAMPLES_PER_MINUTE = 6;
     private static final Duration INTERVAL = Duration.ofMinutes(1).dividedBy(SAMPLES_PER_MINUTE);
-    private static final double MEGABYTE = 1 << 20;
+    private static final double MEBIBYTE = 1 << 20;
 
     private final LaunchedCluster cluster;
     private final MixedLoad load;
     private final Recorder latencies = new Recorder(3);
     private final Trends trends;
     private final CountDownLatch finished = new CountDownLatch(1);
+
+    /** The nodes' heaps after their last full collection, without the garbage that could hide a leak. Used by the sampler. */
+    private long liveHeapBytes;
 
     private SoakMain(LaunchedCluster cluster, MixedLoad load, Trends trends) {
         this.trends = trends;
@@ -124,14 +128,20 @@ public final class SoakMain {
                 new String(page.readAllBytes(), StandardCharsets.UTF_8).lines().forEach(metrics::add);
             }
         }
+        if (trends.samples() % SAMPLES_PER_MINUTE == 0) { // rarely, because the pauses add to the latency
+            liveHeapBytes = 0;
+            for (ProcessHandle node : cluster.processes()) {
+                liveHeapBytes += Jcmd.liveHeapBytes(node);
+            }
+        }
         trends.addRate("operations/s", (double) interval.getTotalCount() / INTERVAL.toSeconds());
         trends.addCost("p99 latency, ms", interval.getValueAtPercentile(99) / 1e6);
-        trends.addCost("heap, MB", sum(metrics, "jvm_memory_used_bytes{area=\"heap\"}") / MEGABYTE);
-        trends.addCost("direct memory, MB", sum(metrics, "jvm_buffer_pool_used_bytes{pool=\"direct\"}") / MEGABYTE);
-        trends.addCost("resident memory, MB", Measurement.memoryMegabytes(cluster.processes()));
+        trends.addCost("live heap, MiB", liveHeapBytes / MEBIBYTE);
+        trends.addCost("direct memory, MiB", sum(metrics, "jvm_buffer_pool_used_bytes{pool=\"direct\"}") / MEBIBYTE);
+        trends.addCost("resident memory, MiB", Measurement.memoryMebibytes(cluster.processes()));
         trends.addCost("threads", sum(metrics, "jvm_threads_current"));
         trends.addCost("file descriptors", (double) fileDescriptors());
-        trends.addCost("disk, MB", cluster.diskBytes() / MEGABYTE);
+        trends.addCost("disk, MiB", cluster.diskBytes() / MEBIBYTE);
         System.err.println(trends.latest());
     }
 

@@ -1,5 +1,6 @@
 package kvstore.bench.servers;
 
+import kvstore.bench.process.Jcmd;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -67,7 +68,7 @@ public final class PausesMain {
             write((mebibytes << 20) / VALUE_BYTES);
             Duration cpu = node.info().totalCpuDuration().orElseThrow();
             String underLoad = Files.readString(directory.resolve("gc.log"));
-            collectGarbage(node);
+            Jcmd.collectGarbage(node.toHandle());
             GcLog forced =
                     new GcLog(Files.readString(directory.resolve("gc.log")).substring(underLoad.length()));
             System.out.printf(
@@ -124,17 +125,6 @@ public final class PausesMain {
                 }
             }
             inFlight.forEach(CompletableFuture::join);
-        }
-    }
-
-    private static void collectGarbage(Process node) throws IOException, InterruptedException {
-        String program = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
-        Process jcmd = new ProcessBuilder(program, Long.toString(node.pid()), "GC.run")
-                .redirectErrorStream(true)
-                .start();
-        String output = new String(jcmd.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        if (jcmd.waitFor() != 0) {
-            throw new IOException("jcmd failed: " + output);
         }
     }
 
