@@ -94,8 +94,8 @@ final class ReportSettings {
 
     private static String size(long bytes) {
         if (bytes % (1 << 20) == 0) {
-            return (bytes >> 20) + "MB";
+            return (bytes >> 20) + "MiB";
         }
-        return bytes % (1 << 10) == 0 ? (bytes >> 10) + "KB" : bytes + "B";
+        return bytes % (1 << 10) == 0 ? (bytes >> 10) + "KiB" : bytes + "B";
     }
 }

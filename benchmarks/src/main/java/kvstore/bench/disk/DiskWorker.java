@@ -180,7 +180,7 @@ public final class DiskWorker {
         Plan large = planOf(Math.max(1, plan.payloadBytes() / LARGE_VALUE_BYTES), LARGE_VALUE_BYTES, 1, plan.seed());
         long before = ioBytes(WRITTEN) - ioBytes(CANCELLED);
         TailLatency puts = new MixedLoops(store, large, new Keys(large.count(), large.seed())).fill();
-        measured.add("puts/s of 32 KB values", puts.perSecond());
+        measured.add("puts/s of 32 KiB values", puts.perSecond());
         double written = ioBytes(WRITTEN) - ioBytes(CANCELLED) - before;
         measured.add("bytes written to disk per byte of these values", written / large.payloadBytes());
     }

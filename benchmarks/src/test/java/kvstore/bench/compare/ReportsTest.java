@@ -99,8 +99,8 @@ class ReportsTest {
                         .contains(
                                 "durability os: writes do not wait for an fsync",
                                 "file system ext4",
-                                "memtable 4MB",
-                                "leveled: cache 8MB, compression lz4, filter 10 bits"));
+                                "memtable 4MiB",
+                                "leveled: cache 8MiB, compression lz4, filter 10 bits"));
     }
 
     @Test
@@ -109,8 +109,8 @@ class ReportsTest {
                         .contender("lsm:memtable=1MB", 1)
                         .contender("lsm", 1)
                         .outcome()))
-                .contains("memtable 4MB")
-                .doesNotContain("memtable 1MB", "cache");
+                .contains("memtable 4MiB")
+                .doesNotContain("memtable 1MiB", "cache");
     }
 
     @ParameterizedTest

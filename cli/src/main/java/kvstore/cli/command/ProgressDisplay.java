@@ -27,7 +27,7 @@ public final class ProgressDisplay implements Progress, AutoCloseable {
         bar = context.environment().terminals().err()
                 ? started(unstarted(context, task)
                         .setInitialMax(totalBytes.orElse(-1))
-                        .setUnit(countsBytes ? " MB" : " entries", countsBytes ? 1 << 20 : 1))
+                        .setUnit(countsBytes ? " MiB" : " entries", countsBytes ? 1 << 20 : 1))
                 : null;
     }
 

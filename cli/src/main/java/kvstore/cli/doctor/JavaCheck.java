@@ -92,8 +92,8 @@ record JavaCheck(
                     found + "; memtables and cache may need " + ByteSize.rounded(storeBytes),
                     "use a smaller --memtable-size (or --cache-size, with leveled), or more memory: KV_JAVA_OPTS=-Xmx"
                             + ByteSize.exact((storeBytes / OTHER_BYTES + 2) * OTHER_BYTES)
-                                    .replace("MB", "m")
-                                    .replace("GB", "g"));
+                                    .replace("MiB", "m")
+                                    .replace("GiB", "g"));
         }
         return Finding.fine("memory", found);
     }

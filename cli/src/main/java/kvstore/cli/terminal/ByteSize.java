@@ -4,10 +4,10 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses and formats sizes such as {@code 64MB}. Units are powers of 1024. */
+/** Parses and formats sizes such as {@code 64MiB}. Units are powers of 1024, also if the input spells them {@code MB}. */
 public final class ByteSize {
     private static final Pattern TEXT = Pattern.compile("([0-9]{1,15})\\s*([kmg]?)(?:i?b)?");
-    private static final String[] UNITS = {"B", "KB", "MB", "GB"};
+    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB"};
 
     private ByteSize() {}
 
@@ -30,7 +30,7 @@ public final class ByteSize {
         }
     }
 
-    /** Formats a size in the largest unit that divides it evenly: {@code 64MB}, {@code 1500B}. */
+    /** Formats a size in the largest unit that divides it evenly: {@code 64MiB}, {@code 1500B}. */
     public static String exact(long bytes) {
         int unit = 0;
         long rest = bytes;
@@ -41,7 +41,7 @@ public final class ByteSize {
         return rest + UNITS[unit];
     }
 
-    /** Formats a size rounded to one decimal: {@code 11.2 MB}. */
+    /** Formats a size rounded to one decimal: {@code 11.2 MiB}. */
     public static String rounded(long bytes) {
         int unit = 0;
         double rest = bytes;

@@ -45,7 +45,8 @@ public enum Style {
     }
 
     public String memtableThreshold(String size) {
-        return with("💾 ", "MemTable threshold: " + size);
+        // The course's transcript fixes this line word for word, with the unit as the flag spells it.
+        return with("💾 ", "MemTable threshold: " + size.replace("iB", "B"));
     }
 
     public String commands(String commands) {

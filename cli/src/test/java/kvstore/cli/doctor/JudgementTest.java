@@ -114,7 +114,7 @@ class JudgementTest {
                 .get(1);
 
         assertThat(memory.severity()).isEqualTo(Severity.WARNING);
-        assertThat(memory.found()).contains("256.0 MB", "512.0 MB that this container may use, of 8.0 GB");
+        assertThat(memory.found()).contains("256.0 MiB", "512.0 MiB that this container may use, of 8.0 GiB");
         assertThat(memory.advice()).contains("KV_JAVA_OPTS=-Xmx576m", "--memtable-size");
     }
 
@@ -125,7 +125,7 @@ class JudgementTest {
                 .get(1);
 
         assertThat(memory.severity()).isEqualTo(Severity.FINE);
-        assertThat(memory.found()).contains("of 8.0 GB of the machine").doesNotContain("container");
+        assertThat(memory.found()).contains("of 8.0 GiB of the machine").doesNotContain("container");
     }
 
     @Test

@@ -59,8 +59,8 @@ class LevelTableTest {
 
         assertThat(LevelTable.of(stats))
                 .contains(
-                        "flush        -          -            3    1,250 ms          -     5.0 MB       -",
-                        "level 0      2     1.0 MB            0        0 ms        0 B        0 B       0",
+                        "flush        -          -            3    1,250 ms          -    5.0 MiB       -",
+                        "level 0      2    1.0 MiB            0        0 ms        0 B        0 B       0",
                         "level 2      5        0 B            4        0 ms        0 B        0 B       0")
                 .allMatch(line -> line.length() <= 80)
                 .noneMatch(line -> line.startsWith("level 1"))

@@ -21,14 +21,14 @@ class ByteSizeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"67108864,64MB", "1536,1536B", "4096,4KB", "1073741824,1GB", "0,0B"})
+    @CsvSource({"67108864,64MiB", "1536,1536B", "4096,4KiB", "1073741824,1GiB", "0,0B"})
     void exactTextIsReadBackAsTheSameSize(long bytes, String text) {
         assertThat(ByteSize.exact(bytes)).isEqualTo(text);
         assertThat(ByteSize.parse(text)).isEqualTo(bytes);
     }
 
     @ParameterizedTest
-    @CsvSource({"999,999 B", "1536,1.5 KB", "14784594,14.1 MB"})
+    @CsvSource({"999,999 B", "1536,1.5 KiB", "14784594,14.1 MiB"})
     void roundedTextHasOneDecimal(long bytes, String text) {
         assertThat(ByteSize.rounded(bytes)).isEqualTo(text);
     }

@@ -43,7 +43,7 @@ final class AmplificationQuestion implements QuestionKind {
                 ? "each key once, in ascending order"
                 : keys + " different keys, in random order";
         return Question.choice(
-                List.of("Compaction: " + strategy.name().toLowerCase(Locale.ROOT) + ". Memtables: 64 KB. " + writes
+                List.of("Compaction: " + strategy.name().toLowerCase(Locale.ROOT) + ". Memtables: 64 KiB. " + writes
                         + " entries of " + load.entryBytes() + " bytes are put: " + order
                         + ". The engine's own code chooses the compactions. After the last put, the"
                         + " compactions that wait for an idle moment run too."),

@@ -38,7 +38,7 @@ final class CacheQuestion implements QuestionKind {
 
         List<String> state = new ArrayList<>();
         state.add("Engine: leveled. The store was just opened, "
-                + (cached ? "with a cache of 256 MB" : "without a cache (--cache-size 0)") + ". " + ENTRIES
+                + (cached ? "with a cache of 256 MiB" : "without a cache (--cache-size 0)") + ". " + ENTRIES
                 + " entries are in one table. The index of the table says where a key can be:");
         List<Long> blocks = new ArrayList<>();
         for (String key : gets.stream().distinct().sorted().toList()) {

@@ -31,10 +31,10 @@ final class DiskThresholdQuestion implements QuestionKind {
                 RandomChoices.one(List.of(510, 510, 610), random) + random.nextInt(80));
         return Question.choice(
                 List.of(
-                        "A cluster of one node has a disk of 10,000 MB, and the default limit of 5% free space.",
+                        "A cluster of one node has a disk of 10,000 MiB, and the default limit of 5% free space.",
                         "The node measures its free space three times: "
                                 + free.stream()
-                                        .map(megabytes -> megabytes + " MB")
+                                        .map(megabytes -> megabytes + " MiB")
                                         .collect(Collectors.joining(", then "))
                                 + "."),
                 "Which writes does the node accept now?",
@@ -57,7 +57,7 @@ final class DiskThresholdQuestion implements QuestionKind {
         List<String> lines = new ArrayList<>();
         for (long megabytes : free) {
             new DiskWatch(() -> Optional.of(new DiskSpace(megabytes << 20, DISK_MEGABYTES << 20)), room).look(Map.of());
-            lines.add(megabytes + " MB free: " + (room.isFull() ? DELETES : ALL));
+            lines.add(megabytes + " MiB free: " + (room.isFull() ? DELETES : ALL));
         }
         return new Observation(room.isFull() ? DELETES : ALL, lines);
     }

@@ -43,7 +43,7 @@ final class NextCompactionQuestion implements QuestionKind {
         }
         Levels levels = Levels.of(tables);
         List<String> state = new ArrayList<>();
-        state.add("Leveled compaction, with memtables of 1 MB. Level 0 is compacted when it has at least "
+        state.add("Leveled compaction, with memtables of 1 MiB. Level 0 is compacted when it has at least "
                 + SETTINGS.levelZeroTables()
                 + " tables. A larger number means a newer table. On level 0, the newest table comes first:");
         state.addAll(LevelPicture.of(levels));

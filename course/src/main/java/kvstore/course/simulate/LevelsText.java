@@ -48,7 +48,7 @@ public final class LevelsText {
     private String row(String label, int tables, long bytes) {
         String row = String.format(
                 Locale.ROOT,
-                "  %-7s %5d %-6s %9s  %s",
+                "  %-7s %4d %-6s %10s  %s",
                 label,
                 tables,
                 tables == 1 ? "table" : "tables",

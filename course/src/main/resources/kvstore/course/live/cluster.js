@@ -4,7 +4,7 @@ const number = n => Math.round(n).toLocaleString('en');
 const plural = (n, one, many) => n === 1 ? '1 ' + one : number(n) + ' ' + many;
 const clock = () => new Date().toLocaleTimeString('en-GB');
 const size = bytes => {
-  const units = ['B', 'KB', 'MB', 'GB', 'TB'];
+  const units = ['B', 'KiB', 'MiB', 'GiB', 'TiB'];
   let unit = 0;
   while (unit < 4 && bytes >= 1024) { bytes /= 1024; unit++; }
   return (unit ? bytes.toFixed(1) : bytes) + ' ' + units[unit];

@@ -2,7 +2,7 @@
 const $ = id => document.getElementById(id);
 const number = n => Math.round(n).toLocaleString('en');
 const size = bytes => {
-  const units = ['B', 'KB', 'MB', 'GB'];
+  const units = ['B', 'KiB', 'MiB', 'GiB'];
   let unit = 0;
   while (unit < 3 && bytes >= 1024) { bytes /= 1024; unit++; }
   return (unit ? bytes.toFixed(1) : bytes) + ' ' + units[unit];

@@ -26,7 +26,7 @@ function rows(tables) {
 }
 
 function size(bytes) {
-  const units = ["B", "KB", "MB", "GB", "TB"];
+  const units = ["B", "KiB", "MiB", "GiB", "TiB"];
   let unit = 0;
   while (bytes >= 1024 && unit < units.length - 1) { bytes /= 1024; unit++; }
   return (unit === 0 ? bytes : bytes.toFixed(1)) + " " + units[unit];

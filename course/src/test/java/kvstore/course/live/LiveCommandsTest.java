@@ -88,7 +88,7 @@ class LiveCommandsTest {
                 "watch --listing 1 --num 0|--num is a number from 1",
                 "watch --listing 1 --value-size 2MB|--value-size is a size from 1",
                 "watch --listing 1 --max-size many|not a size: 'many'",
-                "view --memtable-size 1KB|a memtable has 4KB to 1GB, not 1KB",
+                "view --memtable-size 1KB|a memtable has 4KiB to 1GiB, not 1KiB",
                 "view --engine btree|there is no engine 'btree'"
             })
     void mistakeIsNamed(String line, String message) {

@@ -52,9 +52,9 @@ class ScreenTest {
         assertThat(String.join("\n", lines))
                 .contains("leveled", "playing", "pace run", "/tmp/kv (removed at the end)")
                 .contains("fillrandom writes keys at random", "12,345 operations, 2,000 a second")
-                .contains("log 3 ", "58.6 KB, forced to 39.1 KB")
-                .contains("memtable ", "32.0 KB of 64.0 KB, 100 writes", "full, log 2 ")
-                .contains("level 0 ", "2 tables, 2.0 KB, 1 being merged", "level 1 ", "1 table, 1.0 MB")
+                .contains("log 3 ", "58.6 KiB, forced to 39.1 KiB")
+                .contains("memtable ", "32.0 KiB of 64.0 KiB, 100 writes", "full, log 2 ")
+                .contains("level 0 ", "2 tables, 2.0 KiB, 1 being merged", "level 1 ", "1 table, 1.0 MiB")
                 .contains("now: compaction into level 1 begins", "1.5 s  flush of log 1 done");
     }
 

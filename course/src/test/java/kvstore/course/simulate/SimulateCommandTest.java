@@ -25,7 +25,7 @@ class SimulateCommandTest {
 
         assertThat(run.output())
                 .startsWith("compaction: " + strategy + ", uniform keys\n")
-                .contains("50,000 puts of 116B each, 5,000 keys, memtables of 64KB, seed 1\n")
+                .contains("50,000 puts of 116B each, 5,000 keys, memtables of 64KiB, seed 1\n")
                 .contains("after 12,", "at rest: nothing is left to do", "####")
                 .containsPattern("at rest +[0-9.]+ +[0-9.]+ +[0-9]+\n");
         assertThat(run.output().lines()).allMatch(line -> line.length() <= 80);
@@ -63,7 +63,7 @@ class SimulateCommandTest {
     void sizeOfTheMemtableMayBeGivenAsForStores() {
         run.kv("simulate", "--writes", "50000", "--memtable-size", "128KB");
 
-        assertThat(run.output()).contains("memtables of 128KB");
+        assertThat(run.output()).contains("memtables of 128KiB");
     }
 
     @Test

@@ -18,7 +18,7 @@ public enum DiskLimit {
     public static final String DEFAULT = "default";
 
     private static final Pattern VALUE =
-            Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?) ?(%|[KMGT]B)", Pattern.CASE_INSENSITIVE);
+            Pattern.compile("(\\d{1,6}(?:\\.\\d{1,3})?) ?(%|[KMGT]i?B)", Pattern.CASE_INSENSITIVE);
     private static final int MAX_PERCENT = 90;
     private static final int GIGABYTE_BITS = 30;
 
@@ -68,15 +68,17 @@ public enum DiskLimit {
             throw new IllegalArgumentException(word + " is how much stays free: up to " + MAX_PERCENT
                     + "%, a size such as 2GB, or 'default', not '" + typed + "'");
         }
-        return ByteString.copyFromUtf8(value.group(1) + value.group(2).toUpperCase(Locale.ROOT));
+        // Older nodes read the setting too, and know only the spelling GB.
+        return ByteString.copyFromUtf8(
+                value.group(1) + value.group(2).toUpperCase(Locale.ROOT).replace("I", ""));
     }
 
     /** Returns the current value in human-readable form. */
     public String describe(Map<String, ByteString> settings) {
         ByteString value = settings.get(setting());
         return value == null
-                ? defaultPercent + "% or " + defaultPercent + "GB, whichever is less"
-                : value.toStringUtf8();
+                ? defaultPercent + "% or " + defaultPercent + "GiB, whichever is less"
+                : value.toStringUtf8().replace("B", "iB");
     }
 
     /** Returns the threshold in bytes for a disk of the given size. */

@@ -61,7 +61,7 @@ public final class DiskWatch {
     }
 
     private static String megabytes(long bytes) {
-        return String.format(Locale.ROOT, "%,d MB", bytes >> 20);
+        return String.format(Locale.ROOT, "%,d MiB", bytes >> 20);
     }
 
     /** Returns the last measurement; all zeros if there is none. */

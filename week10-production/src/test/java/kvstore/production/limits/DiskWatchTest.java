@@ -39,7 +39,14 @@ class DiskWatchTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3%, 3221225472", "0.5 %, 536870912", "2gb, 2147483648", "10MB, 10485760", "default, 5368709120"})
+    @CsvSource({
+        "3%, 3221225472",
+        "0.5 %, 536870912",
+        "2gb, 2147483648",
+        "10MB, 10485760",
+        "10MiB, 10485760",
+        "default, 5368709120"
+    })
     void aLimitIsAShareOrASize(String typed, long bytes) {
         DiskLimit limit = DiskLimit.REFUSE;
 

@@ -55,7 +55,7 @@ class FullDiskIT {
         cluster.setFreePercent("n1", 19);
 
         Eventually.isTrue(() ->
-                cluster.status("n1").getWarningsList().toString().contains("only deletes are accepted below 50 MB"));
+                cluster.status("n1").getWarningsList().toString().contains("only deletes are accepted below 50 MiB"));
     }
 
     @Test

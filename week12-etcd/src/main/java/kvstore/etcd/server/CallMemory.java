@@ -109,7 +109,7 @@ final class CallMemory {
     }
 
     private void logRejection() {
-        log.warn("an etcd request was rejected, because the memory for calls is full: limit={} MB", limit >> 20);
+        log.warn("an etcd request was rejected, because the memory for calls is full: limit={} MiB", limit >> 20);
     }
 
     private static long shortfallOf(QueuedRead read) {
@@ -242,12 +242,12 @@ final class CallMemory {
                 }
                 if (size > limit) {
                     log.warn(
-                            "an etcd response was refused, because it exceeds the memory for calls: limit={} MB",
+                            "an etcd response was refused, because it exceeds the memory for calls: limit={} MiB",
                             limit >> 20);
                     throw new EtcdException(
                             Status.Code.RESOURCE_EXHAUSTED,
                             "etcdserver: the response needs more than this node's " + (limit >> 20)
-                                    + " MB for responses; read it in pages with a limit, or give the node a larger heap");
+                                    + " MiB for responses; read it in pages with a limit, or give the node a larger heap");
                 }
                 boolean becomesLargeRead = isReading && !isLargeRead && !maySkipQueue(size);
                 long shortfall = shortfall(size, isLargeRead || becomesLargeRead);
@@ -264,7 +264,7 @@ final class CallMemory {
         private void logShortage() {
             if (isDeferrable) {
                 log.warn(
-                        "etcd reads or watches are delayed, because the memory for calls is full: limit={} MB",
+                        "etcd reads or watches are delayed, because the memory for calls is full: limit={} MiB",
                         limit >> 20);
             } else {
                 logRejection();

@@ -85,7 +85,7 @@ public final class Scrubber implements Closeable {
         return configured == 0 || configured >= needed
                 ? Optional.empty()
                 : Optional.of("the scrub is too slow to find corruption within a day; run 'kv cluster set scrub-rate "
-                        + ((needed >> 20) + 1) + "MB'");
+                        + ((needed >> 20) + 1) + "MiB'");
     }
 
     private void scrub() throws IOException {

@@ -77,6 +77,6 @@ public final class SnapshotSpace {
     }
 
     private static String megabytes(long bytes) {
-        return String.format(Locale.ROOT, "%,d MB", (bytes + MEGABYTE - 1) / MEGABYTE);
+        return String.format(Locale.ROOT, "%,d MiB", (bytes + MEGABYTE - 1) / MEGABYTE);
     }
 }

@@ -161,7 +161,7 @@ public final class Balancer {
         long missingBytes = missingToShard(node);
         if (missingBytes > 0) {
             throw new IllegalArgumentException("sharding needs space for a second copy of the data; free up "
-                    + ShardMap.megabytes(missingBytes) + " MB on node " + name + ", or enlarge its disk");
+                    + ShardMap.megabytes(missingBytes) + " MiB on node " + name + ", or enlarge its disk");
         }
         Optional<String> heap = IndexMemory.shortage(node);
         if (heap.isPresent()) {

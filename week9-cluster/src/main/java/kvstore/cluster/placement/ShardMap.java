@@ -110,7 +110,7 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, NodeStatus> nodes) 
     /** Describes the space that a node lacks for a replica, and the remedies. */
     String describeShortage(PlacedGroup group, String node) {
         return "no suitable node has enough free space for a replica of " + name(group) + "; free up "
-                + megabytes(missingBytes(group, node)) + " MB on node " + NodeIds.nameOf(node) + ", or add a node";
+                + megabytes(missingBytes(group, node)) + " MiB on node " + NodeIds.nameOf(node) + ", or add a node";
     }
 
     static long megabytes(long bytes) {

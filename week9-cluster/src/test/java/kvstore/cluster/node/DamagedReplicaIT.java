@@ -172,7 +172,7 @@ class DamagedReplicaIT {
         cluster.start("n1", disk.disk());
         flip("c", "n1");
         requestChecksums();
-        Eventually.isTrue(() -> replica("n1").getDamage().getRepair().contains("free up 11 MB"));
+        Eventually.isTrue(() -> replica("n1").getDamage().getRepair().contains("free up 11 MiB"));
 
         cluster.stop("n1");
         cluster.start("n1", disk.disk());

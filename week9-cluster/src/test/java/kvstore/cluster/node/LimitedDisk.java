@@ -7,7 +7,7 @@ import kvstore.io.Disk;
 import kvstore.io.DiskSpace;
 import kvstore.io.RealDisk;
 
-/** The real disk, which reports a capacity of 1,000 MB and the free space that the test sets. Thread-safe. */
+/** The real disk, which reports a capacity of 1,000 MiB and the free space that the test sets. Thread-safe. */
 public final class LimitedDisk {
     private static final long SIZE_BYTES = 1_000L << 20;
 

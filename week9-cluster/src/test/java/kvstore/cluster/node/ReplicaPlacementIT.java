@@ -120,7 +120,7 @@ class ReplicaPlacementIT {
 
     @Test
     void lackOfSpaceIsReportedAndMovesResumeWhenItEnds() throws Exception {
-        String shortage = ".*free up \\d+ MB on node n\\d.*";
+        String shortage = ".*free up \\d+ MiB on node n\\d.*";
         reportFreeBytes(GIGABYTE);
         Eventually.isTrue(() -> cluster.statuses().values().stream().noneMatch(NodeStatus::getReclaimsSpace));
 

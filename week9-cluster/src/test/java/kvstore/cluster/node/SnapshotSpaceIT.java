@@ -15,8 +15,8 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 @Timeout(300)
 class SnapshotSpaceIT {
-    /** The snapshot takes less than 1 MB, and the reserve 50 MB. */
-    private static final String SHORTAGE = "needs 51 MB of free disk space; free up 11 MB";
+    /** The snapshot takes less than 1 MiB, and the reserve 50 MiB. */
+    private static final String SHORTAGE = "needs 51 MiB of free disk space; free up 11 MiB";
 
     private final LimitedDisk disk = new LimitedDisk();
 

@@ -10,7 +10,7 @@ import kvstore.cluster.node.LimitedDisk;
 import kvstore.cluster.v1.StateChunk;
 import org.junit.jupiter.api.Test;
 
-/** The reserve of the disk is 50 MB. */
+/** The reserve of the disk is 50 MiB. */
 class SnapshotSpaceTest {
     private final LimitedDisk disk = new LimitedDisk();
     private final SnapshotSpace space = new SnapshotSpace(Path.of("copy.part"), disk.disk());
@@ -21,7 +21,7 @@ class SnapshotSpaceTest {
 
         assertThatExceptionOfType(InsufficientSpaceException.class)
                 .isThrownBy(() -> space.admit(megabyteOf(200)))
-                .withMessageContaining("needs 250 MB of free disk space; free up 110 MB");
+                .withMessageContaining("needs 250 MiB of free disk space; free up 110 MiB");
     }
 
     @Test
@@ -43,7 +43,7 @@ class SnapshotSpaceTest {
 
         assertThatExceptionOfType(InsufficientSpaceException.class)
                 .isThrownBy(() -> space.admit(megabyteOf(0)))
-                .withMessageContaining("free up 9 MB");
+                .withMessageContaining("free up 9 MiB");
     }
 
     @Test
@@ -55,7 +55,7 @@ class SnapshotSpaceTest {
 
         assertThatExceptionOfType(InsufficientSpaceException.class)
                 .isThrownBy(() -> space.admit(megabyteOf(0)))
-                .withMessageContaining("needs more than the 51 MB");
+                .withMessageContaining("needs more than the 51 MiB");
     }
 
     private static StateChunk megabyteOf(long totalMegabytes) {

@@ -60,7 +60,7 @@ class ShardMapTest {
         ShardMap map = withReplicaOf100Megabytes(withFree("n4-d", 150), withFree("n5-e", 120), node("n6-f"));
 
         assertThat(map.fullFor(shard)).containsExactly("n5-e");
-        assertThat(map.describeShortage(shard, "n5-e")).contains("slots 0 to 99", "free up 30 MB on node n5");
+        assertThat(map.describeShortage(shard, "n5-e")).contains("slots 0 to 99", "free up 30 MiB on node n5");
     }
 
     @Test
@@ -92,7 +92,7 @@ class ShardMapTest {
                 .toList());
     }
 
-    /** Returns a node whose limit disk-warn is 50 MB, and that keeps 20 MB free during a snapshot transfer. */
+    /** Returns a node whose limit disk-warn is 50 MiB, and that keeps 20 MiB free during a snapshot transfer. */
     private static NodeStatus.Builder withFree(String id, long megabytes) {
         return node(id).setDiskSizeBytes(400 << 20).setDiskWarnBytes(50 << 20).setDiskFreeBytes(megabytes << 20);
     }

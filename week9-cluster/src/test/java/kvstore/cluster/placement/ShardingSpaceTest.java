@@ -13,7 +13,7 @@ class ShardingSpaceTest {
     void refusalNamesTheNodeAndTheMissingSpace() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Balancer.requireCanShard(node(110 << 20, 310 << 20)))
-                .withMessageContaining("90 MB on node n2");
+                .withMessageContaining("90 MiB on node n2");
     }
 
     @Test
