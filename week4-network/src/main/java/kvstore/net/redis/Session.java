@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** The per-connection state that persists between commands. Confined to the client's network thread, except for {@link #describe}. */
+/**
+ * The per-connection state that persists between commands. Confined to the client's network thread, except for {@link
+ * #describe}.
+ */
 final class Session {
     private static final int NO_TRANSACTION = -1;
 

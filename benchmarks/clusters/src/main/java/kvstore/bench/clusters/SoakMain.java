@@ -41,7 +41,7 @@ public final class SoakMain {
     private final Trends trends;
     private final CountDownLatch finished = new CountDownLatch(1);
 
-    /** The nodes' heaps after their last full collection, without the garbage that could hide a leak. Used by the sampler. */
+    /** The nodes' heaps after their last full collection, because garbage could hide a leak. Set by the sampler. */
     private long liveHeapBytes;
 
     private SoakMain(LaunchedCluster cluster, MixedLoad load, Trends trends) {
