@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
@@ -21,6 +22,8 @@ import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Project;
 import kvstore.waiting.Eventually;
+import kvstore.waiting.InParallel;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -34,6 +37,11 @@ class BackupPageIT {
 
     /** A strong reference, because the log manager discards an unreferenced logger along with its level. */
     private static final Logger RATIS = Logger.getLogger("org.apache.ratis");
+
+    /** The network of the cluster that the page restores into. */
+    private static final String NEW_HOSTS = "10.0.1.";
+
+    private final List<ClusterNode> newNodes = new ArrayList<>();
 
     @TempDir
     private Path directory;
@@ -49,11 +57,7 @@ class BackupPageIT {
 
     @Test
     void documentedStepsRestoreTheData() throws Exception {
-        Member self = Member.newBuilder()
-                .setId("n1-000001")
-                .setAddress("127.0.0.1:" + FreePorts.one())
-                .setLogAddress("127.0.0.1:" + FreePorts.one())
-                .build();
+        Member self = member("n1");
         Path old = directory.resolve("old");
         ClusterNode.create(old, UUID.randomUUID(), UUID.randomUUID(), self, List.of(self), RealDisk.instance());
         ClusterNode node = ClusterNode.start(old, StoreOptions.defaults());
@@ -67,7 +71,9 @@ class BackupPageIT {
             if (line.startsWith("./kv cluster recover")) {
                 node.close();
             }
-            if (line.startsWith("./kv node")) {
+            if (line.startsWith("./kv node") && line.contains(NEW_HOSTS)) {
+                addNewNode(line);
+            } else if (line.startsWith("./kv node")) {
                 requireData(line.replaceAll(".*--data (\\w+).*", "$1"));
                 clusters++;
             } else {
@@ -76,6 +82,36 @@ class BackupPageIT {
         }
 
         assertThat(clusters).as("new clusters").isEqualTo(2);
+        assertThat(newNodes.get(0).status().getPlacement().getGroupsList()).hasSize(8);
+        try (KvClient client = connect(newNodes.get(0).address())) {
+            assertThat(client.get("shop:1".getBytes(UTF_8))).isEqualTo("apples".getBytes(UTF_8));
+        }
+    }
+
+    @AfterEach
+    void stopNewNodes() throws IOException {
+        InParallel.close(newNodes);
+    }
+
+    private void addNewNode(String line) throws IOException {
+        String name = line.replaceAll(".*--data (\\w+).*", "$1");
+        Path data = directory.resolve(name);
+        Member self = member(name);
+        StoreOptions options = StoreOptions.defaults().withMemtableBytes(1 << 20);
+        if (line.contains("--new")) {
+            ClusterNode.create(data, UUID.randomUUID(), UUID.randomUUID(), self, List.of(self), RealDisk.instance());
+            newNodes.add(ClusterNode.start(data, options));
+        } else {
+            newNodes.add(ClusterNode.join(data, self, newNodes.get(0).address(), "", options));
+        }
+    }
+
+    private static Member member(String name) throws IOException {
+        return Member.newBuilder()
+                .setId(name + "-000001")
+                .setAddress("127.0.0.1:" + FreePorts.one())
+                .setLogAddress("127.0.0.1:" + FreePorts.one())
+                .build();
     }
 
     private static List<String> lines() throws IOException {
@@ -89,10 +125,12 @@ class BackupPageIT {
     }
 
     private void type(String line) {
+        String address = line.contains(NEW_HOSTS) ? newNodes.get(0).address() : runningAddress;
         String typed = line.replace("./kv ", "")
-                .replaceAll("--connect \\S+", "--connect " + runningAddress)
+                .replaceAll("--connect \\S+", "--connect " + address)
                 .replace("--address 10.0.0.1:7401", "--address " + newAddress)
                 .replace("/backups/shop", directory.resolve("backups").toString())
+                .replace("/backups/recovered", directory.resolve("recovery").toString())
                 .replace("/var/lib/kvstore", directory.resolve("old").toString())
                 .replaceAll("--data (\\w+)", "--data " + directory + "/$1");
         Run run = new Run(directory.resolve("none"));
@@ -101,7 +139,10 @@ class BackupPageIT {
                 .isZero();
         if (line.startsWith("./kv cluster recover")) {
             assertThat(run.output())
-                    .contains(line.contains("--data") ? "never start the old nodes again" : "nothing was changed");
+                    .contains(
+                            line.matches(".*--(data|backup).*")
+                                    ? "never start the old nodes again"
+                                    : "nothing was changed");
         }
     }
 
