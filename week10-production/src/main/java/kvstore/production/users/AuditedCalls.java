@@ -11,6 +11,7 @@ import io.grpc.ServerInterceptor;
 import io.grpc.Status;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import kvstore.cluster.v1.BackUpRequest;
 import kvstore.cluster.v1.ChangeSettingRequest;
@@ -44,11 +45,12 @@ final class AuditedCalls implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         AtomicReference<String> asked = new AtomicReference<>("");
+        AtomicBoolean isBatch = new AtomicBoolean(); // a restore sends millions, between its begin and its finish
         ServerCall<Q, A> observed = new SimpleForwardingServerCall<>(call) {
             @Override
             public void close(Status status, Metadata trailers) {
                 String act = (method + " " + asked.get()).strip();
-                if (!act.equals(ASKS_FOR_MEMBERS)) {
+                if (!act.equals(ASKS_FOR_MEMBERS) && !isBatch.get()) {
                     Audit.act(caller, act, status.isOk() ? "done" : "failed: " + status.getDescription());
                 }
                 super.close(status, trailers);
@@ -58,6 +60,8 @@ final class AuditedCalls implements ServerInterceptor {
             @Override
             public void onMessage(Q request) {
                 asked.set(describe(request));
+                isBatch.set(request instanceof RestoreRequest restore
+                        && restore.getStep().hasLoad());
                 super.onMessage(request);
             }
         };
