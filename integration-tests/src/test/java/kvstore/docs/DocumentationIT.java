@@ -117,13 +117,14 @@ class DocumentationIT {
         try (Sandbox sandbox = Documentation.name(page).equals(PAGE_WITH_PROCESSES)
                 ? new Sandbox(directory)
                 : new Sandbox(directory, started)) {
+            Set<String> solvedTasks = new TreeSet<>();
             for (Page.Block block : page.blocks()) {
                 if (block.marker().startsWith("file: ")) {
                     sandbox.writeFile(block.marker().substring("file: ".length()), block.text());
                 } else if (isConsole(block)) {
                     Matcher solved = SOLVED.matcher(block.marker());
                     if (solved.matches()) {
-                        solveUpTo(sandbox, solved.group(1), solved.group(2));
+                        solveUpTo(sandbox, solved.group(1), solved.group(2), solvedTasks);
                     }
                     for (Transcript transcript : Transcript.of(block)) {
                         check(sandbox, page, block, transcript);
@@ -134,17 +135,20 @@ class DocumentationIT {
     }
 
     /** Leaves the later exercises as stubs, so that a chapter cannot depend on code that its reader has yet to write. */
-    private static void solveUpTo(Sandbox sandbox, String week, String last) throws Exception {
+    private static void solveUpTo(Sandbox sandbox, String week, String last, Set<String> solved) throws Exception {
         Path file = Documentation.root().resolve("course/src/main/resources/kvstore/course/learn/" + week + ".tasks");
         List<String> tasks = Files.readAllLines(file).stream()
                 .filter(line -> line.startsWith("task "))
                 .map(line -> line.substring("task ".length()))
                 .toList();
         assertThat(tasks).contains(last);
-        assertThat(sandbox.run("./kv learn start " + week + " && echo ok")).endsWith("ok\n");
+        assertThat(sandbox.run("{ test -d learn/" + week + " || ./kv learn start " + week + "; } && echo ok"))
+                .endsWith("ok\n");
         for (String task : tasks.subList(0, tasks.indexOf(last) + 1)) {
-            assertThat(sandbox.run("./kv learn solution " + week + " " + task + " --put && echo ok"))
-                    .endsWith("ok\n");
+            if (solved.add(week + "/" + task)) {
+                assertThat(sandbox.run("./kv learn solution " + week + " " + task + " --put && echo ok"))
+                        .endsWith("ok\n");
+            }
         }
     }
 

@@ -19,6 +19,7 @@ final class Leader {
     private final class Progress {
         long next = firstIndex;
         long match;
+        boolean awaitsResponse; // a request with entries is in flight; never set with pipelining
         long round;
         long heardTick = tick;
         long installAgainTick;
@@ -48,7 +49,7 @@ final class Leader {
     /** Handles ticks, client requests and membership changes. */
     void handle(Event event) {
         if (event instanceof Event.Tick) {
-            tick();
+            tickOrStepDown();
         } else if (event instanceof Event.Write write) {
             append(write.command(), null);
         } else if (event instanceof Event.Read read) {
@@ -58,14 +59,29 @@ final class Leader {
         }
     }
 
+    private void tickOrStepDown() {
+        if (state.applies(Rule.QUORUM_LOST, isQuorumSilent())) {
+            state.role = Role.FOLLOWER;
+            return;
+        }
+        tick();
+        if (tick % state.settings.heartbeatTicks() == 0) {
+            recentCommit = state.commit;
+        }
+    }
+
+    /** Returns whether the minimum election timeout has passed since a majority, the leader included, was last heard. */
+    private boolean isQuorumSilent() {
+        // exercise week7/check-quorum
+        long heard = state.reachedByMajority(node -> node.equals(state.self) ? tick : progress(node).heardTick);
+        return tick - heard >= state.settings.electionTicks();
+        // exercise ends
+    }
+
     private void tick() {
         // exercise week7/replicate
         tick++;
-        long heard = state.reachedByMajority(node -> node.equals(state.self) ? tick : progress(node).heardTick);
-        if (state.applies(Rule.QUORUM_LOST, tick - heard > state.settings.electionTicks())) {
-            state.role = Role.FOLLOWER;
-        } else if (tick % state.settings.heartbeatTicks() == 0) {
-            recentCommit = state.commit;
+        if (tick % state.settings.heartbeatTicks() == 0) {
             heartbeat();
         }
         // exercise ends
@@ -104,7 +120,7 @@ final class Leader {
         Progress progress = progress(node);
         if (progress.next > log.snapshot().index()) {
             // exercise week7/replicate
-            if (progress.next <= log.lastIndex()) {
+            if (!progress.awaitsResponse && progress.next <= log.lastIndex()) {
                 send(node, log.from(progress.next, state.settings.entriesInMessage()));
             }
             // exercise ends
@@ -114,14 +130,26 @@ final class Leader {
         }
     }
 
-    /** Sends AppendEntries. Requests are pipelined: if one is lost, the follower rejects a later one. */
+    /** Sends AppendEntries with entries that begin at the next index, or with none as a heartbeat. */
     private void send(String node, List<Entry> entries) {
         // exercise week7/replicate
         Progress progress = progress(node);
-        long previous = Math.max(progress.next - 1, log.snapshot().index());
+        long previous = indexBeforeNext(progress);
         long previousTerm = log.termAt(previous);
         state.send(node, new Append(state.self, state.term, round, previous, previousTerm, entries, state.commit));
-        progress.next += entries.size();
+        onRequestSent(progress, entries.size());
+        // exercise ends
+    }
+
+    /** Returns {@code progress.next - 1}, unless a snapshot (week 8) has replaced that entry. */
+    private long indexBeforeNext(Progress progress) {
+        return Math.max(progress.next - 1, log.snapshot().index());
+    }
+
+    /** Records a request with {@code count} entries, so that {@link #replicate} does not send them again at once. */
+    private void onRequestSent(Progress progress, int count) {
+        // exercise week7/pipeline
+        progress.next += count;
         // exercise ends
     }
 
@@ -133,8 +161,10 @@ final class Leader {
         if (state.applies(Rule.PROVED, answer.accepted() && answer.index() > progress.match)) {
             progress.match = answer.index();
             progress.next = Math.max(progress.next, answer.index() + 1);
+            progress.awaitsResponse = false;
         } else if (state.applies(Rule.BACK, !answer.accepted())) {
             progress.next = Math.max(progress.match, Math.min(progress.next - 1, answer.index())) + 1;
+            progress.awaitsResponse = false;
         }
         advance();
         replicate(answer.from());
@@ -153,7 +183,7 @@ final class Leader {
 
     /** Tries to commit an uncommitted index that a majority has persisted. */
     private void commit(long saved) {
-        // exercise week7/commit
+        // exercise week7/old-terms
         if (!state.applies(Rule.OWN_TERM, log.termAt(saved) != state.term)) {
             state.commitTo(saved);
         }

@@ -32,7 +32,7 @@ public final class RaftNode {
     /** The node's only input. The caller must perform all returned effects, in order, before the next call. */
     public List<Effect> step(Event event) {
         if (event instanceof Event.Received received) {
-            receive(received.message());
+            screen(received.message());
         } else if (event instanceof Event.Compact compact) {
             compact(compact);
         } else if (leader != null) {
@@ -67,13 +67,22 @@ public final class RaftNode {
         }
     }
 
-    private void receive(Message message) {
-        // exercise week7/vote
+    /** Passes a message to {@link #receive}, except for the vote requests that must not raise the term (chapter 7.5). */
+    private void screen(Message message) {
         if (message instanceof Vote && state.applies(Rule.LEADER_HEARD, elections.hearsLeader())) {
             return; // ignore its term too, or a removed node could depose every leader
         }
-        boolean pre = message instanceof Vote vote && vote.pre();
-        if (!pre && state.applies(Rule.NEWER_TERM, message.term() > state.term)) {
+        if (message instanceof Vote vote && vote.pre() && vote.term() > state.term) {
+            handle(message);
+        } else {
+            receive(message);
+        }
+    }
+
+    /** Compares a message's term with this node's, and passes the message to {@link #handle} unless it is outdated. */
+    private void receive(Message message) {
+        // exercise week7/vote
+        if (state.applies(Rule.NEWER_TERM, message.term() > state.term)) {
             enter(message.term());
         }
         if (state.applies(Rule.OLDER_TERM, message.term() < state.term)) {

@@ -25,12 +25,21 @@ class CampaignTest {
     }
 
     @Test
-    @DisplayName("rule 8: an election begins with a pre-vote in the current term")
-    void timeoutRequestsPreVotesFromTheOtherMembers() {
-        Vote request = new Vote("n1", 5, true, 3, 2);
+    void timeoutRequestsVotesFromTheOtherMembers() {
+        List<Effect> sent = sentDuring(TIMEOUT);
 
-        assertThat(sentDuring(TIMEOUT)).containsExactlyInAnyOrder(new Send("n2", request), new Send("n3", request));
-        assertThat(state.role).isEqualTo(Role.PRE_CANDIDATE);
+        boolean pre = state.role == Role.PRE_CANDIDATE; // only after chapter 7.5
+        Vote request = new Vote("n1", pre ? 5 : 6, pre, 3, 2);
+        assertThat(sent).containsExactlyInAnyOrder(new Send("n2", request), new Send("n3", request));
+        assertThat(state.role).isIn(Role.CANDIDATE, Role.PRE_CANDIDATE);
+    }
+
+    @Test
+    @DisplayName("rule 3: a candidate has used its vote")
+    void candidateVotesForItself() {
+        sentDuring(TIMEOUT);
+
+        assertThat(state.vote).isEqualTo(state.role == Role.PRE_CANDIDATE ? null : "n1");
     }
 
     @Test

@@ -30,8 +30,7 @@ class ElectionTest {
     @Test
     @DisplayName("rule 1: a newer term makes a candidate a follower")
     void newerTermMakesACandidateAFollower() {
-        bench.timeout();
-        bench.receive(new Voted("n2", 0, true, true));
+        bench.campaign("n2");
 
         bench.receive(new Voted("n3", 5, false, false));
 
@@ -41,7 +40,7 @@ class ElectionTest {
     @Test
     @DisplayName("rule 1: a newer term begins without a leader")
     void newerTermBeginsWithoutALeader() {
-        bench.receive(new Install("n2", 1, 1, Snapshot.first(List.of("n1", "n2", "n3"))));
+        bench.hearFrom("n2", 1);
 
         bench.receive(new Appended("n3", 2, 1, false, 0));
 
@@ -49,12 +48,25 @@ class ElectionTest {
     }
 
     @Test
-    @DisplayName("rule 1: a pre-vote of a newer term is granted, and raises no term")
-    void preVoteRaisesNoTerm() {
-        bench.receive(new Vote("n2", 5, true, 0, 0));
+    @DisplayName("rule 1: only a newer term clears the vote")
+    void messageOfTheCurrentTermKeepsTheVote() {
+        NodeHarness voter = new NodeHarness(new Stored(1, "n2", Snapshot.first(List.of("n1", "n2", "n3")), List.of()));
 
-        assertThat(bench.sent(Voted.class)).containsExactly(new Voted("n1", 5, true, true));
-        assertThat(bench.node.status().term()).isZero();
+        voter.hearFrom("n2", 1);
+
+        assertThat(voter.node.status().vote()).as("the vote of term 1").isEqualTo("n2");
+    }
+
+    @Test
+    @DisplayName("rule 1: a newer term is adopted, and begins without a vote")
+    void newerTermBeginsWithoutAVote() {
+        NodeHarness voter = new NodeHarness(new Stored(1, "n2", Snapshot.first(List.of("n1", "n2", "n3")), List.of()));
+
+        voter.hearFrom("n3", 3);
+
+        assertThat(voter.node.status().term()).isEqualTo(3);
+        assertThat(voter.node.status().vote()).as("the vote of term 3").isNull();
+        assertThat(voter.node.status().leader()).isEqualTo("n3");
     }
 
     @Test
@@ -67,16 +79,6 @@ class ElectionTest {
         assertThat(follower.sent(Voted.class)).containsExactly(new Voted("n1", 3, false, false));
         assertThat(follower.terms()).containsExactly(1L, 2L);
         assertThat(follower.node.status().leader()).isNull();
-    }
-
-    @Test
-    @DisplayName("rule 2: a pre-vote of an older term is refused with the newer one")
-    void preVoteOfAnOlderTermIsRefused() {
-        NodeHarness follower = NodeHarness.withLog(3, 1, 2);
-
-        follower.receive(new Vote("n2", 2, true, 9, 2));
-
-        assertThat(follower.sent(Voted.class)).containsExactly(new Voted("n1", 3, false, false));
     }
 
     @Test
@@ -130,16 +132,6 @@ class ElectionTest {
     }
 
     @Test
-    @DisplayName("rule 3: a vote in this term does not prevent a pre-vote for the next term")
-    void voterOfThisTermMayGrantAPreVote() {
-        bench.receive(new Vote("n2", 1, false, 0, 0));
-
-        bench.receive(new Vote("n3", 1, true, 0, 0));
-
-        assertThat(bench.sent(Voted.class)).containsExactly(new Voted("n1", 1, true, true));
-    }
-
-    @Test
     @DisplayName("rule 4: a longer log of an older term gets no vote")
     void longerLogOfAnOlderTermGetsNoVote() {
         NodeHarness voter = NodeHarness.withLog(2, 1, 2);
@@ -157,16 +149,6 @@ class ElectionTest {
         voter.receive(new Vote("n2", 3, false, 2, 2));
 
         assertThat(voter.sent(Voted.class)).containsExactly(new Voted("n1", 3, false, true));
-    }
-
-    @Test
-    @DisplayName("rule 4: a pre-vote is denied to an older log, too")
-    void olderLogGetsNoPreVote() {
-        NodeHarness voter = NodeHarness.withLog(2, 1, 2);
-
-        voter.receive(new Vote("n2", 2, true, 1, 1));
-
-        assertThat(voter.sent(Voted.class)).containsExactly(new Voted("n1", 2, true, false));
     }
 
     @Test
@@ -203,13 +185,11 @@ class ElectionTest {
     }
 
     @Test
-    @DisplayName("rule 6: neither a refusal nor a late pre-vote is a vote")
-    void refusalsAndLatePreVotesAreNoVotes() {
-        bench.timeout();
-        bench.receive(new Voted("n2", 0, true, true));
+    @DisplayName("rule 6: a refusal is not a vote")
+    void refusalIsNotAVote() {
+        bench.campaign("n2");
 
         bench.receive(new Voted("n2", 1, false, false));
-        bench.receive(new Voted("n3", 1, true, true));
 
         assertThat(bench.node.status().role()).isEqualTo(Role.CANDIDATE);
     }
@@ -237,9 +217,7 @@ class ElectionTest {
     @Test
     @DisplayName("rule 7: a newer term alone does not restart the timer")
     void newerTermDoesNotRestartTheTimer() {
-        NodeHarness voter = NodeHarness.withLog(2, 1, 2);
-
-        List<Effect> effects = voter.node.step(new Event.Received(new Vote("n2", 3, false, 1, 1)));
+        List<Effect> effects = bench.node.step(new Event.Received(new Appended("n2", 3, 1, false, 0)));
 
         assertThat(effects).doesNotContain(new Effect.Because(Rule.TIMER));
     }
@@ -275,10 +253,10 @@ class ElectionTest {
     @Test
     @DisplayName("rule 7: a response to a vote request does not restart the timer")
     void responseDoesNotRestartTheTimer() {
-        bench.timeout();
+        bench.campaign("n2");
         bench.ticks(9);
 
-        bench.receive(new Voted("n2", 0, true, false));
+        bench.receive(new Voted("n2", 1, false, false));
 
         bench.ticks(1);
         assertThat(bench.sent(Vote.class)).as("requests of the next election").hasSize(2);
@@ -292,66 +270,6 @@ class ElectionTest {
         bench.receive(NodeHarness.append("n2", 1, 0, 0, 0));
 
         assertThat(bench.ticks(9)).isEmpty();
-    }
-
-    @Test
-    @DisplayName("rule 8: a node that gets no pre-votes keeps its term")
-    void nodeWithoutPreVotesKeepsItsTerm() {
-        bench.ticks(100);
-
-        assertThat(bench.node.status().role()).isEqualTo(Role.PRE_CANDIDATE);
-        assertThat(bench.node.status().term()).isZero();
-    }
-
-    @Test
-    @DisplayName("rule 9: a node that has a live leader ignores candidates")
-    void nodeThatHearsItsLeaderDoesNotVote() {
-        bench.receive(NodeHarness.append("n2", 1, 0, 0, 0));
-        bench.ticks(9);
-
-        assertThat(bench.receive(new Vote("n3", 2, false, 9, 1))).isEmpty();
-        assertThat(bench.node.status().term()).isEqualTo(1);
-    }
-
-    @Test
-    @DisplayName("rule 10: a leader without responses from a quorum steps down")
-    void isolatedLeaderStepsDown() {
-        NodeHarness leader = NodeHarness.leader();
-
-        leader.ticks(10);
-        assertThat(leader.node.status().role()).isEqualTo(Role.LEADER);
-
-        leader.ticks(1);
-        assertThat(leader.node.status().role()).isEqualTo(Role.FOLLOWER);
-        assertThat(leader.node.status().leader()).isNull();
-    }
-
-    @Test
-    @DisplayName("rule 10: a leader stays while it and one follower are a majority")
-    void leaderWithOneRespondingFollowerStays() {
-        NodeHarness leader = NodeHarness.leader();
-        leader.ticks(8);
-        leader.receive(new Appended("n2", 1, 1, true, 0));
-
-        leader.ticks(8);
-
-        assertThat(leader.node.status().role()).isEqualTo(Role.LEADER);
-    }
-
-    @Test
-    @DisplayName("rule 8: granting a pre-vote does not use up the vote")
-    void preVoteIsNotRecorded() {
-        bench.receive(new Vote("n2", 0, true, 0, 0));
-
-        assertThat(bench.node.status().vote()).isNull();
-    }
-
-    @Test
-    @DisplayName("rule 9: a vote request does not change the term of a node with a live leader")
-    void candidateDoesNotDeposeALiveLeader() {
-        bench.receive(new Install("n2", 1, 1, Snapshot.first(List.of("n1", "n2", "n3"))));
-
-        assertThat(bench.receive(new Vote("n3", 2, false, 9, 1))).isEmpty();
     }
 
     @Test
@@ -381,7 +299,7 @@ class ElectionTest {
                 .allMatch(send -> send.message() instanceof Append)
                 .extracting(Effect.Send::to)
                 .containsOnly("n2", "n3");
-        // A solution without pipelining also resends entries here.
+        // Another correct solution may also resend entries here.
         Ungraded.check(() -> assertThat(leader.sent(Append.class))
                 .hasSize(2)
                 .allMatch(append -> append.entries().isEmpty()));

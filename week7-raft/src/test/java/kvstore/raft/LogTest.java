@@ -8,7 +8,6 @@ import kvstore.raft.Effect.Apply;
 import kvstore.raft.Effect.Result;
 import kvstore.raft.Message.Append;
 import kvstore.raft.Message.Appended;
-import kvstore.raft.Message.Voted;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -172,15 +171,24 @@ class LogTest {
     @DisplayName("rule 17: an older entry on a majority is committed with the first one of the leader's own term")
     void olderEntryIsCommittedWithAnOwnOne() {
         NodeHarness leader = NodeHarness.withLog(1, 1);
-        leader.timeout();
-        leader.receive(new Voted("n2", 1, true, true));
-        leader.receive(new Voted("n2", 2, false, true));
+        leader.elect("n2");
 
         leader.receive(NodeHarness.accepted("n2", 2, 1));
         assertThat(leader.node.status().commit()).isZero();
 
         leader.receive(NodeHarness.accepted("n2", 2, 2));
         assertThat(leader.node.status().commit()).isEqualTo(2);
+    }
+
+    @Test
+    @DisplayName("rule 17: a leader commits no entry that is only in its own log")
+    void leaderCommitsOnlyWhatAMajorityHas() {
+        NodeHarness leader = NodeHarness.leader();
+        leader.step(new Event.Write(NodeHarness.command("c1", 1)));
+
+        leader.receive(NodeHarness.accepted("n2", 1, 1));
+
+        assertThat(leader.node.status().commit()).as("the commit index").isEqualTo(1);
     }
 
     @Test

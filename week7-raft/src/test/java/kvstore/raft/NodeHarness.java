@@ -28,7 +28,12 @@ final class NodeHarness {
 
     /** A restarted node in a three-node cluster, whose log has entries of the given terms. */
     static NodeHarness withLog(long term, long... terms) {
-        return new NodeHarness(new Stored(term, null, Snapshot.first(List.of("n1", "n2", "n3")), entries(1, terms)));
+        return new NodeHarness(stored(term, terms));
+    }
+
+    /** The disk of such a node. */
+    static Stored stored(long term, long... terms) {
+        return new Stored(term, null, Snapshot.first(List.of("n1", "n2", "n3")), entries(1, terms));
     }
 
     /** A restarted node in a three-node cluster, whose log is only a snapshot that ends at the given entry. */
@@ -40,9 +45,7 @@ final class NodeHarness {
     /** The leader of term 1 in a three-node cluster, elected with n2's vote. Its no-op entry is not yet committed. */
     static NodeHarness leader() {
         NodeHarness bench = of("n1", "n2", "n3");
-        bench.timeout();
-        bench.receive(new Voted("n2", 0, true, true));
-        bench.receive(new Voted("n2", 1, false, true));
+        bench.elect("n2");
         return bench;
     }
 
@@ -91,6 +94,29 @@ final class NodeHarness {
 
     List<Effect> timeout() {
         return ticks(SETTINGS.electionTicks());
+    }
+
+    /** Makes the node a candidate in its next term. If it asks for pre-votes (chapter 7.5), {@code voters} grant them. */
+    void campaign(String... voters) {
+        timeout();
+        for (String voter : voters) {
+            if (node.status().role() == Role.PRE_CANDIDATE) {
+                receive(new Voted(voter, node.status().term(), true, true));
+            }
+        }
+    }
+
+    /** Makes the node the leader of its next term, with the votes of {@code voters}. */
+    void elect(String... voters) {
+        campaign(voters);
+        for (String voter : voters) {
+            receive(new Voted(voter, node.status().term(), false, true));
+        }
+    }
+
+    /** Makes the node a follower of {@code leader}, through a message that needs no exercise of chapter 7.2. */
+    void hearFrom(String leader, long term) {
+        receive(new Message.Install(leader, term, 1, node.status().log().snapshot()));
     }
 
     /** Returns the effects of the given type that the last event produced. */

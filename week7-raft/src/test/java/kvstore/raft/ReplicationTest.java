@@ -10,7 +10,6 @@ import java.util.List;
 import kvstore.raft.Message.Append;
 import kvstore.raft.Message.Appended;
 import kvstore.raft.Message.Install;
-import kvstore.raft.Message.Voted;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 
@@ -123,6 +122,25 @@ class ReplicationTest {
         assertThat(follower.terms()).as("the terms in the follower's log").isEqualTo(leader.terms());
     }
 
+    @Test
+    void noHeartbeatIsSentBeforeItIsDue() {
+        NodeHarness leader = leader(Snapshot.first(NODES));
+
+        assertThat(leader.ticks(NodeHarness.SETTINGS.heartbeatTicks() - 1)).isEmpty();
+    }
+
+    @Test
+    void writeIsSentWhileAnotherRequestIsInFlight() {
+        NodeHarness leader = leader(Snapshot.first(NODES));
+
+        leader.step(new Event.Write(NodeHarness.command("c1", 1)));
+
+        assertThat(requests(leader))
+                .as("the entries sent before the first response")
+                .flatExtracting(Append::entries)
+                .contains(new Entry(2, TERM, NodeHarness.command("c1", 1), null));
+    }
+
     /** Each client sends its next write when the follower has acknowledged its previous one. */
     @Test
     void concurrentWritesStayWithinTheMessageBudget() {
@@ -216,11 +234,7 @@ class ReplicationTest {
     private static NodeHarness leader(Snapshot snapshot, long... terms) {
         NodeHarness bench =
                 new NodeHarness(new Stored(TERM - 1, null, snapshot, NodeHarness.entries(snapshot.index() + 1, terms)));
-        bench.timeout();
-        bench.receive(new Voted("n4", TERM - 1, true, true));
-        bench.receive(new Voted("n5", TERM - 1, true, true));
-        bench.receive(new Voted("n4", TERM, false, true));
-        bench.receive(new Voted("n5", TERM, false, true));
+        bench.elect("n4", "n5");
         return bench;
     }
 

@@ -24,11 +24,17 @@ class VoteCountTest {
             Snapshot first = new Snapshot(0, 0, members, new byte[0]);
             state = new State(Decoded.name("n1"), new Stored(0, null, first, List.of()), NodeHarness.SETTINGS);
             elections = new Elections(state, (term, attempt) -> 1);
-            elections.tick();
+            timeOut();
         }
 
-        void preVotes(String... voters) {
-            List.of(voters).forEach(voter -> elections.voted(new Voted(voter, state.term, true, true)));
+        /** Starts an election. If the node asks for pre-votes (chapter 7.5), all members grant them. */
+        void timeOut() {
+            elections.tick();
+            for (String voter : state.log.members().all()) {
+                if (state.role == Role.PRE_CANDIDATE) {
+                    elections.voted(new Voted(voter, state.term, true, true));
+                }
+            }
         }
 
         void votes(String... voters) {
@@ -37,11 +43,9 @@ class VoteCountTest {
     }
 
     @Test
-    @DisplayName("rule 6: a majority of pre-votes and then of votes elects the node")
+    @DisplayName("rule 6: a majority of votes elects the node")
     void majorityElects() {
         Campaign campaign = new Campaign("n1", "n2", "n3");
-
-        campaign.preVotes("n2");
         assertThat(campaign.state.role).isEqualTo(Role.CANDIDATE);
 
         campaign.votes("n3");
@@ -49,11 +53,9 @@ class VoteCountTest {
     }
 
     @Test
-    @DisplayName("rule 8: a majority of pre-votes starts the next term, with the node's own vote")
+    @DisplayName("rule 5: a candidate saves its new term and its own vote before it requests votes")
     void candidateVotesForItselfInTheNextTerm() {
         Campaign campaign = new Campaign("n1", "n2", "n3");
-
-        campaign.preVotes("n2");
 
         assertThat(campaign.state.takeEffects())
                 .containsSubsequence(
@@ -68,18 +70,19 @@ class VoteCountTest {
 
     @Test
     void majorityHasReachedTheLowerMedian() {
-        State state = new Campaign("n1", "n2", "n3", "n4").state;
-        Map<String, Long> indexes = Map.of("n1", 7L, "n2", 9L, "n3", 2L, "n4", 5L);
-
-        assertThat(state.reachedByMajority(node -> indexes.getOrDefault(node, 0L)))
+        assertThat(reachedByMajority(Map.of("n1", 7L, "n2", 9L, "n3", 2L, "n4", 5L)))
                 .isEqualTo(5);
+    }
+
+    @Test
+    void majorityOfAnOddNumberHasReachedTheMedian() {
+        assertThat(reachedByMajority(Map.of("n1", 9L, "n2", 2L, "n3", 7L))).isEqualTo(7);
     }
 
     @Test
     @DisplayName("rule 6: a vote that arrives twice counts once")
     void voteThatArrivesTwiceCountsOnce() {
         Campaign campaign = new Campaign("n1", "n2", "n3", "n4", "n5");
-        campaign.preVotes("n2", "n3");
 
         campaign.votes("n2", "n2");
         assertThat(campaign.state.role).isEqualTo(Role.CANDIDATE);
@@ -89,10 +92,21 @@ class VoteCountTest {
     }
 
     @Test
+    @DisplayName("rule 6: each election starts without the votes of the previous one")
+    void votesOfAnEarlierElectionDoNotCount() {
+        Campaign campaign = new Campaign("n1", "n2", "n3", "n4", "n5");
+        campaign.votes("n2");
+        campaign.timeOut();
+
+        campaign.votes("n3");
+
+        assertThat(campaign.state.role).as("the role with 2 of 5 votes").isEqualTo(Role.CANDIDATE);
+    }
+
+    @Test
     @DisplayName("rule 6: half of the voters are not a majority")
     void halfIsNotAMajority() {
         Campaign campaign = new Campaign("n1", "n2", "n3", "n4");
-        campaign.preVotes("n2", "n3");
 
         campaign.votes("n2");
 
@@ -103,7 +117,6 @@ class VoteCountTest {
     @DisplayName("rule 6: only the votes of members count")
     void voteOfANonMemberDoesNotCount() {
         Campaign campaign = new Campaign("n1", "n2", "n3");
-        campaign.preVotes("n2");
 
         campaign.votes("n4");
 
@@ -114,7 +127,6 @@ class VoteCountTest {
     @DisplayName("rule 28: during a membership change, a candidate needs a majority of both sets")
     void jointMembershipNeedsBothMajorities() {
         Campaign campaign = new Campaign(new Members(List.of("n1", "n2", "n3"), List.of("n1", "n4", "n5")));
-        campaign.preVotes("n2", "n4");
 
         campaign.votes("n2", "n3");
 
@@ -122,25 +134,18 @@ class VoteCountTest {
     }
 
     @Test
-    @DisplayName("rule 6: a late vote is not a pre-vote for the next term")
-    void lateVoteIsNotAPreVote() {
-        Campaign campaign = new Campaign("n1", "n2", "n3");
-
-        campaign.votes("n2");
-
-        assertThat(campaign.state.role).isEqualTo(Role.PRE_CANDIDATE);
-    }
-
-    @Test
     @DisplayName("rule 6: a candidate that has become a follower ignores late responses")
     void followerIgnoresLateResponses() {
         Campaign campaign = new Campaign("n1", "n2", "n3");
-        campaign.preVotes("n2");
         campaign.state.role = Role.FOLLOWER;
 
-        campaign.preVotes("n3");
         campaign.votes("n3");
 
         assertThat(campaign.state.role).isEqualTo(Role.FOLLOWER);
+    }
+
+    private static long reachedByMajority(Map<String, Long> numbers) {
+        Stored stored = new Stored(0, null, Snapshot.first(numbers.keySet()), List.of());
+        return new State("n1", stored, NodeHarness.SETTINGS).reachedByMajority(node -> numbers.getOrDefault(node, 0L));
     }
 }

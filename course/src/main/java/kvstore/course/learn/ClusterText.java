@@ -45,12 +45,14 @@ final class ClusterText {
         if (next.isPresent()) {
             String test = progress.firstBroken(next.get()).orElseThrow();
             Optional<Rule> rule = copy.ruleOfTest(test);
-            boolean begun = !progress.failure(test).contains(Task.NOT_DONE);
+            boolean begun = !progress.failure(test).contains(Task.NOT_DONE) && !copy.isUnchanged(exercises, next.get());
             return begun && !progress.isUndecided(next.get()) && rule.isPresent()
                     ? failure(StudentNodes.of(exercises, copy).shortestFailure(rule.get()))
                     : List.of();
         }
-        boolean elects = progress.tasks().stream().map(Task::name).toList().equals(List.of(ELECTION));
+        boolean elects = progress.tasks().stream()
+                        .allMatch(task -> task.exercise().equals(ELECTION))
+                && progress.tasks().stream().anyMatch(task -> task.name().equals(ELECTION + "/count"));
         return elects
                 ? drawn(
                         "Your nodes elect a leader:",

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -115,13 +116,15 @@ final class CopyUpdate {
 
     /** Leaves out the missing files of the track that a new copy lacks, unless it is present or requested. */
     private void selectTracks(Track requested, Map<String, String> given) throws IOException {
-        if (copy.hasTrack(exercises, week.trackOnRequest())) {
+        if (week.hasNodes() ? RaftCopy.hasWholeModule(copy) : copy.hasTrack(exercises, week.trackOnRequest())) {
             return;
         }
-        if (requested == week.trackOnRequest()) {
+        if (requested == week.trackOnRequest() && !week.hasNodes()) {
             FirstTest.writeTo(copy.module(), week);
         } else {
-            given.keySet().removeIf(name -> !exercises.isInNewCopy(name) && !files.exists(name));
+            List<String> inherited = Inheritance.namesIn(copy);
+            given.keySet()
+                    .removeIf(name -> !exercises.isInNewCopy(name) && !files.exists(name) && !inherited.contains(name));
         }
     }
 

@@ -94,6 +94,9 @@ final class Exercises {
 
     /** Returns whether a copy has a given file even without {@link Week#trackOnRequest}. */
     boolean isInNewCopy(String name) {
+        if (week.hasNodes()) {
+            return RaftCopy.shows(this, name);
+        }
         return tasks(week.trackOnRequest()).isEmpty()
                 || !name.contains("/src/")
                 || OWN_STORE.matcher(name).find();
@@ -229,7 +232,8 @@ final class Exercises {
         for (Region region : own) {
             if (open.contains(region.task())) {
                 left.addAll(lines.subList(at, region.begin()));
-                left.addAll(stub(named(region.task()), region.indentation()));
+                int index = Markers.ofTask(week, region.task(), lines).indexOf(region);
+                left.addAll(stub(named(region.task()), index, region.indentation()));
                 at = region.end();
             }
         }
@@ -237,16 +241,11 @@ final class Exercises {
         return String.join("\n", left).getBytes(UTF_8);
     }
 
-    /** Returns the stub that replaces a task's solution. */
-    List<String> stub(Task task, String indentation) {
-        return stub(task).stream().map(line -> indentation + line).toList();
-    }
-
-    private List<String> stub(Task task) {
-        return List.of(
-                "// " + task.title() + ".",
-                "// Read " + task.place() + ".",
-                "throw new UnsupportedOperationException(\"" + Task.notDone(week, task.name()) + "\");");
+    /** Returns the stub that replaces a task's solution in a region, whose index counts the task's regions in its file. */
+    List<String> stub(Task task, int region, String indentation) {
+        return Stream.of("// " + task.title() + ".", "// Read " + task.place() + ".", task.stubStatement(week, region))
+                .map(line -> indentation + line)
+                .toList();
     }
 
     /** The names of the tasks that are stubbed out in a new working copy. */

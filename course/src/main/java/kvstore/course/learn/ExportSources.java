@@ -98,6 +98,7 @@ final class ExportSources {
         // These packages are exported only in part, so their descriptions would name missing classes.
         add(root.resolve("common").resolve(MAIN), name -> !name.endsWith("package-info.java"));
         add(root.resolve("integration-tests/test-support").resolve(MAIN), name -> true);
+        add(root.resolve(Week.WEEK7.module()).resolve(TEST), ExportSources::isOnMainPath); // week 8's copy lacks some
         add(root.resolve("course").resolve(MAIN), name -> name.contains("/standalone/"));
         for (Week week : Week.ofOwnStore()) {
             add(root.resolve(week.module()).resolve(MAIN), ExportSources::isOnMainPath);

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
@@ -83,6 +84,9 @@ final class FileUpdates {
                 update(name);
             } else if (oldName != null) {
                 write(name, merged(oldName, name));
+            } else if (introducesFinishedWeek(name)) {
+                write(name, newer(name));
+                note(name, "is new. It has our solutions, because you have written the rest of the week.");
             } else {
                 write(name, moved.insert(initial(name, newer(name)), "", newer(name)));
                 added.add(name);
@@ -92,6 +96,15 @@ final class FileUpdates {
             remove(name);
         }
         describe(added);
+    }
+
+    /** Returns whether a file has a new introductory exercise, which must not reopen a week that is already written. */
+    private boolean introducesFinishedWeek(String name) throws IOException {
+        if (!week.hasNodes() || Track.MAIN.isInEngine(name) || !hasExercises(name)) {
+            return false;
+        }
+        return bases.addedLater(given).containsKey(name)
+                && copy.unwritten(exercises, Track.MAIN).isEmpty();
     }
 
     private void collectMovedSolutions(List<String> outdated) throws IOException {
@@ -145,8 +158,11 @@ final class FileUpdates {
     private String merged(String from, String name) throws IOException {
         Conflicts.requireNone(copy, List.of(from)); // conflicts must not be nested
         String own = moved.withoutCarried(from, own(from), copy);
-        return moved.insert(
-                merge.of(name, adapt(name, base(from)), own, adapt(name, newer(name))), base(from), newer(name));
+        String base = adapt(name, base(from));
+        String newer = hasOnlySignatures(name) && !own.contains(Task.NOT_DONE)
+                ? signatures(newer(name), base::contains) // new methods must not reopen a finished class
+                : adapt(name, newer(name));
+        return moved.insert(merge.of(name, base, own, newer), base(from), newer(name));
     }
 
     /** Without a base, edits outside the markers cannot be distinguished from old code. */
@@ -238,9 +254,11 @@ final class FileUpdates {
             return Baseline.encode(
                     MavenFiles.module(week.module(), Baseline.decode(text), copy.file(""), exercises.root()));
         }
-        return hasOnlySignatures(name)
-                ? Baseline.encode(Signatures.of(Compilation.systemCompiler(), week, Baseline.decode(text)))
-                : text;
+        return hasOnlySignatures(name) ? signatures(text, stub -> true) : text;
+    }
+
+    private String signatures(String text, Predicate<String> isWanted) throws IOException {
+        return Baseline.encode(Signatures.of(Compilation.systemCompiler(), week, Baseline.decode(text), isWanted));
     }
 
     private String withStubs(String name) throws IOException {

@@ -113,9 +113,11 @@ public final class Learning {
 
     /** Returns the success message, naming the following task even if that is already done. */
     private List<String> done(Task task, WorkingCopy copy) throws IOException {
-        List<Task> stages = exercises.named(task.exercise()).stages();
-        List<Task> track = stages.contains(task) ? stages : exercises.tasks(task.track());
-        List<Task> later = track.subList(track.indexOf(task) + 1, track.size());
+        List<Task> track = exercises.tasks(task.track()).stream()
+                .flatMap(each -> each.parts().stream())
+                .toList();
+        List<Task> later =
+                track.subList(track.indexOf(task.parts().get(0)) + task.parts().size(), track.size());
         List<String> lines = new ArrayList<>(List.of("Done."));
         if (exercises.finalTest(task.track()).isPresent()) {
             lines.add("A final test can still find mistakes: 'kv learn check " + week

@@ -58,9 +58,29 @@ final class MavenFiles {
                 """, relative(copy, root.resolve(module)));
         String parent = "</version>\n    <relativePath>" + relative(copy, root.resolve("pom.xml"))
                 + "</relativePath>\n  </parent>\n";
-        return pom.replace(SIBLING, "${project.basedir}/" + relative(copy, root) + "/")
+        return withReferenceJar(module, pom)
+                .replace(SIBLING, "${project.basedir}/" + relative(copy, root) + "/")
                 .replace(PARENT_ENDS, parent)
                 .replace(PLUGINS_BEGIN, PLUGINS_BEGIN + plugins);
+    }
+
+    /** Puts the classes that a {@link RaftCopy} leaves out on Maven's class path, after the student's own. */
+    private static String withReferenceJar(String module, String pom) {
+        if (!module.equals(Week.WEEK7.module())) {
+            return pom;
+        }
+        String jar = SIBLING + module + "/target/" + module + "-${project.version}.jar";
+        return pom.replace("  </properties>\n", "    <reference.jar>" + jar + "</reference.jar>\n  </properties>\n")
+                .replace("  </dependencies>\n", """
+                            <dependency>
+                              <groupId>kvstore.learn</groupId>
+                              <artifactId>simulator</artifactId>
+                              <version>1</version>
+                              <scope>system</scope>
+                              <systemPath>${reference.jar}</systemPath>
+                            </dependency>
+                          </dependencies>
+                        """);
     }
 
     /** Updates the repository's version and location in a copy's POM, without which Maven cannot find the parent. */

@@ -72,7 +72,9 @@ final class ProgressText {
         if (progress.isUndecided(task)) {
             return "?   ";
         }
-        if (culprit.or(progress::next).equals(Optional.of(task))) {
+        if (culprit.or(progress::next)
+                .filter(next -> next.parts().contains(task))
+                .isPresent()) {
             return "next";
         }
         return progress.isDone(task) ? "done" : "open";
@@ -92,10 +94,15 @@ final class ProgressText {
         if (stub.find()) {
             return unwritten(stub.group(1), task, test);
         }
-        if (open.isPresent()) {
+        if (open.isPresent() || hasOnlyPlaceholders(task)) {
             return toBegin(task, test);
         }
         return progress.isUndecided(task) ? inconclusive(progress.verdict(test).orElseThrow()) : failed(task, test);
+    }
+
+    /** Returns whether the student has yet to begin a task whose stubs do not throw. */
+    private boolean hasOnlyPlaceholders(Task task) throws IOException {
+        return !task.placeholders().isEmpty() && copy.isUnchanged(exercises, task);
     }
 
     /** Reports a test that timed out or was skipped. It gets no cause and no hint, because the code may be correct. */

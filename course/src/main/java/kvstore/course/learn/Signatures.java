@@ -10,6 +10,7 @@ import com.sun.source.util.SourcePositions;
 import com.sun.source.util.Trees;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import javax.tools.JavaCompiler;
 
@@ -27,12 +28,15 @@ final class Signatures {
     private final String source;
     private final CompilationUnitTree unit;
     private final SourcePositions positions;
+    private final Predicate<String> isWanted;
     private final StringBuilder result = new StringBuilder();
 
     /** The number of source characters that have been copied or replaced. */
     private int consumed;
 
-    private Signatures(Week week, String source, CompilationUnitTree unit, SourcePositions positions) {
+    private Signatures(
+            Week week, String source, CompilationUnitTree unit, SourcePositions positions, Predicate<String> isWanted) {
+        this.isWanted = isWanted;
         this.week = week;
         this.source = source;
         this.unit = unit;
@@ -41,10 +45,15 @@ final class Signatures {
 
     /** Returns the source with stubs in place of its method bodies. */
     static String of(JavaCompiler compiler, Week week, String source) throws IOException {
+        return of(compiler, week, source, stub -> true);
+    }
+
+    /** @param isWanted selects among the stubs; the other methods keep their bodies, without markers */
+    static String of(JavaCompiler compiler, Week week, String source, Predicate<String> isWanted) throws IOException {
         JavacTask parser = Compilation.parser(compiler, source);
         CompilationUnitTree unit = parser.parse().iterator().next();
         Signatures signatures =
-                new Signatures(week, source, unit, Trees.instance(parser).getSourcePositions());
+                new Signatures(week, source, unit, Trees.instance(parser).getSourcePositions(), isWanted);
         signatures.strip("", unit.getTypeDecls());
         return signatures
                 .result
@@ -78,7 +87,11 @@ final class Signatures {
                 " ".repeat(lastLine.length() - lastLine.stripLeading().length());
         String stub = "throw new UnsupportedOperationException(\"method " + owner + "." + method.getName()
                 + Task.NOT_DONE + "\");";
-        result.append(source, consumed, begin).append("{\n" + indentation + "    " + stub + "\n" + indentation + "}");
+        result.append(source, consumed, begin)
+                .append(
+                        isWanted.test(stub)
+                                ? "{\n" + indentation + "    " + stub + "\n" + indentation + "}"
+                                : text.replaceAll(" *// exercise .*\n", ""));
         consumed = end;
     }
 }

@@ -72,7 +72,7 @@ final class SolutionInserter {
             result.addAll(lines.subList(at, theirs.get(i).begin()));
             result.addAll(
                     taken
-                            ? exercises.stub(task, theirs.get(i).indentation())
+                            ? exercises.stub(task, i, theirs.get(i).indentation())
                             : ours.get(i).lines());
             at = theirs.get(i).end();
         }

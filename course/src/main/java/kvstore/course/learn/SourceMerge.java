@@ -17,6 +17,9 @@ final class SourceMerge {
     /** A line that occurs in no text file. */
     private static final String SEPARATOR = "\0\n";
 
+    /** Two comments and a statement. */
+    private static final int STUB_LINES = 3;
+
     private final Exercises exercises;
     private final Set<String> extended = new LinkedHashSet<>();
 
@@ -67,10 +70,10 @@ final class SourceMerge {
         Part.pair(inBase, inOwn).forEach((part, mine) -> {
             Part successor = successors.get(part);
             // A solution without a successor stays an edit, so its removal is a conflict.
-            if (mine.isStub() || (successor != null && !mine.hasBodyOf(part))) {
+            if (isStub(mine) || (successor != null && !mine.hasBodyOf(part))) {
                 baseBodies.put(part, mine.body());
                 if (successor != null) {
-                    newerBodies.put(successor, mine.isStub() ? stub(successor) : mine.body());
+                    newerBodies.put(successor, isStub(mine) ? stub(successor, inNewer) : mine.body());
                 }
             }
         });
@@ -80,11 +83,10 @@ final class SourceMerge {
                     .toList();
             List<Part> mine = ofTask(task, inOwn);
             boolean isUnstarted = ofTask(task, inBase).isEmpty()
-                    ? !task.deeper()
-                            && added.stream().noneMatch(part -> Layout.contains(Exercises.lines(base), part.body()))
-                    : !mine.isEmpty() && mine.stream().allMatch(Part::isStub);
+                    ? startsAsStub(task, added, base, inOwn)
+                    : !mine.isEmpty() && mine.stream().allMatch(this::isStub);
             if (isUnstarted) {
-                added.forEach(part -> newerBodies.put(part, stub(part)));
+                added.forEach(part -> newerBodies.put(part, stub(part, inNewer)));
             } else if (!added.isEmpty()) {
                 extended.add(task.name());
             }
@@ -92,12 +94,36 @@ final class SourceMerge {
         return new Aligned(Part.replace(base, baseBodies), Part.replace(newer, newerBodies));
     }
 
+    /**
+     * Returns whether an exercise that is new in a file begins unsolved. It does not if the file had its code before. A
+     * placeholder would also take a feature away from solutions that were written when other exercises included it.
+     */
+    private boolean startsAsStub(Task task, List<Part> added, String base, List<Part> inOwn) {
+        return task.placeholders().isEmpty()
+                ? !task.deeper()
+                        && added.stream().noneMatch(part -> Layout.contains(Exercises.lines(base), part.body()))
+                : inOwn.stream().allMatch(this::isStub);
+    }
+
+    private boolean isStub(Part part) {
+        boolean isPlaceholder = part.body().size() == STUB_LINES
+                && exercises.tasks().stream()
+                        .filter(task -> task.name().equals(part.task())
+                                && !task.placeholders().isEmpty())
+                        .anyMatch(task ->
+                                task.hasStubIn(exercises.week(), part.body().get(STUB_LINES - 1)));
+        return isPlaceholder || part.isStub();
+    }
+
     private static List<Part> ofTask(Task task, List<Part> parts) {
         return parts.stream().filter(part -> part.task().equals(task.name())).toList();
     }
 
-    private List<String> stub(Part part) {
-        return exercises.stub(exercises.named(part.task()), part.region().indentation()).stream()
+    private List<String> stub(Part part, List<Part> inFile) {
+        Task task = exercises.named(part.task());
+        return exercises
+                .stub(task, ofTask(task, inFile).indexOf(part), part.region().indentation())
+                .stream()
                 .map(Baseline::encode)
                 .toList();
     }

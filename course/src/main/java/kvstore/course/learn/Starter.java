@@ -51,7 +51,8 @@ final class Starter {
                 Baseline.ofReference(exercises, real, signaturesOnly).files());
         if (track == exercises.week().trackOnRequest() || !exercises.hasSecondTrack()) {
             FirstTest.writeTo(real.resolve(module()), exercises.week());
-        } else {
+        }
+        if (track != exercises.week().trackOnRequest()) {
             given.keySet().removeIf(name -> !exercises.isInNewCopy(name));
         }
         writeSources(real.resolve(module()), exercises.openAtFirst(), given::containsKey);

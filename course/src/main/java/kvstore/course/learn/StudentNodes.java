@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.course.raft.SequenceDiagram;
 import kvstore.lab.bugs.MutatedSimulator;
@@ -24,7 +25,8 @@ import kvstore.raft.trace.Simulator;
 /** Runs the student's Raft nodes as a cluster in the simulator. */
 public final class StudentNodes {
     private static final String CLASS = ".class";
-    private static final String ELECTION = "n1 timeout\nn1 > n2\nn2 > n1\nn1 > n2\nn2 > n1\n";
+    private static final String ROUND_TRIP = "n1 > n2\nn2 > n1\n";
+    private static final String ELECTION = "n1 timeout\n" + ROUND_TRIP;
 
     /** The check that fails when a node throws. It is less instructive than the other checks. */
     private static final String EXCEPTION = "RUN";
@@ -50,8 +52,16 @@ public final class StudentNodes {
         }
     }
 
-    /** Compiles the nodes of a working copy, using the reference solution for exercises that are still stubs. */
+    /**
+     * Compiles the nodes of a working copy for the search for a mistake. Unsolved exercises get the reference solution,
+     * except for the improvements, which would add messages that the student does not know yet.
+     */
     static StudentNodes of(Exercises exercises, WorkingCopy copy) throws IOException {
+        return of(exercises, copy, BasicNodes::omits);
+    }
+
+    /** @param kept the tasks whose placeholders stay; other unsolved tasks get the reference solution */
+    private static StudentNodes of(Exercises exercises, WorkingCopy copy, Predicate<Task> kept) throws IOException {
         try (ScratchDirectory scratch = Compilation.scratch()) {
             Week week = exercises.week();
             for (String file : Exercises.sources(copy.module(), "src")) {
@@ -64,7 +74,7 @@ public final class StudentNodes {
                     scratch.path().resolve(week.module()).resolve(Checksums.POM));
             WorkingCopy complete = WorkingCopy.in(scratch.path(), week, exercises.root());
             for (Task task : exercises.tasks()) {
-                if (complete.isOpen(task, exercises.solution(task))) {
+                if (!kept.test(task) && complete.isOpen(task, exercises.solution(task))) {
                     new SolutionInserter(exercises, complete).of(task);
                 }
             }
@@ -85,13 +95,14 @@ public final class StudentNodes {
     }
 
     /**
-     * Returns a simulator for the working copy of week 7 or 8 in a directory.
+     * Returns a simulator for the working copy of week 7 or 8 in a directory. Its placeholders stay.
      *
      * @param root the repository root
      */
     public static Simulator simulatorIn(Path directory, Path root, Consumer<String> notes) throws IOException {
         Exercises exercises = Exercises.of(weekOf(directory), root);
-        return of(exercises, CopyUpdate.open(exercises, directory, notes)).simulator;
+        WorkingCopy copy = CopyUpdate.open(exercises, directory, notes);
+        return of(exercises, copy, task -> !task.placeholders().isEmpty()).simulator;
     }
 
     /** Returns whether a copy is of week 7 or of week 8. */
@@ -112,7 +123,16 @@ public final class StudentNodes {
 
     /** An election without faults. */
     RunTrace election() {
-        return simulator.replay(ELECTION).trace().orElseThrow();
+        RunTrace trace = simulator.replay(ELECTION).trace().orElseThrow();
+        boolean isElected = trace.frames()
+                .get(trace.frames().size() - 1)
+                .nodes()
+                .get(0)
+                .role()
+                .equals("leader");
+        return isElected
+                ? trace
+                : simulator.replay(ELECTION + ROUND_TRIP).trace().orElseThrow(); // after a pre-vote
     }
 
     /**

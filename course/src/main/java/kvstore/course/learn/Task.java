@@ -2,6 +2,7 @@ package kvstore.course.learn;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import kvstore.cli.terminal.Failures;
 import kvstore.lab.Promise;
 
@@ -18,6 +19,8 @@ import kvstore.lab.Promise;
  *     first
  * @param testHints the hints for individual tests, by test
  * @param deeper whether the task is optional: a working copy starts with its solution, which the student may remove
+ * @param placeholders for each region, the naive statement that a copy has until the task is solved, so that the
+ *     student can watch it fail; empty if the task's stubs throw an exception
  * @param stages the stages that partition the tests; empty for most exercises
  */
 record Task(
@@ -31,6 +34,7 @@ record Task(
         Map<String, String> testHints,
         boolean deeper,
         Track track,
+        List<String> placeholders,
         List<Task> stages) {
     /** The suffix of the exception message thrown by a stub. */
     static final String NOT_DONE = Failures.NOT_DONE;
@@ -38,11 +42,12 @@ record Task(
     Task {
         tests = List.copyOf(tests);
         testHints = Map.copyOf(testHints);
+        placeholders = List.copyOf(placeholders);
         stages = List.copyOf(stages);
     }
 
     Task(String name, String title, String chapter, int step, String hint, Promise promise, List<String> tests) {
-        this(name, title, chapter, step, hint, promise, tests, Map.of(), false, Track.MAIN, List.of());
+        this(name, title, chapter, step, hint, promise, tests, Map.of(), false, Track.MAIN, List.of(), List.of());
     }
 
     /** The name in the source markers, which all stages of an exercise share. */
@@ -63,6 +68,23 @@ record Task(
     /** The chapter and step that describe the task. */
     String place() {
         return chapter + ", step " + step;
+    }
+
+    /** Returns the statement that takes the place of the task's region with the given index. */
+    String stubStatement(Week week, int region) {
+        String notDone = notDone(week, exercise());
+        return placeholders.isEmpty()
+                ? "throw new UnsupportedOperationException(\"" + notDone + "\");"
+                : placeholders.get(region) + " // placeholder: " + notDone;
+    }
+
+    /** Returns whether a source has a stub of this task. A placeholder ends with its code, even if its comment stays. */
+    boolean hasStubIn(Week week, String source) {
+        if (placeholders.isEmpty()) {
+            return source.contains(notDone(week, exercise()));
+        }
+        List<String> lines = Layout.ignore(source.lines().toList());
+        return IntStream.range(0, placeholders.size()).anyMatch(region -> lines.contains(stubStatement(week, region)));
     }
 
     /** The exception message thrown by the task's stub. */

@@ -33,6 +33,9 @@ import kvstore.lab.Promise;
  * line {@code track tuned} or {@code track project} ends the main path: the tasks and the final test after it belong
  * to that {@link Track}.
  *
+ * <p>The line {@code placeholders return false; | return;} gives one naive statement per region, which a new copy has
+ * instead of a stub that throws. The program then runs without the exercise, and shows why it is needed.
+ *
  * <p>Instead of listing tests, a task may be followed by stages. A stage starts with {@code stage NAME}, and has the
  * lines of a task. It inherits those that it omits.
  */
@@ -44,8 +47,9 @@ final class TaskFile {
     private static final String TESTS = "tests";
     private static final String DEEPER = "deeper";
     private static final String PROPERTIES = "properties";
-    private static final List<String> KEYS =
-            List.of(TASK, FINAL, "title", "chapter", "step", "hint", "promise", TESTS, DEEPER, PROPERTIES);
+    private static final String PLACEHOLDERS = "placeholders";
+    private static final List<String> KEYS = List.of(
+            TASK, FINAL, "title", "chapter", "step", "hint", "promise", TESTS, DEEPER, PROPERTIES, PLACEHOLDERS);
 
     private TaskFile() {}
 
@@ -155,6 +159,9 @@ final class TaskFile {
                     hints,
                     fields.containsKey(DEEPER),
                     track,
+                    fields.containsKey(PLACEHOLDERS)
+                            ? List.of(field(PLACEHOLDERS).split(" \\| ", -1))
+                            : List.of(),
                     stages.stream().map(Block::toTask).toList());
         }
 

@@ -309,10 +309,24 @@ final class WorkingCopy {
         return true;
     }
 
+    /** Whether all regions of a task still contain their stubs. */
+    boolean isUnchanged(Exercises exercises, Task task) throws IOException {
+        for (String file : exercises.files(task)) {
+            List<String> lines = Exercises.lines(text(file));
+            List<Region> regions = regionsOf(week, task.exercise(), file);
+            if (regions.isEmpty()
+                    || !regions.stream()
+                            .allMatch(region -> task.hasStubIn(week, String.join("\n", region.in(lines))))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Whether any region of a task still contains its stub, or will once its file is added. */
     boolean isOpen(Task task, List<Solution> ours) throws IOException {
         for (String file : ours.stream().map(Solution::file).distinct().toList()) {
-            if (files.exists(file) ? text(file).contains(Task.notDone(week, task.name())) : !task.deeper()) {
+            if (files.exists(file) ? task.hasStubIn(week, text(file)) : !task.deeper()) {
                 return true;
             }
         }
@@ -411,10 +425,13 @@ final class WorkingCopy {
     List<String> compile(List<String> tests, List<Path> earlier, Path into) throws IOException {
         List<Path> wanted =
                 tests.stream().map(test -> file(fileOfTest(test))).distinct().toList();
-        List<Path> sourcePath = List.of(
+        List<Path> sourcePath = new ArrayList<>(List.of(
                 module().resolve("src/main/java"),
                 module().resolve("src/test/java"),
-                original().resolve(GENERATED));
+                original().resolve(GENERATED)));
+        if (week.hasNodes()) {
+            sourcePath.add(original().resolve("src/main/java")); // the classes that a RaftCopy leaves out
+        }
         return Compilation.compileWithNeeded(wanted, sourcePath, classPath(earlier), into, directory);
     }
 

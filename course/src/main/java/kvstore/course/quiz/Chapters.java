@@ -35,8 +35,9 @@ final class Chapters {
     static final String CONFIRMED = "docs/week6/tuned-02-who-has-a-write.md";
     static final String TWO_LEADERS = "docs/week6/tuned-03-two-leaders.md";
 
-    static final String ELECTIONS = "docs/week7/01-elections.md";
     static final String LOG = "docs/week7/02-log-and-commit.md";
+    static final String LOST_WRITES = "docs/week7/03-one-in-500.md";
+    static final String IMPROVEMENTS = "docs/week7/05-improvements.md";
 
     static final String READS_OF_A_LEADER = "docs/week8/01-reads.md";
     static final String RAFT_SNAPSHOTS = "docs/week8/02-snapshots.md";

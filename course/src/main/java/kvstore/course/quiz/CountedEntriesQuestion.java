@@ -54,7 +54,7 @@ final class CountedEntriesQuestion implements QuestionKind {
                         new CandidateAnswer(
                                 "0", "An entry of its own term is on a majority, so the leader may commit it.")),
                 () -> run(old, saved),
-                AnswerExplanation.of(Promise.P20, Chapters.LOG));
+                AnswerExplanation.of(Promise.P20, Chapters.LOST_WRITES));
     }
 
     private static Observation run(int old, List<Integer> saved) {

@@ -47,7 +47,7 @@ final class ElectableQuestion implements QuestionKind {
                                 those(i -> true), "The node with the oldest log gets no vote but its own.")),
                 random,
                 () -> run(logs),
-                AnswerExplanation.of(Promise.P20, Chapters.ELECTIONS));
+                AnswerExplanation.of(Promise.P20, Chapters.LOST_WRITES));
     }
 
     private static String those(IntPredicate wanted) {

@@ -47,7 +47,7 @@ final class PartitionedLeaderQuestion implements QuestionKind {
                                 BOTH, "There are never two majorities, so only one side can have a leader.")),
                 random,
                 () -> run(nodes, withLeader),
-                AnswerExplanation.of(Promise.P20, Chapters.ELECTIONS));
+                AnswerExplanation.of(Promise.P20, Chapters.IMPROVEMENTS));
     }
 
     private static Observation run(int nodes, int withLeader) {

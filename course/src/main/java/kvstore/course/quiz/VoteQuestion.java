@@ -45,7 +45,7 @@ final class VoteQuestion implements QuestionKind {
                                         + " length only if both terms are equal.")),
                 random,
                 () -> run(own, voted, new Vote("n2", TERM, false, lastIndex, lastTerm)),
-                AnswerExplanation.of(Promise.P20, Chapters.ELECTIONS));
+                AnswerExplanation.of(Promise.P20, Chapters.LOST_WRITES));
     }
 
     private static Observation run(List<Long> own, boolean voted, Vote request) {

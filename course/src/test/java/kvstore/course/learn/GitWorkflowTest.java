@@ -38,7 +38,7 @@ class GitWorkflowTest {
     @ParameterizedTest
     @ValueSource(strings = {"restore *Leader.java", "restore *.base-updates", "stash", "stash -u", "reset --hard"})
     void fixOfWeek7ReturnsToWeek8(String command) throws IOException {
-        student.prepend(WEEK7, LEADER, "commit", "// my fix");
+        student.prepend(WEEK7, LEADER, "old-terms", "// my fix");
         commit(clone);
         update();
 
@@ -50,7 +50,7 @@ class GitWorkflowTest {
 
     @Test
     void statusNamesAnUpdateAndWritesNothing() throws IOException {
-        student.prepend(WEEK7, LEADER, "commit", "// my fix");
+        student.prepend(WEEK7, LEADER, "old-terms", "// my fix");
         Student.edit(student.copy(WEEK7).resolve("week7-raft/pom.xml"), "<version>", "$0old");
         Files.delete(student.source(WEEK7, "raft/Rule"));
         commit(clone);
@@ -103,7 +103,7 @@ class GitWorkflowTest {
 
     @Test
     void conflictInWeek7DoesNotReachWeek8() throws IOException {
-        student.prepend(WEEK7, LEADER, "commit", "<<<<<<< HEAD\na();\n=======\nb();\n>>>>>>> other");
+        student.prepend(WEEK7, LEADER, "old-terms", "<<<<<<< HEAD\na();\n=======\nb();\n>>>>>>> other");
 
         assertThatThrownBy(this::update)
                 .hasMessageContaining("Git has left a conflict at " + student.source(WEEK7, LEADER));
@@ -113,7 +113,7 @@ class GitWorkflowTest {
 
     @Test
     void checkoutWithCrlfNeedsNoUpdate() throws IOException {
-        fix(LEADER, "commit");
+        fix(LEADER, "old-terms");
         git(clone, "config", "core.autocrlf", "true");
         git(clone, "rm", "-rq", ".");
         git(clone, "reset", "--hard");
@@ -127,7 +127,7 @@ class GitWorkflowTest {
         git(clone, "checkout", "-b", "other");
         fix(name, task);
         git(clone, "checkout", "-");
-        fix(LEADER, "commit");
+        fix(LEADER, "old-terms");
     }
 
     private void fix(String name, String task) throws IOException {

@@ -189,7 +189,8 @@ class OwnStoreIT {
     @Test
     void crashDuringStartShowsItsStackTraceAndLeavesNoProcess() throws Exception {
         student.solve(WEEK7);
-        student.prepend(WEEK7, "raft/Leader", "commit", "if (saved > 0) throw new IllegalStateException(\"marker\");");
+        student.prepend(
+                WEEK7, "raft/Leader", "old-terms", "if (saved > 0) throw new IllegalStateException(\"marker\");");
         run.variable("KV_WORKING_COPY", student.copy(WEEK7).toString());
 
         assertThat(kv("raft", "start", "--mine", "--port=" + (port - 100))).isEqualTo(4);

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import kvstore.cli.Run;
 import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
@@ -21,8 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests the update of copies that versions 0.4 and 0.5 have made. Those of 0.4 have checksums, but no base text. */
+/** Tests the update of copies that versions 0.4 to 0.6 have made. Those of 0.4 have checksums, but no base text. */
 class ReleasedCopyTest {
+    private static final String VERSION_06 = "baea370a";
     private static final String OWN_LINE = "// my own line\n";
 
     private final Student student;
@@ -42,21 +44,70 @@ class ReleasedCopyTest {
     @EnumSource(Week.class)
     @LongTest
     void copyOfVersion05KeepsItsEditsAndCompiles(Week week) throws IOException {
-        Path archive = student.directory().resolve("release.zip");
-        Student.git(StarterHarness.root(), "archive", "--output=" + archive, "faab44a9", week.module() + "/src");
-        List<String> sources = createCopy(week, Files.newInputStream(archive));
-        Map<String, String> given = new TreeMap<>();
-        for (String name : Exercises.sources(student.copy(week), week.module())) {
-            given.put(name, Baseline.read(student.copy(week).resolve(name)));
-        }
-        byte[] base = new Baseline(given).toBytes();
-        Path baseFile = Files.write(student.copy(week).resolve(".base"), base);
+        List<String> sources = createCopy(week, "faab44a9");
+        Path baseFile = student.copy(week).resolve(Baseline.FILE);
+        byte[] base = Files.readAllBytes(baseFile);
 
         assertEditsSurvive(week, sources);
 
         assertThat(baseFile)
                 .as("the base, which version 0.5 needs after a rollback")
                 .hasBinaryContent(base);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"WEEK7", "WEEK8"})
+    @LongTest
+    void solvedRaftOfVersion06KeepsItsEditsAndPasses(Week week) throws Exception {
+        assertEditsSurvive(week, createCopy(week, VERSION_06));
+
+        assertPasses(week);
+    }
+
+    /** In version 0.6, campaign included the pre-vote. The later exercises must work together with that solution. */
+    @Test
+    @LongTest
+    void halfSolvedRaftOfVersion06CanBeFinished() throws Exception {
+        createCopy(Week.WEEK7, VERSION_06);
+        for (String name : List.of("raft/Elections", "raft/Leader", "raft/State")) {
+            Path file = student.source(Week.WEEK7, name);
+            Files.writeString(
+                    file,
+                    Files.readString(file)
+                            .replaceAll("// exercise week7/(vote|campaign)\n", "$0// my solution\n")
+                            .replaceAll(
+                                    "(?s)(// exercise (week7/(?:lead|replicate|commit))\n).*?( *// exercise ends)",
+                                    "$1// A.\n// Read B.\nthrow new Error(\"exercise $2 is not done yet\");\n$3"));
+        }
+        Exercises exercises = Exercises.of(Week.WEEK7, StarterHarness.root());
+
+        WorkingCopy copy = CopyUpdate.open(exercises, student.copy(Week.WEEK7), note -> {});
+
+        List<String> unwritten = copy.unwritten(exercises, Track.MAIN);
+        assertThat(unwritten).containsExactly("lead", "replicate", "commit", "old-terms", "check-quorum", "pipeline");
+        for (Task task : exercises.tasks()) {
+            if (copy.isOpen(task, exercises.solution(task))) {
+                new SolutionInserter(exercises, copy).of(task);
+            }
+        }
+        assertPasses(Week.WEEK7);
+    }
+
+    @Test
+    @LongTest
+    void finishedSignaturesOfVersion06GetNoNewStubs() throws Exception {
+        createCopy(Week.WEEK7, VERSION_06);
+        Files.createFile(student.copy(Week.WEEK7).resolve(WorkingCopy.SIGNATURES_ONLY));
+
+        assertPasses(Week.WEEK7);
+    }
+
+    private void assertPasses(Week week) {
+        Run run = new Run(student.directory());
+
+        assertThat(run.kv("learn", "check", week.toString(), "--into=" + student.copy(week)))
+                .as(() -> run.output() + run.errors())
+                .isZero();
     }
 
     /** Edits every file and every solution, and updates the copy twice, with the edited files restored in between. */
@@ -109,7 +160,7 @@ class ReleasedCopyTest {
         createReleasedCopy(Week.WEEK8);
         Student.edit(student.copy(Week.WEEK8).resolve(".checksums"), "\\w+( .*/Leader.java)", "0$1");
         Student.edit(student.source(Week.WEEK8, "raft/Leader"), "^", OWN_LINE);
-        student.prepend(Week.WEEK7, "raft/Leader", "commit", "// my commit");
+        student.prepend(Week.WEEK7, "raft/Leader", "old-terms", "// my commit");
 
         update(Week.WEEK8);
 
@@ -119,6 +170,19 @@ class ReleasedCopyTest {
     /** Writes a solved copy in the format of version 0.4. Returns the names of its classes' files. */
     private List<String> createReleasedCopy(Week week) throws IOException {
         return createCopy(week, new GZIPInputStream(WeekFile.open("version-0.4/" + week.module() + ".zip.gz")));
+    }
+
+    /** Writes a solved copy of a commit, in the format of versions 0.5 and 0.6. */
+    private List<String> createCopy(Week week, String commit) throws IOException {
+        Path archive = student.directory().resolve("release.zip");
+        Student.git(StarterHarness.root(), "archive", "--output=" + archive, commit, week.module() + "/src");
+        List<String> sources = createCopy(week, Files.newInputStream(archive));
+        Map<String, String> given = new TreeMap<>();
+        for (String name : Exercises.sources(student.copy(week), week.module())) {
+            given.put(name, Baseline.read(student.copy(week).resolve(name)));
+        }
+        Files.write(student.copy(week).resolve(Baseline.FILE), new Baseline(given).toBytes());
+        return sources;
     }
 
     private List<String> createCopy(Week week, InputStream archive) throws IOException {

@@ -31,7 +31,7 @@ class SharedModuleTest {
     @Test
     void newWeek8HasTheStudentsWeek7AndItsOwnStubs() throws IOException {
         student.solve(WEEK7);
-        student.prepend(WEEK7, LEADER, "commit", "// my commit");
+        student.prepend(WEEK7, LEADER, "old-terms", "// my commit");
 
         List<String> lines = Learning.of(WEEK8, StarterHarness.root()).start(student.copy(WEEK8));
 
@@ -44,7 +44,7 @@ class SharedModuleTest {
     void laterChangesOfWeek7AreMergedWithTheSolutionsOfWeek8() throws IOException {
         student.solve(WEEK7, WEEK8);
         student.prepend(WEEK8, LEADER, "read", "// my read");
-        student.prepend(WEEK7, LEADER, "commit", "new Extra();");
+        student.prepend(WEEK7, LEADER, "old-terms", "new Extra();");
         Files.writeString(student.source(WEEK7, "raft/Extra"), "package kvstore.raft; class Extra {}");
 
         update(WEEK8);
@@ -56,7 +56,7 @@ class SharedModuleTest {
     @Test
     void week8KeepsTheMergedCodeWhileWeek7HasAStub() throws IOException {
         student.solve(WEEK7);
-        student.prepend(WEEK7, LEADER, "commit", "// my commit");
+        student.prepend(WEEK7, LEADER, "old-terms", "// my commit");
         student.solve(WEEK8);
         Learning.of(WEEK7, StarterHarness.root()).start("vote", student.copy(WEEK7));
 
@@ -84,7 +84,7 @@ class SharedModuleTest {
     @Test
     void copyFromBeforeAnExerciseGrewKeepsItsSolutions() throws IOException {
         student.solve(WEEK7);
-        student.prepend(WEEK7, LEADER, "commit", "// my commit");
+        student.prepend(WEEK7, LEADER, "old-terms", "// my commit");
         Path file = student.source(WEEK7, LEADER);
         String solved = Files.readString(file);
         Student.edit(file, "(?s) *// exercise week7/replicate\n(.*?\n) *// exercise ends\n", "$1");
@@ -102,7 +102,7 @@ class SharedModuleTest {
     void editOutsideTheMarkersOfWeek8SurvivesAChangeOfWeek7() throws IOException {
         student.solve(WEEK7, WEEK8);
         Student.edit(student.source(WEEK8, LEADER), "void leave\\(\\) \\{", "$0\n// my line");
-        student.prepend(WEEK7, LEADER, "commit", "// my commit");
+        student.prepend(WEEK7, LEADER, "old-terms", "// my commit");
 
         update(WEEK8);
 
@@ -112,7 +112,7 @@ class SharedModuleTest {
     @Test
     void week7WithTabsAndCrlfReachesWeek8() throws IOException {
         student.solve(WEEK7);
-        student.prepend(WEEK7, LEADER, "commit", "    // my commit");
+        student.prepend(WEEK7, LEADER, "old-terms", "    // my commit");
         Path file = student.source(WEEK7, LEADER);
         Files.writeString(file, Files.readString(file).replace("    ", "\t").replace("\n", "\r\n"));
 

@@ -136,6 +136,7 @@ class WrongBodiesTest {
                     .filter(each -> exercises.week().engine().isEmpty()
                             || !Collections.disjoint(exercises.files(each), exercises.files(task)))
                     .flatMap(each -> each.tests().stream())
+                    .distinct()
                     .toList();
             Set<String> red = new TreeSet<>(harness.red(classes, tests));
             red.addAll(harness.redInFinalTest(classes, exercises.finalTests()));

@@ -65,16 +65,18 @@ public final class LogStore implements Storage {
                 entries.add(Encoding.entry(cursor.value()));
             }
         }
+        long term = Long.parseLong(new String(required(TERM), UTF_8));
+        byte[] vote = store.get(VOTE);
+        return finishLoading(term, vote == null ? null : new String(vote, UTF_8), entries);
+        // exercise ends
+    }
+
+    /** Sets {@code firstIndex} and {@code lastIndex}, and adds the snapshot (week 8) that precedes the entries. */
+    private Stored finishLoading(long term, @Nullable String vote, List<Entry> entries) throws IOException {
         Snapshot snapshot = Encoding.snapshot(required(SNAPSHOT));
         firstIndex = snapshot.index() + 1;
         lastIndex = snapshot.index() + entries.size();
-        byte[] vote = store.get(VOTE);
-        return new Stored(
-                Long.parseLong(new String(required(TERM), UTF_8)),
-                vote == null ? null : new String(vote, UTF_8),
-                snapshot,
-                entries);
-        // exercise ends
+        return new Stored(term, vote, snapshot, entries);
     }
 
     private byte[] required(byte[] key) throws IOException {
@@ -101,14 +103,19 @@ public final class LogStore implements Storage {
             batch.put(key(entry.index()), Encoding.encode(entry));
         }
         lastIndex = save.from() + save.entries().size() - 1;
+        includeSnapshot(save, batch);
+        store.write(batch);
+        // exercise ends
+    }
+
+    /** If the save has a snapshot (week 8), adds it to the batch, and deletes the entries that it replaces. */
+    private void includeSnapshot(Effect.Save save, WriteBatch batch) {
         if (save.snapshot() != null) {
             batch.put(SNAPSHOT, Encoding.encode(save.snapshot()));
             for (; firstIndex <= save.snapshot().index(); firstIndex++) {
                 batch.delete(key(firstIndex));
             }
         }
-        store.write(batch);
-        // exercise ends
     }
 
     private static byte[] key(long index) {

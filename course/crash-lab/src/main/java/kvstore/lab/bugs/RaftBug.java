@@ -47,8 +47,18 @@ public record RaftBug(
 
     /** Returns a simulator whose nodes have this bug. The original classes are unaffected. */
     public Simulator plant(SourceTree sources) throws IOException {
+        return simulator(sources, name, changes);
+    }
+
+    /**
+     * Returns a simulator whose nodes have the given changes.
+     *
+     * @param name the name of the changes in error messages
+     */
+    public static Simulator simulator(SourceTree sources, String name, List<SourceChange> changes) throws IOException {
+        record Changes(String name, List<SourceChange> changes) implements Mutation {}
         try {
-            return MutatedSimulator.simulator(new BugInjector(sources).classes(this));
+            return MutatedSimulator.simulator(new BugInjector(sources).classes(new Changes(name, changes)));
         } catch (ReflectiveOperationException e) {
             throw new BugNotPlantedException(name, "the simulator cannot be loaded: " + e);
         }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -18,6 +19,7 @@ import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.terminal.Suggestion;
+import kvstore.course.learn.BasicNodes;
 import kvstore.course.learn.StudentCode;
 import kvstore.course.learn.StudentNodes;
 import kvstore.course.learn.command.WeekArguments;
@@ -26,6 +28,7 @@ import kvstore.course.raft.RunPage;
 import kvstore.course.raft.SequenceDiagram;
 import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.RaftBug;
+import kvstore.lab.bugs.SourceChange;
 import kvstore.lab.bugs.SourceTree;
 import kvstore.raft.Rule;
 import kvstore.raft.sim.SeedSimulator;
@@ -81,6 +84,11 @@ public final class RaftCommand extends Subcommand {
     String bug;
 
     @Option(
+            names = "--basic",
+            description = "Run the nodes without pre-votes, leader stickiness, the quorum check and pipelining.")
+    boolean basic;
+
+    @Option(
             names = "--into",
             paramLabel = "DIR",
             description = "With --mine, which runs the nodes of your exercises: the working copy."
@@ -123,6 +131,9 @@ public final class RaftCommand extends Subcommand {
         if (context.flags().mine && bug != null) {
             throw new IllegalArgumentException("--mine runs your own nodes, without a planted bug; leave out --bug");
         }
+        if (context.flags().mine && basic) {
+            throw new IllegalArgumentException("--mine runs your own nodes as they are; leave out --basic");
+        }
         if (into != null && !context.flags().mine) {
             throw new IllegalArgumentException(
                     "--into selects the working copy for --mine; add --mine, or leave out --into");
@@ -145,7 +156,9 @@ public final class RaftCommand extends Subcommand {
                 print(line);
             }
             print("");
-            simulator = planted.plant(sources);
+        }
+        if (planted != null || basic) {
+            simulator = changedNodes(planted);
         }
         if (context.flags().mine) {
             simulator = StudentNodes.simulatorIn(
@@ -156,10 +169,18 @@ public final class RaftCommand extends Subcommand {
         if (file != null) {
             return show(simulator, simulator.replay(Files.readString(file, StandardCharsets.UTF_8)), "");
         }
-        if (planted != null && seed == null && seeds == null && profile == null) {
+        if (planted != null && !basic && seed == null && seeds == null && profile == null) {
             return show(simulator, simulator.replay(planted.run()), "");
         }
         return search(simulator, chosen);
+    }
+
+    private Simulator changedNodes(@Nullable RaftBug planted) throws IOException {
+        List<SourceChange> changes = new ArrayList<>(planted == null ? List.of() : planted.changes());
+        if (basic) {
+            changes.addAll(BasicNodes.changes(WeekArguments.root()));
+        }
+        return RaftBug.simulator(SourceTree.find(), planted == null ? "basic" : planted.name(), changes);
     }
 
     private String chosenProfile(Simulator simulator, @Nullable RaftBug planted) {
@@ -225,7 +246,7 @@ public final class RaftCommand extends Subcommand {
         if (context.flags().mine) {
             return into == null ? " --mine" : " --mine --into '" + into + "'";
         }
-        return bug != null ? " --bug " + bug : "";
+        return (basic ? " --basic" : "") + (bug != null ? " --bug " + bug : "");
     }
 
     /** @param again the command that reproduces a search result; empty when replaying a recorded run */

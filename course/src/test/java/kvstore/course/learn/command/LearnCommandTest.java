@@ -334,7 +334,7 @@ class LearnCommandTest {
                 "state.vote = null;",
                 "state.vote = null; elections.restartTimer();");
 
-        assertThat(learn("check", "week7", "lead")).isEqualTo(1);
+        assertThat(learn("check", "week7", "compare-logs")).isEqualTo(1);
 
         assertThat(run.output())
                 .contains("The mistake is in vote", "Next: vote, ", "./kv learn hint week7 vote")
