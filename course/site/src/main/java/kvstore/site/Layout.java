@@ -1,6 +1,5 @@
 package kvstore.site;
 
-import java.util.List;
 import java.util.Map;
 import kvstore.codec.Html;
 import org.jspecify.annotations.Nullable;
@@ -15,22 +14,19 @@ final class Layout {
     private static final int SHOWN_LEVELS = 3;
 
     private final Map<String, MarkdownPage> pages;
-    private final List<ReadingOrder.Part> parts;
-    private final List<String> order;
+    private final ReadingOrder order;
     private final LinkTargets targets;
 
     Layout(Map<String, MarkdownPage> pages, LinkTargets targets) {
         this.pages = pages;
         this.targets = targets;
-        this.parts = ReadingOrder.of(pages);
-        this.order = parts.stream().flatMap(part -> part.pages().stream()).toList();
+        this.order = new ReadingOrder(pages);
     }
 
     /** Lays out a Markdown page. */
     String page(MarkdownPage page, String body) {
-        int at = order.indexOf(page.path());
-        String before = at > 0 ? order.get(at - 1) : null;
-        String after = at + 1 < order.size() ? order.get(at + 1) : null;
+        String before = order.previous(page).orElse(null);
+        String after = order.next(page).orElse(null);
         String place = placeOf(page.path());
         return begin(place, page.title(), link("prev", place, before) + link("next", place, after))
                 + "<main id=\"text\">\n"
@@ -111,7 +107,7 @@ final class Layout {
 
     private String contents(String place, @Nullable MarkdownPage current) {
         StringBuilder html = new StringBuilder("<nav id=\"contents\" aria-label=\"All pages\">\n");
-        for (ReadingOrder.Part part : parts) {
+        for (ReadingOrder.Part part : order.parts()) {
             html.append("<h2>").append(part.title()).append("</h2>\n<ul>\n");
             for (String page : part.pages()) {
                 boolean isCurrent = current != null && page.equals(current.path());

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.commonmark.ext.gfm.tables.TableCell;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.IdGenerator;
@@ -34,6 +37,7 @@ final class MarkdownPage {
     private final IdentityHashMap<Heading, String> ids = new IdentityHashMap<>();
     private final List<Section> sections = new ArrayList<>();
     private final List<String> links = new ArrayList<>();
+    private final Map<String, String> linksByLabel = new HashMap<>();
 
     private MarkdownPage(String path, Node document) {
         this.path = path;
@@ -81,6 +85,16 @@ final class MarkdownPage {
     /** The destinations of all links and images, in order and unresolved. */
     List<String> links() {
         return List.copyOf(links);
+    }
+
+    /** Returns the unresolved destination of the first link with exactly this text. */
+    Optional<String> linkLabelled(String label) {
+        return Optional.ofNullable(linksByLabel.get(label));
+    }
+
+    /** Returns the path of the file that a link on this page leads to. */
+    Optional<String> resolve(String link) {
+        return Paths.resolved(path, link.split("#", 2)[0]);
     }
 
     /** Returns the plain text of a node. */
@@ -174,6 +188,7 @@ final class MarkdownPage {
         @Override
         public void visit(Link node) {
             links.add(node.getDestination());
+            linksByLabel.putIfAbsent(textOf(node), node.getDestination());
             visitChildren(node);
         }
 

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -12,8 +13,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Determines the reading order: the start pages, the weeks with their chapters, the pages linked from the documentation
- * index (ordered by their last link), and the modules. Unlinked pages go at the end of their part.
+ * The order of the pages: the start pages, the weeks, the pages linked from the documentation index (ordered by their
+ * last link), and the modules. A week lists its part of the {@link MainPath} first. Unlinked pages go at the end of
+ * their part.
  */
 final class ReadingOrder {
     /** A titled group of pages. */
@@ -27,23 +29,43 @@ final class ReadingOrder {
     private static final Pattern NUMBERED = Pattern.compile("[0-9]+-.+");
 
     private final Map<String, MarkdownPage> pages;
+    private final List<String> mainPath;
     private final Set<String> rest;
-
-    private ReadingOrder(Map<String, MarkdownPage> pages) {
-        this.pages = pages;
-        this.rest = new LinkedHashSet<>(pages.keySet().stream().sorted().toList());
-    }
+    private final List<Part> parts = new ArrayList<>();
+    private final List<String> all;
 
     /** @param pages all pages by path, including the start pages */
-    static List<Part> of(Map<String, MarkdownPage> pages) {
-        ReadingOrder order = new ReadingOrder(pages);
-        List<Part> parts = new ArrayList<>();
-        parts.add(new Part("Begin here", order.taken(List.of(Repository.FIRST_PAGE, Repository.MAP))));
-        order.weeks().forEach((week, chapters) -> parts.add(new Part("Week " + week, order.taken(chapters))));
-        parts.add(new Part("Reference", order.taken(order.reference())));
-        parts.add(new Part("Modules", order.taken(List.copyOf(order.rest))));
+    ReadingOrder(Map<String, MarkdownPage> pages) {
+        this.pages = pages;
+        this.mainPath = MainPath.of(pages);
+        this.rest = new LinkedHashSet<>(pages.keySet().stream().sorted().toList());
+        parts.add(new Part("Begin here", taken(List.of(Repository.FIRST_PAGE, Repository.MAP))));
+        weeks().forEach((week, chapters) -> parts.add(new Part("Week " + week, taken(chapters))));
+        parts.add(new Part("Reference", taken(reference())));
+        parts.add(new Part("Modules", taken(List.copyOf(rest))));
         parts.removeIf(part -> part.pages().isEmpty());
-        return parts;
+        this.all = parts.stream().flatMap(part -> part.pages().stream()).toList();
+    }
+
+    List<Part> parts() {
+        return List.copyOf(parts);
+    }
+
+    /** Returns the successor that a page names itself, or else the next page of the parts. */
+    Optional<String> next(MarkdownPage page) {
+        return MainPath.after(page).filter(pages::containsKey).or(() -> neighbour(all, page, 1));
+    }
+
+    /** Returns the previous page of the main path, or else the previous page of the parts. */
+    Optional<String> previous(MarkdownPage page) {
+        return neighbour(mainPath, page, -1).or(() -> neighbour(all, page, -1));
+    }
+
+    private static Optional<String> neighbour(List<String> order, MarkdownPage page, int step) {
+        int at = order.indexOf(page.path());
+        return at >= 0 && at + step >= 0 && at + step < order.size()
+                ? Optional.of(order.get(at + step))
+                : Optional.empty();
     }
 
     private List<String> taken(List<String> wanted) {
@@ -59,10 +81,15 @@ final class ReadingOrder {
                         .add(page);
             }
         }
-        weeks.values()
-                .forEach(chapters -> chapters.sort(
-                        Comparator.comparing(ReadingOrder::rank).thenComparing(Comparator.naturalOrder())));
+        Comparator<String> order = Comparator.comparingInt(this::placeOnMainPath)
+                .thenComparing(ReadingOrder::rank)
+                .thenComparing(Comparator.naturalOrder());
+        weeks.values().forEach(chapters -> chapters.sort(order));
         return weeks;
+    }
+
+    private int placeOnMainPath(String page) {
+        return mainPath.contains(page) ? mainPath.indexOf(page) : mainPath.size();
     }
 
     /** Sorts the overview first, then the numbered chapters, then the remaining pages. */
@@ -110,12 +137,10 @@ final class ReadingOrder {
         MarkdownPage read = pages.get(page);
         if (read != null) {
             for (String link : read.links()) {
-                Paths.resolved(page, link.split("#", 2)[0])
-                        .filter(pages::containsKey)
-                        .ifPresent(target -> {
-                            links.remove(target);
-                            links.add(target);
-                        });
+                read.resolve(link).filter(pages::containsKey).ifPresent(target -> {
+                    links.remove(target);
+                    links.add(target);
+                });
             }
         }
         return List.copyOf(links);

@@ -1,5 +1,6 @@
 package kvstore.site;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -27,10 +28,10 @@ class ReadingOrderTest {
         page("docs/unnamed.md", "");
         page("week1-wal/README.md", "");
 
-        assertThat(ReadingOrder.of(pages))
+        assertThat(new ReadingOrder(pages).parts())
                 .extracting(ReadingOrder.Part::title)
                 .containsExactly("Begin here", "Week 1", "Week 2", "Reference", "Modules");
-        assertThat(ReadingOrder.of(pages))
+        assertThat(new ReadingOrder(pages).parts())
                 .flatExtracting(ReadingOrder.Part::pages)
                 .containsExactly(
                         "README.md",
@@ -48,6 +49,35 @@ class ReadingOrderTest {
                         "docs/glossary.md",
                         "docs/unnamed.md",
                         "week1-wal/README.md");
+    }
+
+    @Test
+    void nextAndPreviousSkipThePagesThatTheLinksSkip() {
+        page("docs/week1/README.md", "[first](01-record.md) [optional](02-tuning.md)");
+        page("docs/week1/01-record.md", "[next](project.md#goal)");
+        page("docs/week1/02-tuning.md", "");
+        page("docs/week1/project.md", "[next](../week2/README.md)");
+        page("docs/week2/README.md", "");
+
+        ReadingOrder order = new ReadingOrder(pages);
+
+        assertThat(order.next(at("docs/week1/README.md"))).contains("docs/week1/01-record.md");
+        assertThat(order.next(at("docs/week1/01-record.md"))).contains("docs/week1/project.md");
+        assertThat(order.next(at("docs/week1/project.md"))).contains("docs/week2/README.md");
+        assertThat(order.previous(at("docs/week2/README.md"))).contains("docs/week1/project.md");
+        assertThat(order.parts().get(0).pages()).endsWith("docs/week1/project.md", "docs/week1/02-tuning.md");
+    }
+
+    @Test
+    void mainPathEndsBeforeItRepeats() {
+        page("docs/week1/README.md", "[next](primer.md) [first](01-record.md)");
+        page("docs/week1/primer.md", "[next](README.md)");
+
+        assertThat(MainPath.of(pages)).containsExactly("docs/week1/README.md", "docs/week1/primer.md");
+    }
+
+    private MarkdownPage at(String path) {
+        return requireNonNull(pages.get(path));
     }
 
     private void page(String path, String text) {

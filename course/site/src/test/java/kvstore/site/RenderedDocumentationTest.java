@@ -78,7 +78,7 @@ class RenderedDocumentationTest {
     }
 
     @Test
-    void nextLeadsThroughAllPages() {
+    void nextLeadsThroughAllPagesExceptTheOptionalOnesOfTheWeeks() {
         Set<String> read = new TreeSet<>();
         String page = "index.html";
         while (read.add(page)) {
@@ -89,7 +89,13 @@ class RenderedDocumentationTest {
             }
         }
 
-        assertThat(read).hasSize(site.pages());
+        String list = text("index.html").substring(text("index.html").indexOf("id=\"contents\""));
+        Set<String> skipped = found(Pattern.compile("href=\"([^\"#]+)\""), list);
+        skipped.removeAll(read);
+
+        assertThat(skipped)
+                .allMatch(file -> file.matches("docs/week[0-9]+/.+") && !file.endsWith("/index.html"))
+                .contains("docs/week5/tuned-01-which-server.html");
     }
 
     private record Reference(String tag, String target) {
