@@ -11,13 +11,13 @@ import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.simple.map.SimpleMapEngine;
-import kvstore.simple.replication.Replica;
+import kvstore.simple.replication.ReplicaMain;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Commands;
 import kvstore.simple.server.Handler;
 import kvstore.simple.server.Reply;
 import kvstore.simple.sharding.Ring;
-import kvstore.simple.sharding.Router;
+import kvstore.simple.sharding.RouterMain;
 
 /** The main path's servers of weeks 5 and 6, on simulated disks and connected in memory. */
 final class SimpleServers {
@@ -40,15 +40,15 @@ final class SimpleServers {
         for (int port = SHARDS.get(0); port <= NEW_SHARD; port++) {
             all.servers.put(port, new Commands(emptyStore()));
         }
-        all.servers.put(ROUTER, new Router(emptyStore(), SHARDS, all::client));
+        all.servers.put(ROUTER, RouterMain.inMemory(emptyStore(), SHARDS, all::client));
         return all;
     }
 
     /** Returns a primary and its standby. The primary ships only while it waits for an acknowledgement. */
     static SimpleServers replicated() throws IOException {
         SimpleServers all = new SimpleServers();
-        all.servers.put(PRIMARY, new Replica(emptyStore(), STANDBY, all::client));
-        all.servers.put(STANDBY, new Replica(emptyStore(), 0, all::client));
+        all.servers.put(PRIMARY, ReplicaMain.inMemory(emptyStore(), STANDBY, all::client));
+        all.servers.put(STANDBY, ReplicaMain.inMemory(emptyStore(), 0, all::client));
         return all;
     }
 

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A join runs alone. All other commands share the lock, and run in parallel.
  * </ol>
  */
-public final class Router implements Handler {
+final class Router implements Handler {
     private final KeyValueStore members;
     private final IntFunction<Handler> servers;
     private final ReadWriteLock lock = new ReentrantReadWriteLock();
@@ -46,7 +46,7 @@ public final class Router implements Handler {
      * @param initial the servers to use if that store is empty
      * @param servers returns the client for a port
      */
-    public Router(KeyValueStore members, List<Integer> initial, IntFunction<Handler> servers) throws IOException {
+    Router(KeyValueStore members, List<Integer> initial, IntFunction<Handler> servers) throws IOException {
         this.members = members;
         this.servers = servers;
         List<Integer> saved = new ArrayList<>();

@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import kvstore.KeyValueStore;
 import kvstore.simple.server.Client;
+import kvstore.simple.server.Handler;
 import kvstore.simple.server.Server;
 import kvstore.simple.server.ServerMain;
 
@@ -23,5 +25,11 @@ public final class RouterMain {
         KeyValueStore members = ServerMain.openStore(args[0], args[1]);
         Router router = new Router(members, ports, port -> clients.computeIfAbsent(port, Client::new));
         Server.start(Integer.parseInt(args[2]), router);
+    }
+
+    /** Creates a router without a process or a port, for callers that connect the servers in memory. */
+    public static Handler inMemory(KeyValueStore members, List<Integer> ports, IntFunction<Handler> servers)
+            throws IOException {
+        return new Router(members, ports, servers);
     }
 }

@@ -12,17 +12,14 @@ import kvstore.simple.server.Reply;
 import kvstore.simple.server.Server;
 
 /** Dispatches each command according to the replica's current role. */
-public final class Replica implements Handler {
+final class Replica implements Handler {
     private final ReplicaLog log;
     private final Primary primary;
     private final Standby standby;
     private final Commands readOnly;
 
-    /**
-     * @param standbyPort the standby of a new primary, or 0 for a new standby
-     * @param peers returns the client for a port
-     */
-    public Replica(KeyValueStore store, int standbyPort, IntFunction<Handler> peers) throws IOException {
+    /** @param peers returns the client for a port */
+    Replica(KeyValueStore store, int standbyPort, IntFunction<Handler> peers) throws IOException {
         this.log = new ReplicaLog(store, standbyPort);
         this.primary = new Primary(store, log, peers);
         this.standby = new Standby(log, peers);

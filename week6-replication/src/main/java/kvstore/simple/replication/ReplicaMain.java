@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntFunction;
 import kvstore.KeyValueStore;
 import kvstore.simple.server.Client;
+import kvstore.simple.server.Handler;
 import kvstore.simple.server.Server;
 import kvstore.simple.server.ServerMain;
 
@@ -28,6 +30,17 @@ public final class ReplicaMain {
         try (server) { // a bug in replication ends the process
             tickForever(replica);
         }
+    }
+
+    /**
+     * Creates a replica without a process or a port, for callers that connect the replicas in memory. It never ships in
+     * the background.
+     *
+     * @param standbyPort the standby of a new primary, or 0 for a new standby
+     */
+    public static Handler inMemory(KeyValueStore store, int standbyPort, IntFunction<Handler> peers)
+            throws IOException {
+        return new Replica(store, standbyPort, peers);
     }
 
     private static void tickForever(Replica replica) throws InterruptedException {
