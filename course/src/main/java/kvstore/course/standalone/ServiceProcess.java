@@ -46,7 +46,17 @@ public record ServiceProcess(String name, Path directory, int port, Path backups
                 new PasswordFile(RealDisk.instance(), directory).open(System.getenv(PasswordFile.VARIABLE));
         BackupFolder folder = new BackupFolder(RealDisk.instance(), backups);
         Service service = new Service(port, port + METRICS_PORT_DISTANCE, password, backend, folder);
-        service.stopOnExit(name);
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(service), "shutdown"));
         System.out.println(name + " listens on port " + port + ", with metrics on port " + service.metricsPort());
+    }
+
+    /** Reports a failure itself, because the handler of uncaught exceptions must not exit from a shutdown hook. */
+    private void stop(Service service) {
+        try {
+            System.out.println(name + (service.stop() ? " has shut down cleanly" : " exits with commands in progress"));
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            System.out.println(name + " failed to shut down cleanly; it recovers at its next start");
+            e.printStackTrace(System.out);
+        }
     }
 }

@@ -56,16 +56,4 @@ public final class Service {
             return shutdown.stop(connections, backend.files(), DRAIN_TIMEOUT);
         }
     }
-
-    /** Registers a shutdown hook: a thread that the JVM runs on SIGTERM or Ctrl-C, and waits for before it exits. */
-    public void stopOnExit(String name) {
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            try {
-                System.out.println(name + (stop() ? " has shut down cleanly" : " exits with commands in progress"));
-            } catch (IOException | InterruptedException | RuntimeException e) {
-                System.out.println(name + " failed to shut down cleanly; it recovers at its next start");
-                e.printStackTrace(System.out);
-            }
-        }));
-    }
 }
