@@ -2,8 +2,7 @@ package kvstore.bench.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 
@@ -13,10 +12,10 @@ class JcmdTest {
 
     @Test
     void liveHeapCountsALeakButNoGarbage() throws Exception {
-        List<byte[]> leak = new ArrayList<>(List.of(new byte[BYTES]));
+        AtomicReference<byte[]> leak = new AtomicReference<>(new byte[BYTES]);
         long retained = Jcmd.liveHeapBytes(ProcessHandle.current());
 
-        leak.clear();
+        leak.set(new byte[0]);
 
         assertThat(retained - Jcmd.liveHeapBytes(ProcessHandle.current())).isBetween(BYTES / 2L, 2L * BYTES);
     }

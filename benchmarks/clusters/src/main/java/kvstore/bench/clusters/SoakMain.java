@@ -118,7 +118,7 @@ public final class SoakMain {
         };
     }
 
-    private void sample() throws IOException {
+    private void sample() throws IOException, InterruptedException {
         Histogram interval = latencies.getIntervalHistogram();
         List<String> metrics = new ArrayList<>();
         for (int node = 0; node < LaunchedCluster.NODES; node++) {
