@@ -213,11 +213,14 @@ final class OurCluster implements Cluster {
     }
 
     private void connect() throws IOException {
-        client = KvClient.connect(
-                cluster.nodes().stream().map(LocalNode::address).collect(Collectors.joining(",")), cluster.login());
+        client = KvClient.connect(addresses(), cluster.login());
     }
 
-    private KvClient client() {
+    String addresses() throws IOException {
+        return cluster.nodes().stream().map(LocalNode::address).collect(Collectors.joining(","));
+    }
+
+    KvClient client() {
         if (client == null) {
             throw new IllegalStateException("not started");
         }
