@@ -70,6 +70,7 @@ class ClusterRestoreIT {
     @TempDir
     private Path directory;
 
+    @SuppressWarnings("NullAway.Init") // each test starts the cluster that it needs
     private TestCluster cluster;
 
     @BeforeAll
