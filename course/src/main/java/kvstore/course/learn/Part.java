@@ -126,7 +126,7 @@ record Part(Region region, String owner, String method, String parameters, List<
         return Layout.ignore(body).equals(Layout.ignore(other.body));
     }
 
-    private String signature() {
+    String signature() {
         return owner + "." + method + "(" + parameters + ")";
     }
 }

@@ -1,6 +1,7 @@
 package kvstore.course.learn;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -146,6 +147,33 @@ final class SourceMerge {
                 extended.add(task.name());
             }
         }
-        return SolutionMerge.of(exercises.week(), String.join("\n", lines), initial);
+        Optional<String> merged = SolutionMerge.of(exercises.week(), String.join("\n", lines), initial);
+        return merged.isEmpty() && exercises.week() == Week.WEEK7 ? byMethod(name, own) : merged;
+    }
+
+    /**
+     * Puts each solution into the region of its method, and keeps our code in all others. Week 7's methods have moved
+     * between exercises, so their markers do not correspond. Empty if a solution has no such region.
+     */
+    private Optional<String> byMethod(String name, String own) throws IOException {
+        String ours = Files.readString(exercises.root().resolve(name));
+        List<Part> places = Part.in(exercises.week(), ours);
+        Map<Part, List<String>> bodies = new HashMap<>();
+        StringBuilder solutions = new StringBuilder();
+        for (Part mine : Part.in(exercises.week(), Layout.normalize(own))) {
+            Optional<Part> place = places.stream()
+                    .filter(part -> part.signature().equals(mine.signature()) && !bodies.containsKey(part))
+                    .findFirst();
+            if (place.isEmpty()) {
+                return Optional.empty();
+            }
+            bodies.put(place.get(), isStub(mine) ? stub(place.get(), places) : mine.body());
+            solutions.append(String.join("\n", mine.body())).append('\n');
+        }
+        if (bodies.isEmpty()) {
+            return Optional.empty();
+        }
+        places.stream().filter(part -> !bodies.containsKey(part)).forEach(part -> extended.add(part.task()));
+        return Optional.of(SolutionMerge.withDependencies(own, Part.replace(ours, bodies), solutions.toString()));
     }
 }

@@ -102,6 +102,22 @@ class ReleasedCopyTest {
         assertPasses(Week.WEEK7);
     }
 
+    @Test
+    @LongTest
+    void raftOfVersion02KeepsItsSolutionsAndPasses() throws Exception {
+        createCopy(Week.WEEK7, "efd2955c^");
+        Files.delete(student.copy(Week.WEEK7).resolve(Baseline.FILE));
+        Files.delete(student.copy(Week.WEEK7).resolve(Checksums.FILE));
+        Files.createFile(student.copy(Week.WEEK7).resolve("week7-raft/pom.xml"));
+        student.prepend(Week.WEEK7, "raft/Leader", "commit", "// my commit");
+
+        assertPasses(Week.WEEK7);
+
+        assertThat(student.source(Week.WEEK7, "raft/Leader"))
+                .content()
+                .contains("// exercise week7/old-terms\n// my commit\n", "// exercise week7/pipeline");
+    }
+
     private void assertPasses(Week week) {
         Run run = new Run(student.directory());
 
