@@ -83,7 +83,7 @@ class GitWorkflowTest {
         git(clone, "revert", "--no-edit", "other");
         update();
 
-        assertThat(student.source(WEEK8, LEADER)).content().contains("// my commit");
+        assertThat(student.source(WEEK8, LEADER)).content().contains("// my old-terms");
         assertThat(student.source(WEEK8, "raft/Follower")).content().doesNotContain("// my append");
     }
 
@@ -98,7 +98,7 @@ class GitWorkflowTest {
 
         assertThat(Student.text(student.source(WEEK8, LEADER)))
                 .isEqualTo(Student.text(student.source(WEEK7, LEADER)))
-                .contains("// my commit", "// my replicate");
+                .contains("// my old-terms", "// my replicate");
     }
 
     @Test

@@ -111,6 +111,9 @@ class ReleasedCopyTest {
         Files.createFile(student.copy(Week.WEEK7).resolve("week7-raft/pom.xml"));
         student.prepend(Week.WEEK7, "raft/Leader", "commit", "// my commit");
 
+        Learning.of(Week.WEEK7, StarterHarness.root())
+                .put("persist", student.copy(Week.WEEK7)); // added in a later version
+
         assertPasses(Week.WEEK7);
 
         assertThat(student.source(Week.WEEK7, "raft/Leader"))
@@ -176,7 +179,7 @@ class ReleasedCopyTest {
         createReleasedCopy(Week.WEEK8);
         Student.edit(student.copy(Week.WEEK8).resolve(".checksums"), "\\w+( .*/Leader.java)", "0$1");
         Student.edit(student.source(Week.WEEK8, "raft/Leader"), "^", OWN_LINE);
-        student.prepend(Week.WEEK7, "raft/Leader", "old-terms", "// my commit");
+        student.prepend(Week.WEEK7, "raft/Leader", "commit", "// my commit");
 
         update(Week.WEEK8);
 
