@@ -40,6 +40,9 @@ public enum TimingOption {
     /** The first delay between two repairs of a replica, or two attempts at one. It doubles with each further one. */
     REPAIR_BACKOFF(1),
 
+    /** How long the source of a repair may send nothing. It first flushes its memtable, and verifies each table. */
+    REPAIR_STALL_TIMEOUT(30),
+
     /** How long a node whose store cannot be opened waits for an intact replica, before it fails to start. */
     STARTUP_REPAIR_TIMEOUT(60),
 

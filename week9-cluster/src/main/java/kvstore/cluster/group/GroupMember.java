@@ -197,6 +197,11 @@ public final class GroupMember implements Closeable {
         return log.leads() && !machine.isStalled();
     }
 
+    /** Like {@link #leads}, but also true while this node applies no entries because of corruption. */
+    public boolean isRaftLeader() {
+        return log.leads();
+    }
+
     /** Returns the leader, as far as this node knows. */
     public Optional<Member> leader() {
         return log.leader().map(Peers::node).map(addressBook()::now);
@@ -414,7 +419,12 @@ public final class GroupMember implements Closeable {
 
     /** Transfers leadership to another voter if this node is the leader, and blocks until that voter leads. */
     public void handOver(String id) throws IOException {
-        writeNothing(); // in an idle group the transfer might otherwise not start
+        // In an idle group the transfer might otherwise not start. A stalled replica commits, but reports a failure.
+        if (machine.isStalled()) {
+            log.propose(machine.nothing()).handle((applied, failure) -> true).join();
+        } else {
+            writeNothing();
+        }
         log.handOver(id);
     }
 

@@ -60,8 +60,8 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     /** Keeps a repair from replacing the store while an entry is being applied. Acquired before this object's lock. */
     private final Object applying = new Object();
 
-    /** The last index passed to {@link #apply} or {@link #advance}, even during a stall. Guarded by {@link #applying}. */
-    private long delivered = LogPosition.NONE.index();
+    /** The last index passed to {@link #apply} or {@link #advance}, even during a stall. Written under {@link #applying}. */
+    private volatile long delivered = LogPosition.NONE.index();
 
     /** The failure for every entry during a stall. Written under {@link #applying}. */
     private volatile @Nullable NotAppliedException stall;
@@ -130,6 +130,28 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     long delivered() {
         synchronized (applying) {
             return delivered;
+        }
+    }
+
+    /** Returns whether a committed entry is being applied. Does not block, even if that entry hangs. */
+    public boolean isApplying() {
+        return !isStalled() && delivered > applied.get();
+    }
+
+    /**
+     * Marks the store as intact if its only damage was a transient read error, and returns whether it was. A stall needs
+     * a repair regardless, because the failed entry has changed the store's state in memory.
+     */
+    public boolean clearReadError() throws IOException {
+        StoreIntegrity integrity = StoreIntegrity.of(store());
+        if (isStalled() || !integrity.isReadableAgain()) {
+            return false;
+        }
+        synchronized (applying) { // a stalled store must stay marked, or it would never be repaired
+            if (!isStalled()) {
+                integrity.clearDamage();
+            }
+            return !isStalled();
         }
     }
 
@@ -251,7 +273,7 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     /** Returns the exception that stalls the state machine after corruption, and otherwise stops the member. */
     private IOException stopApplying(IOException failure) {
         IOException reason = failure;
-        if (StoreIntegrity.corruptionIn(failure).isPresent() && health() == ReplicaHealth.DAMAGED) {
+        if (StoreIntegrity.of(store()).explains(failure)) {
             NotAppliedException stalled =
                     new NotAppliedException("this replica applies no entries until it has been repaired", failure);
             stall = stalled;

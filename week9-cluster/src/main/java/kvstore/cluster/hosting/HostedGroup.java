@@ -6,7 +6,6 @@ import static kvstore.cluster.contacts.TimingOption.SCRUB_INTERVAL;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -22,6 +21,7 @@ import kvstore.cluster.members.Voters;
 import kvstore.cluster.peers.Housekeeping;
 import kvstore.cluster.peers.IsolatedLeader;
 import kvstore.cluster.peers.LeaderOnly;
+import kvstore.cluster.peers.Leadership;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.peers.QuorumDiagnosis;
@@ -53,6 +53,8 @@ public final class HostedGroup implements Closeable {
     private final Neighbours neighbours;
     private final QuorumDiagnosis quorum;
     private final LeaderOnly leader;
+    private final Leadership leadership;
+    private final Stalls stalls;
     private final Voters voters;
     private final Membership membership;
     private final OwnMembership place;
@@ -63,11 +65,11 @@ public final class HostedGroup implements Closeable {
     private final ReplicaScrub scrub;
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
 
+    /** Runs membership changes, which wait for a snapshot transfer that may in turn need a repair or a failover. */
+    private final Housekeeping moving = new Housekeeping(LOG::warn);
+
     /** When the Raft member was last seen alive. */
     private volatile long workedNanos = System.nanoTime();
-
-    private volatile Duration commitStall = Duration.ZERO;
-    private volatile Duration fsyncStall = Duration.ZERO;
 
     private HostedGroup(
             Path directory,
@@ -92,11 +94,13 @@ public final class HostedGroup implements Closeable {
         log.preferLogWhen(() -> first && member.placement().getVersion() > 0);
         this.quorum = new QuorumDiagnosis(member, neighbours, first);
         this.leader = new LeaderOnly(identity.self().getId(), member, quorum);
-        this.voters = new Voters(member, neighbours);
+        this.leadership = new Leadership(member, neighbours, shared.room());
+        this.stalls = new Stalls(log, machine, member, neighbours, leadership);
+        this.voters = new Voters(member, neighbours, leadership);
         this.membership = new Membership(identity, member, voters, leader);
         this.place = new OwnMembership(identity.self(), member, membership, neighbours.freshness());
         this.consistency = new ConsistencyCheck(member, leader);
-        this.disks = new DiskSpaceGuard(member, neighbours, shared.room());
+        this.disks = new DiskSpaceGuard(member, neighbours, leadership, shared.room());
         this.service = new GroupService(member, first ? "" : member.group(), neighbours, quorum, disks, shared);
         this.scrub = new ReplicaScrub(directory, disk, member.timing().get(SCRUB_INTERVAL));
         this.repair = new ReplicaRepair(this, log, machine, history, disk);
@@ -160,21 +164,33 @@ public final class HostedGroup implements Closeable {
         repeat("cannot check the health of the other nodes", neighbours::look);
 
         repeat("cannot announce this node's new address to the other nodes", place::tellAddress);
-        repeat("cannot transfer leadership away from this node, whose disk is nearly full", disks::look);
+        repeat("cannot check the free space of the nodes", disks::look);
         repeat(
                 "cannot transfer leadership away from this node, which is cut off from a quorum",
-                new IsolatedLeader(member, neighbours)::check);
+                new IsolatedLeader(member, neighbours, leadership)::check);
         repeat("cannot compact the Raft log, so it keeps growing", member::shortenLog);
         repeat(
                 "cannot advance the log watermark, so a loss of the last log entries would go undetected",
                 log::raiseWatermark);
         repeat("cannot run the consistency check between replicas", consistency::look);
         repeat("cannot contain the corruption of a replica", repair::check);
+        repeat(
+                "cannot transfer leadership away from this node, which is damaged or nearly full",
+                leadership::resignIfUnfit);
+    }
+
+    /** Starts moving a shard's replicas according to the placement. */
+    void relocate(Relocation relocation) {
+        repeat(moving, "cannot move replicas between nodes", relocation::look);
     }
 
     /** Schedules a periodic task that runs only while the member is alive. */
     public void repeat(String failure, Housekeeping.Work work) {
-        housekeeping.repeat(failure, () -> {
+        repeat(housekeeping, failure, work);
+    }
+
+    private void repeat(Housekeeping thread, String failure, Housekeeping.Work work) {
+        thread.repeat(failure, () -> {
             if (member.isAlive()) {
                 workedNanos = System.nanoTime();
                 work.run();
@@ -208,25 +224,12 @@ public final class HostedGroup implements Closeable {
         return member;
     }
 
-    /** Returns the last sample of {@link RatisMember#commitStall}. */
-    public Duration commitStall() {
-        return commitStall;
+    public Stalls stalls() {
+        return stalls;
     }
 
-    /** Returns the last sample of {@link RatisMember#fsyncStall}. */
-    public Duration fsyncStall() {
-        return fsyncStall;
-    }
-
-    /** Samples both stalls. Not one of this replica's own tasks, because a hung disk blocks those. */
-    public void sampleStalls() throws IOException {
-        try {
-            commitStall = log.commitStall();
-            fsyncStall = log.fsyncStall();
-        } catch (IllegalArgumentException | IllegalStateException closed) { // thrown by Ratis for a closed log
-            commitStall = Duration.ZERO;
-            fsyncStall = Duration.ZERO;
-        }
+    public Leadership leadership() {
+        return leadership;
     }
 
     /** See {@link RatisMember#catchUpWarnings}. */
@@ -281,6 +284,7 @@ public final class HostedGroup implements Closeable {
     @Override
     public void close() throws IOException {
         housekeeping.close();
+        moving.close();
         scrub.close();
         try (member;
                 neighbours;

@@ -299,7 +299,7 @@ public final class HostedGroups implements Closeable {
         HostedGroup started =
                 HostedGroup.open(directory, own, false, shardOptions(), shared, unstarted.historyOf(group));
         started.keepHouse();
-        started.repeat("cannot move replicas between nodes", new Relocation(started, first, this::placement)::look);
+        started.relocate(new Relocation(started, first, this::placement));
         others.put(group, started);
         LOG.info("this node hosts a replica of group {}", group);
         cleanLater(started);

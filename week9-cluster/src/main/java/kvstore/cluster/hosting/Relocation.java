@@ -18,6 +18,7 @@ import kvstore.cluster.group.Members;
 import kvstore.cluster.members.RemovalRule;
 import kvstore.cluster.members.VoterChange;
 import kvstore.cluster.peers.Connectivity;
+import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.GroupStatus;
@@ -74,7 +75,8 @@ final class Relocation {
             handOverNanos = System.nanoTime()
                     + group.member().timing().get(TRANSFER_RETRY_DELAY).toNanos();
             if (canLead(wanted.get(0), wanted)) {
-                handOverTo(wanted.get(0));
+                var unused = group.leadership()
+                        .transfer(next -> next.id().equals(wanted.get(0)) && next.fitness() == Fitness.FIT, id -> true);
             }
         }
     }
@@ -147,12 +149,14 @@ final class Relocation {
         }
         requireIntactQuorum(now, next, present);
         if (next.stream().noneMatch(this::isSelf)) { // a leader does not remove itself
-            for (String heir : wanted) {
-                if (handOverTo(heir)) {
-                    return;
-                }
-            }
-            throw new IOException("no remaining node can lead group " + group.id());
+            // A less fit successor would return the leadership.
+            Fitness own = group.leadership().ownFitness();
+            var unused = group.leadership()
+                    .transfer(
+                            heir -> wanted.contains(heir.id()) && !own.isBetterThan(heir.fitness()),
+                            wanted.get(0)::equals)
+                    .orElseThrow(() -> new IOException("no remaining node can lead group " + group.id()));
+            return;
         }
         List<Member> voters = Stream.concat(now.all().stream(), first.member().members().stream())
                 .filter(node -> next.contains(node.getId()))
@@ -207,17 +211,5 @@ final class Relocation {
 
     private boolean isSelf(String node) {
         return group.place().isSelf(node);
-    }
-
-    /** Returns whether another node leads now. */
-    private boolean handOverTo(String node) throws IOException {
-        if (isSelf(node)
-                || !group.voters().members().isVoter(node)
-                || !group.voters().present().contains(node)
-                || group.neighbours().isDamaged(node)) {
-            return false;
-        }
-        group.member().handOver(node);
-        return true;
     }
 }

@@ -1,10 +1,8 @@
 package kvstore.cluster.hosting;
 
 import java.io.IOException;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import kvstore.CorruptionException;
@@ -28,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reacts to corruption in the store of a running replica: transfers leadership, and starts a {@link StoreRepair}. The
+ * Reacts to corruption in the store of a running replica by starting a {@link StoreRepair}. The
  * file {@code DAMAGED} names the corrupt table, so that a restart does not make the replica appear intact.
  *
  * <p><b>Threads.</b> One thread calls {@link #check}; any thread may call the other methods.
@@ -116,8 +114,11 @@ public final class ReplicaRepair {
     void check() throws IOException {
         CorruptionException before = known;
         CorruptionException damage = integrity().damage().or(log::damage).orElse(null);
-        if (before != null && damage != before) { // replaced by a repair, or by a snapshot from the leader
-            history.repaired(before);
+        if (before != null
+                && damage != before) { // readable again, or replaced by a repair or by a snapshot from the leader
+            if (!integrity().hasRecoveredFrom(before)) {
+                history.repaired(before);
+            }
             progress = PENDING;
             known = null;
             marker.delete();
@@ -133,31 +134,8 @@ public final class ReplicaRepair {
         if (group.member().health() == ReplicaHealth.INTACT) {
             return; // log compaction removes a corrupt segment
         }
-        try {
-            transferLeadership();
-        } finally {
-            if (attempt.isDone() && history.isDue()) {
-                attempt = CompletableFuture.runAsync(this::repair, REPAIRS);
-            }
-        }
-    }
-
-    /** The successor must be strictly healthier and have free space, so that leadership cannot circle. */
-    private void transferLeadership() throws IOException {
-        if (!log.leads()) {
-            return;
-        }
-        Set<String> present = group.voters().present();
-        Optional<String> successor = group.neighbours().current().stream()
-                .filter(peer -> peer.health().compareTo(group.member().health()) < 0 && !peer.isFull())
-                .sorted(Comparator.comparing(Neighbour::health))
-                .map(peer -> peer.member().getId())
-                .filter(id -> present.contains(id) && group.voters().members().isVoter(id))
-                .findFirst();
-        if (successor.isPresent()) {
-            // An idle group needs an entry before a transfer. A stalled replica commits it, but reports a failure.
-            log.propose(machine.nothing()).handle((applied, failure) -> true).join();
-            log.handOver(successor.get());
+        if (attempt.isDone() && history.isDue()) {
+            attempt = CompletableFuture.runAsync(this::repair, REPAIRS);
         }
     }
 
@@ -167,6 +145,10 @@ public final class ReplicaRepair {
         List<Member> peers =
                 group.neighbours().current().stream().map(Neighbour::member).toList();
         try {
+            if (machine.clearReadError()) {
+                LOG.warn("the replica of group {} is readable again; check its disk", group.id());
+                return;
+            }
             RepairSources.tryEach(group.id(), peers, group.member().contacts(), this::repairFrom);
         } catch (IOException | RuntimeException | Error e) {
             history.failed(started);

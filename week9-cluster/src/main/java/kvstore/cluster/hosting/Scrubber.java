@@ -45,7 +45,7 @@ public final class Scrubber implements Closeable {
     private final Housekeeping thread = new Housekeeping(LOG::warn);
     private final AtomicLong scrubbedBytes = new AtomicLong();
 
-    /** The stores that have been verified because of a failure. */
+    /** The stores that have been verified because their compaction has stopped. */
     private final Set<GroupStore> examined = Collections.newSetFromMap(new WeakHashMap<>());
 
     private volatile boolean closed;
@@ -92,11 +92,14 @@ public final class Scrubber implements Closeable {
         for (boolean hasMore = true; hasMore; ) {
             hasMore = false;
             boolean checksFailures = System.nanoTime() - failuresCheckedNanos > FAILURE_CHECK_NANOS;
-            if (checksFailures) {
-                failuresCheckedNanos = System.nanoTime();
-            }
-            for (HostedGroup group : groups.all()) {
-                hasMore |= scrub(group, checksFailures);
+            try {
+                for (HostedGroup group : groups.all()) {
+                    hasMore |= scrub(group, checksFailures);
+                }
+            } finally {
+                if (checksFailures) { // measured from the end, because a check may verify a whole store
+                    failuresCheckedNanos = System.nanoTime();
+                }
             }
         }
     }
@@ -125,9 +128,8 @@ public final class Scrubber implements Closeable {
     /** The engine stops compacting after a checksum error, and keeps retrying after reading a truncated table. */
     private void checkFailures(GroupStore store) throws IOException {
         StoreStats stats = store.stats();
-        boolean isSuspect = stats.value("compaction_stopped").orElseThrow() > 0
-                || StoreIntegrity.of(store).hasUnexplainedFailure();
-        if (isSuspect && examined.add(store)) {
+        boolean hasStopped = stats.value("compaction_stopped").orElseThrow() > 0 && examined.add(store);
+        if (hasStopped || StoreIntegrity.of(store).hasUnexplainedFailure()) {
             StoreIntegrity.of(store).verifyTables();
         } else if (stats.value("compactions_given_up").orElseThrow() > 0) {
             StoreIntegrity.of(store).verifySizes();

@@ -329,11 +329,13 @@ public final class Membership {
     }
 
     private String moveLeader(String node) throws IOException {
-        Member next = node.isEmpty()
-                ? voters.successor()
-                        .orElseThrow(() -> new IllegalArgumentException(
-                                "no other voter is reachable and up to date, so leadership cannot be transferred"))
-                : voters.named(node);
+        if (node.isEmpty()) {
+            return voters.leadership()
+                    .transfer(any -> true, id -> false)
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "no other voter is reachable and up to date, so leadership cannot be transferred"));
+        }
+        Member next = voters.named(node);
         String name = NodeIds.nameOf(next.getId());
         if (isSelf(next)) {
             return next.getId();
@@ -346,7 +348,7 @@ public final class Membership {
         if (!voters.present().contains(next.getId())) {
             throw new IllegalArgumentException(name + " cannot be reached or is far behind, so it cannot lead now");
         }
-        member.handOver(next.getId());
+        voters.leadership().transferTo(next.getId());
         return next.getId();
     }
 

@@ -2,38 +2,37 @@ package kvstore.cluster.members;
 
 import java.io.IOException;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import kvstore.cluster.contacts.NodeIds;
-import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupConfiguration;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
+import kvstore.cluster.peers.Leadership;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.v1.Member;
 import kvstore.consensus.MemberUnreachableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Leader-side membership changes and the choice of a successor. Thread-safe; changes are serialized. */
+/** Leader-side membership changes. Thread-safe; changes are serialized. */
 public final class Voters {
     private static final Logger LOG = LoggerFactory.getLogger(Voters.class);
-    private static final long PAUSE_MILLIS = 20;
 
     private final GroupMember member;
     private final GroupConfiguration configuration;
     private final Neighbours neighbours;
+    private final Leadership leadership;
     private final ReentrantLock changing = new ReentrantLock(true);
 
-    public Voters(GroupMember member, Neighbours neighbours) {
+    public Voters(GroupMember member, Neighbours neighbours, Leadership leadership) {
         this.member = member;
         this.configuration = member.configuration();
         this.neighbours = neighbours;
+        this.leadership = leadership;
     }
 
     public Members members() {
@@ -70,21 +69,13 @@ public final class Voters {
         return found.get(0);
     }
 
-    /**
-     * Returns the peers that are up to date and respond to a new probe. A peer that responded a second ago may have
-     * failed since.
-     */
+    /** See {@link Neighbours#present}. */
     public Set<String> present() throws IOException {
-        long asked = System.nanoTime();
-        neighbours.look();
-        Set<String> present = neighbours.upToDateSince(asked);
-        while (present.size() < neighbours.current().size()
-                && System.nanoTime() - asked < member.timing().responseTimeout().toNanos()) {
-            RetryDelay.millis(PAUSE_MILLIS, "the other nodes had answered");
-            neighbours.look(); // a peer that was not connected needs another probe
-            present = neighbours.upToDateSince(asked);
-        }
-        return present;
+        return neighbours.present();
+    }
+
+    public Leadership leadership() {
+        return leadership;
     }
 
     /** Chooses the learners that become voters. */
@@ -176,27 +167,11 @@ public final class Voters {
      */
     private void renewLeader(Members before) {
         try {
-            Optional<Member> next = successors().min(Comparator.comparing(voter -> !before.isVoter(voter.getId())));
-            if (next.isPresent()) {
-                member.handOver(next.get().getId());
-            } else {
+            if (leadership.transfer(any -> true, before::isVoter).isEmpty()) {
                 configuration.stepDown();
             }
         } catch (IOException e) {
             LOG.warn("the members have changed, and the same node leads still: {}", e.getMessage());
         }
-    }
-
-    /** Returns another voter that could take over leadership immediately. */
-    public Optional<Member> successor() throws IOException {
-        return successors().findFirst();
-    }
-
-    /** Returns the other voters that could take over leadership immediately. */
-    public Stream<Member> successors() throws IOException {
-        Set<String> present = present();
-        return members().voters().stream()
-                .filter(voter -> present.contains(voter.getId()))
-                .sorted(Comparator.comparing(voter -> neighbours.isDamaged(voter.getId())));
     }
 }

@@ -158,7 +158,7 @@ public final class ClusterNode implements Closeable {
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         sampler.repeat("cannot measure the progress of the logs", () -> {
             for (HostedGroup group : groups.all()) {
-                group.sampleStalls();
+                group.stalls().sample();
             }
         });
         groups.scrubber().start();

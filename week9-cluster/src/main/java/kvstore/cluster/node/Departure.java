@@ -126,13 +126,7 @@ final class Departure {
     private void transferLeadership(GroupStatus cluster) throws IOException {
         for (HostedGroup shard : groups.all()) {
             if (shard.member().leads()) {
-                Optional<Member> next = shard.voters()
-                        .successors()
-                        .filter(voter -> RemovalRule.lists(cluster, voter.getId()))
-                        .findFirst();
-                if (next.isPresent()) {
-                    shard.member().handOver(next.get().getId());
-                }
+                var unused = shard.leadership().transfer(next -> RemovalRule.lists(cluster, next.id()), id -> false);
             }
         }
     }

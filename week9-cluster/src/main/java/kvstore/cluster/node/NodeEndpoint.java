@@ -176,6 +176,9 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
                     .map(group -> stateOf(group.member())
                             .setQuorumUnreachable(group.neighbours().isQuorumUnreachable())
                             .setLeaderUnreachable(group.neighbours().isLeaderUnreachable())
+                            .setDiskStalled(group.stalls()
+                                    .last()
+                                    .isDiskStalled(group.member().timing().unreachableTimeout()))
                             .setRound(probe.getRound())
                             .build());
         } catch (IllegalStateException e) {
@@ -187,7 +190,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
     private ConfirmReply.Builder stateOf(GroupMember member) {
         ConfirmReply.Builder reply = ConfirmReply.newBuilder();
         if (member.applied() >= 0) { // omit for a recreated, empty replica: its old log may have been longer
-            reply.setLastIndex(member.lastIndex());
+            reply.setLastIndex(member.lastIndex()).setApplied(member.applied());
         }
         return reply.setTerm(member.term())
                 .setHealth(member.health())

@@ -15,6 +15,7 @@ import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
+import kvstore.cluster.hosting.Stalls;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.placement.Balancer;
@@ -176,6 +177,7 @@ final class StatusReport implements Supplier<NodeStatus> {
         GroupMember member = group.member();
         boolean changing = member.configuration().isChanging(); // checked before and after reading the members
         Members members = member.configuration().members();
+        Stalls.Sample stalls = group.stalls().last();
         GroupStatus.Builder status = GroupStatus.newBuilder()
                 .setGroup(group.id())
                 .setRole(role(group, members))
@@ -184,7 +186,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setApplied(Math.max(0, member.applied()))
                 .setUnresolvedTransactions(member.locks().prepared().size())
                 .setOldestLockMillis(group.service().replica().oldestLockMillis())
-                .setCommitStallMillis(group.commitStall().toMillis())
+                .setCommitStallMillis(stalls.commit().toMillis())
                 .setWithoutLog(member.applied() < 0)
                 .setChanging(changing || member.configuration().isChanging())
                 .setDurable(Math.max(0, member.durable()))
@@ -204,9 +206,12 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .ifPresentOrElse(
                         leader -> status.setLeader(leader.getId()),
                         () -> status.setTrouble(group.quorum().describe()));
-        if (group.fsyncStall().compareTo(MAX_STALL) > 0) {
+        if (stalls.isDiskStalled(MAX_STALL)) {
+            String stage = stalls.fsync().compareTo(MAX_STALL) > 0
+                    ? "an fsync has not completed"
+                    : "a committed log entry has not been applied";
             status.setDiskStalled(true)
-                    .setTrouble("an fsync has not completed for over " + MAX_STALL.toSeconds()
+                    .setTrouble(stage + " for over " + MAX_STALL.toSeconds()
                             + " s; check this node's disk, and replace the node if the disk does not recover");
         }
         if (group == groups.first()) { // even without a known leader, as on a joining node
@@ -242,7 +247,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     private String trouble(HostedGroup group) {
         String ofData = group.consistency().trouble();
         ofData = ofData.isEmpty() ? group.repair().trouble().orElse("") : ofData;
-        if (ofData.isEmpty() && group.commitStall().compareTo(MAX_STALL) > 0) {
+        if (ofData.isEmpty() && group.stalls().last().commit().compareTo(MAX_STALL) > 0) {
             return "writes are pending, but this leader has committed nothing for over " + MAX_STALL.toSeconds()
                     + " s; check the disks of the nodes and the network between them, and then run 'kv cluster status' again";
         }

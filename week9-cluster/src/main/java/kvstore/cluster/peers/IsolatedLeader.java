@@ -22,20 +22,20 @@ public final class IsolatedLeader {
 
     private final GroupMember member;
     private final Neighbours neighbours;
+    private final Leadership leadership;
     private int isolatedChecks;
     private int attempts;
 
-    public IsolatedLeader(GroupMember member, Neighbours neighbours) {
+    public IsolatedLeader(GroupMember member, Neighbours neighbours, Leadership leadership) {
         this.member = member;
         this.neighbours = neighbours;
+        this.leadership = leadership;
     }
 
     /** Call in each period of {@link Housekeeping}. Blocks during a transfer. */
     public void check() throws IOException {
-        List<String> voters = neighbours.current().stream()
-                .map(peer -> peer.member().getId())
-                .filter(member.configuration().members()::isVoter)
-                .toList();
+        List<String> voters =
+                neighbours.voters().stream().map(peer -> peer.member().getId()).toList();
         Set<String> connected =
                 voters.stream().filter(id -> !neighbours.isCutOff(id)).collect(Collectors.toSet());
         if (voters.size() < 2 || member.isMajority(connected)) { // a single other voter is no quorum
@@ -46,7 +46,7 @@ public final class IsolatedLeader {
         } else if (++isolatedChecks * Housekeeping.PERIOD_MILLIS > delayMillis()) {
             isolatedChecks = 0;
             transferToOneOf(voters.stream()
-                    .filter(id -> !connected.contains(id) && !neighbours.isDamaged(id) && neighbours.couldLead(id))
+                    .filter(id -> !connected.contains(id) && neighbours.couldLead(id))
                     .toList());
         }
     }
@@ -63,7 +63,7 @@ public final class IsolatedLeader {
                     "the client ports do not connect this leader to a quorum; transferring the leadership of group {} to {}",
                     member.group(),
                     NodeIds.nameOf(next));
-            member.handOver(next);
+            leadership.transferTo(next);
         }
     }
 }

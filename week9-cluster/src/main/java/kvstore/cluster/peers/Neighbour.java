@@ -35,12 +35,10 @@ public final class Neighbour {
     private volatile @Nullable Instant lastHeard;
     private volatile long lastHeardNanos;
     private volatile long lastIndex;
-    private volatile boolean diskFull;
-    private volatile ReplicaHealth health = ReplicaHealth.INTACT;
-    private volatile boolean namesReceivers;
     private volatile boolean suspected;
-    private volatile boolean leaderUnreachable;
-    private volatile boolean quorumUnreachable;
+
+    /** The peer's health record, from its last reply. */
+    private volatile ConfirmReply reported = ConfirmReply.getDefaultInstance();
 
     /** Whether a probe has been sent since the last reply. */
     private volatile boolean waiting;
@@ -112,21 +110,27 @@ public final class Neighbour {
 
     /** Returns whether the peer has reported a full disk. */
     public boolean isFull() {
-        return diskFull;
+        return reported.getDiskFull();
     }
 
     /** Returns the state of the peer's store, as last reported. */
     public ReplicaHealth health() {
-        return health;
+        return reported.getHealth();
+    }
+
+    /** Returns the peer's fitness, as last reported. */
+    public Fitness fitness() {
+        return Fitness.of(reported);
+    }
+
+    /** Returns the peer's applied index, as last reported; 0 if its release does not report it. */
+    long applied() {
+        return reported.getApplied();
     }
 
     /** Returns whether the peer has reported that it cannot use its leader's client port. */
     boolean reportsLeaderUnreachable() {
-        return leaderUnreachable;
-    }
-
-    boolean reportsQuorumUnreachable() {
-        return quorumUnreachable;
+        return reported.getLeaderUnreachable();
     }
 
     /** Measures from the probe, not from the last reply, because a slow disk delays this node's periodic probes. */
@@ -141,10 +145,10 @@ public final class Neighbour {
 
     /** Returns whether the peer is connected and has reported that its calls identify their intended receiver. */
     boolean namesReceivers() {
-        return isConnected() && namesReceivers;
+        return isConnected() && reported.getNamesReceivers();
     }
 
-    private boolean isConnected() {
+    boolean isConnected() {
         ProbeStream last = stream;
         return last != null && last.isOpen();
     }
@@ -192,12 +196,8 @@ public final class Neighbour {
         }
         link.replied(sentNanos);
         suspected = false;
-        diskFull = reply.getDiskFull();
-        leaderUnreachable = reply.getLeaderUnreachable();
-        quorumUnreachable = reply.getQuorumUnreachable();
+        reported = reply;
         waiting = false;
-        health = reply.getHealth();
-        namesReceivers = reply.getNamesReceivers();
         lastHeardNanos = System.nanoTime();
         lastHeard = Instant.now();
         lastIndex = Math.max(lastIndex, reply.getLastIndex());

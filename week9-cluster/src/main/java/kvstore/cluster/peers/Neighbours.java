@@ -1,6 +1,7 @@
 package kvstore.cluster.peers;
 
 import java.io.Closeable;
+import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.ratis.TermProbe;
@@ -26,6 +28,8 @@ import kvstore.net.Moment;
 public final class Neighbours implements TermProbe, Closeable {
     /** Maximum lag, in entries, at which a peer counts as up to date. This many are replicated in a moment. */
     private static final long NEARLY_ENTRIES = 1_000;
+
+    private static final long PAUSE_MILLIS = 20;
 
     private final GroupMember self;
     private final String selfId;
@@ -99,15 +103,15 @@ public final class Neighbours implements TermProbe, Closeable {
         return quorumUnreachable;
     }
 
-    /** Returns false if a peer reports that it reaches no quorum, or responds on neither port. */
+    /** Returns whether a peer is fit to lead. The record of a silent one is outdated, but its Raft port must respond. */
     boolean couldLead(String id) {
         Neighbour peer = neighbours.get(id);
-        if (peer == null) {
+        if (peer == null || peer.health() != ReplicaHealth.INTACT) {
             return false;
         }
         return peer.isReplyOverdue(self.timing().unreachableTimeout())
                 ? !linkMonitor().isRaftPortFailing(id)
-                : !peer.reportsQuorumUnreachable();
+                : peer.fitness().isBetterThan(Fitness.ISOLATED);
     }
 
     /** Returns whether this node cannot use a peer's client port, or the peer cannot use that of the leader. */
@@ -142,6 +146,11 @@ public final class Neighbours implements TermProbe, Closeable {
     /** Returns the peers in the current configuration. */
     public List<Neighbour> current() {
         return circle().neighbours;
+    }
+
+    /** Returns the peers that vote. */
+    List<Neighbour> voters() {
+        return circle().voters;
     }
 
     @SuppressWarnings("ReferenceEquality") // any change yields a new instance; this is on the read path
@@ -194,10 +203,27 @@ public final class Neighbours implements TermProbe, Closeable {
         }
     }
 
-    /** Returns the peers that have responded since a moment and have nearly caught up with this node's log. */
-    public Set<String> upToDateSince(long nanoTime) {
+    /**
+     * Returns the peers that are up to date and respond to a new probe. A peer that responded a second ago may have
+     * failed since.
+     */
+    public Set<String> present() throws IOException {
+        long asked = System.nanoTime();
+        look();
+        Set<String> present = upToDateSince(asked);
+        while (present.size() < current().size()
+                && System.nanoTime() - asked < self.timing().responseTimeout().toNanos()) {
+            RetryDelay.millis(PAUSE_MILLIS, "the other nodes had answered");
+            look(); // a peer that was not connected needs another probe
+            present = upToDateSince(asked);
+        }
+        return present;
+    }
+
+    /** Returns the connected peers that have responded since a moment and have nearly caught up with this node's log. */
+    Set<String> upToDateSince(long nanoTime) {
         return current().stream()
-                .filter(neighbour -> neighbour.wasHeardSince(nanoTime))
+                .filter(neighbour -> neighbour.isConnected() && neighbour.wasHeardSince(nanoTime))
                 .filter(neighbour -> neighbour.lastIndex() + NEARLY_ENTRIES >= self.lastIndex())
                 .map(neighbour -> neighbour.member().getId())
                 .collect(Collectors.toSet());
@@ -209,12 +235,6 @@ public final class Neighbours implements TermProbe, Closeable {
      */
     public boolean mayHaveOlderNode() {
         return !current().stream().allMatch(Neighbour::namesReceivers);
-    }
-
-    /** Returns whether a peer has reported corruption in its store, so that it should not become the leader. */
-    public boolean isDamaged(String id) {
-        return current().stream()
-                .anyMatch(peer -> peer.member().getId().equals(id) && peer.health() != ReplicaHealth.INTACT);
     }
 
     /** Returns whether any peer, reachable or not, has reported no corruption. */

@@ -1,6 +1,8 @@
 package kvstore.cluster.peers;
 
+import static kvstore.cluster.contacts.TimingOption.REPAIR_STALL_TIMEOUT;
 import static kvstore.cluster.contacts.TimingOption.SNAPSHOT_RETRY_DELAY;
+import static kvstore.cluster.contacts.TimingOption.SNAPSHOT_STALL_TIMEOUT;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -56,7 +58,15 @@ public final class SnapshotFetcher implements StateSource {
         for (boolean isLogged = false; ; isLogged = true) {
             try {
                 contacts.partitions().check(from.getId());
-                SnapshotTransfer.fetch(from, contacts, group, directory, disk, cancelled, hasOtherLeader);
+                SnapshotTransfer.fetch(
+                        from,
+                        contacts,
+                        group,
+                        directory,
+                        disk,
+                        cancelled,
+                        contacts.timing().get(SNAPSHOT_STALL_TIMEOUT),
+                        hasOtherLeader);
                 return;
             } catch (InsufficientSpaceException e) {
                 deletePartialSnapshot(directory);
@@ -73,11 +83,19 @@ public final class SnapshotFetcher implements StateSource {
 
     /**
      * Fetches a snapshot for a repair, from any replica. Fails instead of waiting for free space, because the log cannot
-     * be compacted during a repair.
+     * be compacted during a repair. Also fails if the source hangs, so that the caller can try another.
      */
     public void fetchOnce(Member from, Path directory, CompletableFuture<?> cancelled) throws IOException {
         contacts.partitions().check(from.getId());
-        SnapshotTransfer.fetch(from, contacts, group, directory, disk, cancelled, () -> false);
+        SnapshotTransfer.fetch(
+                from,
+                contacts,
+                group,
+                directory,
+                disk,
+                cancelled,
+                contacts.timing().get(REPAIR_STALL_TIMEOUT),
+                () -> true);
     }
 
     private void deletePartialSnapshot(Path directory) throws SnapshotWriteException {

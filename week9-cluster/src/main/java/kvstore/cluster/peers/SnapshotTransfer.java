@@ -1,7 +1,5 @@
 package kvstore.cluster.peers;
 
-import static kvstore.cluster.contacts.TimingOption.SNAPSHOT_STALL_TIMEOUT;
-
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.ManagedChannel;
@@ -9,6 +7,7 @@ import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
@@ -122,13 +121,13 @@ public final class SnapshotTransfer {
     public static void fetch(
             Member from, Login login, String group, Path target, Disk disk, CompletableFuture<?> cancelled)
             throws IOException {
-        fetch(from, new Contacts(login), group, target, disk, cancelled, () -> false);
+        fetch(from, new Contacts(login), group, target, disk, cancelled, Duration.ZERO, () -> false);
     }
 
     /**
-     * Fetches a snapshot from the leader, and fails early if the transfer stalls after a failover.
+     * Fetches a snapshot, and fails early if the transfer stalls while another node could send one.
      *
-     * @param hasOtherLeader returns whether a node other than the sender is known to lead
+     * @param stallTimeout how long the sender may send nothing while {@code hasOtherSource} is true
      * @throws InsufficientSpaceException if the snapshot does not fit on the disk; the caller must delete the files
      */
     public static void fetch(
@@ -138,12 +137,12 @@ public final class SnapshotTransfer {
             Path target,
             Disk disk,
             CompletableFuture<?> cancelled,
-            BooleanSupplier hasOtherLeader)
+            Duration stallTimeout,
+            BooleanSupplier hasOtherSource)
             throws IOException {
         ManagedChannel channel = Neighbour.channelTo(from, contacts.login());
         var unused = cancelled.thenRun(channel::shutdownNow);
-        StallDetector stall = StallDetector.start(
-                contacts.timing().get(SNAPSHOT_STALL_TIMEOUT), hasOtherLeader, channel::shutdownNow);
+        StallDetector stall = StallDetector.start(stallTimeout, hasOtherSource, channel::shutdownNow);
         try (stall) {
             Iterator<StateChunk> chunks = NodeGrpc.newBlockingStub(channel)
                     .fetchState(FetchStateRequest.newBuilder().setGroup(group).build());
@@ -154,7 +153,7 @@ public final class SnapshotTransfer {
                 drain(chunks);
             }
         } catch (StatusRuntimeException e) {
-            String reason = stall.hasStalled() ? "it stopped sending, and another node leads now" : e.getMessage();
+            String reason = stall.hasStalled() ? "it stopped sending" : e.getMessage();
             throw new IOException(
                     "node " + from.getId() + " at " + from.getAddress() + " did not send a complete snapshot: "
                             + reason,

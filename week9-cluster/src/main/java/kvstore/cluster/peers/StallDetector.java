@@ -9,13 +9,13 @@ import java.util.function.Supplier;
 import kvstore.io.BackgroundThreads;
 
 /**
- * Detects a snapshot transfer that has stalled after a failover.
+ * Detects a snapshot transfer that has stalled while another node could send the snapshot.
  *
  * <p>A follower accepts no log entries while it fetches a snapshot. If the sending leader of a group of three hangs,
  * its successor needs that follower for a quorum, so all requests block until the transfer fails. The gRPC keepalive
  * takes 15 seconds to end it, and never does if only the sender's disk hangs.
  *
- * <p>Neither condition is enough alone: a healthy leader sends nothing while it creates a checkpoint, and a former
+ * <p>A repair can always use another replica. Otherwise, neither a pause nor a new leader is enough alone: a healthy leader sends nothing while it creates a checkpoint, and a former
  * leader that still sends should finish, or frequent leadership transfers could restart a large snapshot indefinitely.
  *
  * <p>Thread-safe.
@@ -25,7 +25,7 @@ final class StallDetector implements AutoCloseable {
             CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS, BackgroundThreads.named("kvstore-stall"));
 
     private final Duration timeout;
-    private final BooleanSupplier hasOtherLeader;
+    private final BooleanSupplier hasOtherSource;
     private final Runnable abort;
 
     private volatile long waitingSinceNanos;
@@ -33,9 +33,9 @@ final class StallDetector implements AutoCloseable {
     private volatile boolean stalled;
     private volatile boolean closed;
 
-    private StallDetector(Duration timeout, BooleanSupplier hasOtherLeader, Runnable abort) {
+    private StallDetector(Duration timeout, BooleanSupplier hasOtherSource, Runnable abort) {
         this.timeout = timeout;
-        this.hasOtherLeader = hasOtherLeader;
+        this.hasOtherSource = hasOtherSource;
         this.abort = abort;
     }
 
@@ -43,11 +43,11 @@ final class StallDetector implements AutoCloseable {
      * Starts periodic checks, which run until a stall is detected or the detector is closed.
      *
      * @param timeout how long {@link #await} may block before the transfer counts as stalled
-     * @param hasOtherLeader returns whether a node other than the sender is known to lead
+     * @param hasOtherSource returns whether another node could send a snapshot, such as a new leader
      * @param abort called at most once; must unblock {@link #await}
      */
-    static StallDetector start(Duration timeout, BooleanSupplier hasOtherLeader, Runnable abort) {
-        StallDetector detector = new StallDetector(timeout, hasOtherLeader, abort);
+    static StallDetector start(Duration timeout, BooleanSupplier hasOtherSource, Runnable abort) {
+        StallDetector detector = new StallDetector(timeout, hasOtherSource, abort);
         NEXT_CHECK.execute(detector::check);
         return detector;
     }
@@ -70,7 +70,7 @@ final class StallDetector implements AutoCloseable {
         if (closed) {
             return;
         }
-        if (waiting && System.nanoTime() - waitingSinceNanos > timeout.toNanos() && hasOtherLeader.getAsBoolean()) {
+        if (waiting && System.nanoTime() - waitingSinceNanos > timeout.toNanos() && hasOtherSource.getAsBoolean()) {
             stalled = true;
             abort.run();
         } else {

@@ -4,11 +4,9 @@ import static kvstore.cluster.contacts.TimingOption.LEADERSHIP_PAUSE;
 import static kvstore.cluster.contacts.TimingOption.WARM_UP;
 
 import java.io.IOException;
-import java.util.List;
 import java.util.Optional;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
-import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.MoveLeaderReply;
 import kvstore.cluster.v1.MoveLeaderRequest;
 import kvstore.cluster.v1.MovedGroup;
@@ -77,21 +75,11 @@ public final class LeadershipTransfer {
     }
 
     /**
-     * Transfers a shard to the first group's leader if its replica is up to date, else to another voter. Returns the
-     * new leader, or empty on failure.
+     * Transfers a shard, preferably to the first group's leader. Returns the new leader, or empty on failure.
      */
     private static Optional<String> giveAway(HostedGroup group, String wanted) {
         try {
-            List<Member> voters = group.voters().members().voters();
-            boolean canHaveIt = voters.stream().anyMatch(voter -> voter.getId().equals(wanted))
-                    && group.voters().present().contains(wanted)
-                    && !group.neighbours().isDamaged(wanted);
-            Optional<String> next =
-                    canHaveIt ? Optional.of(wanted) : group.voters().successor().map(Member::getId);
-            if (next.isPresent()) {
-                group.member().handOver(next.get());
-            }
-            return next;
+            return group.leadership().transfer(any -> true, wanted::equals);
         } catch (IOException e) {
             LOG.warn("group {} keeps its leader here: {}", group.id(), e.getMessage());
             return Optional.empty(); // the remaining shards must still be transferred

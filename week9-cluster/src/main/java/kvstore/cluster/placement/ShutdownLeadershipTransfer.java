@@ -3,7 +3,6 @@ package kvstore.cluster.placement;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -48,16 +47,7 @@ public final class ShutdownLeadershipTransfer {
     }
 
     private static Optional<String> successorIn(HostedGroup group) {
-        return !group.member().leads()
-                ? Optional.empty()
-                : group
-                        .neighbours()
-                        .upToDateSince(System.nanoTime()
-                                - group.member().timing().recentContact().toNanos())
-                        .stream()
-                        .filter(connected(group)::contains)
-                        .filter(group.voters().members()::isVoter)
-                        .min(Comparator.comparing(group.neighbours()::isDamaged));
+        return group.member().leads() ? group.leadership().successor(any -> true) : Optional.empty();
     }
 
     private static List<String> connected(HostedGroup group) {
@@ -66,7 +56,7 @@ public final class ShutdownLeadershipTransfer {
 
     private static void handOver(HostedGroup group, String next) {
         try {
-            group.member().handOver(next);
+            group.leadership().transferTo(next);
         } catch (IOException e) {
             LOG.debug("leadership transfer failed; the other nodes will elect a leader", e);
         }

@@ -61,7 +61,7 @@ final class LogSender extends LogAppenderBase {
 
     private volatile @Nullable ReplicationStream connection;
     private volatile AppendWindow window = new AppendWindow(System::nanoTime);
-    private boolean away;
+    private volatile boolean away;
     private long refusals;
     private String lastFailure = "";
 
@@ -130,7 +130,7 @@ final class LogSender extends LogAppenderBase {
             while (isRunning()) {
                 rest();
                 try {
-                    if (isOwnDiskStalled()) {
+                    if (isOwnDiskStalled() || transport.isResigning()) {
                         LOG.warn(
                                 "the disk has stalled; withholding heartbeats from {}, so that another node can lead",
                                 getFollowerId());
@@ -156,12 +156,12 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    /** Returns whether followers that form a quorum by themselves have long been waiting for this leader's fsync. */
+    /** Returns whether reachable followers that form a quorum by themselves have long been waiting for this leader's fsync. */
     private boolean isOwnDiskStalled() {
         fsyncLag.update(getRaftLog().getFlushIndex(), matchIndex());
         return fsyncLag.isExcessive()
                 && order.running().stream()
-                                .filter(sender -> sender.votes() && sender.fsyncLag.isExcessive())
+                                .filter(sender -> sender.votes() && !sender.away && sender.fsyncLag.isExcessive())
                                 .count()
                         > getServer().getRaftConf().getCurrentPeers().size() / 2;
     }

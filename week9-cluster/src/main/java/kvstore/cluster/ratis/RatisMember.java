@@ -287,6 +287,11 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         return commitStall.observe(committed, division.getInfo().isLeader() && lastIndex() > committed);
     }
 
+    /** Sets whether a leader withholds its heartbeats. Unlike a transfer, that causes a failover without any disk I/O. */
+    public void setResigning(boolean resigning) {
+        Transport.of(division).setResigning(resigning);
+    }
+
     /** Returns how long this member has waited for its disk to store an entry or a vote. Call periodically. */
     public Duration fsyncStall() throws IOException {
         long flushed = division.getRaftLog().getFlushIndex();

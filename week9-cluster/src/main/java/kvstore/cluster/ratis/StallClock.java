@@ -4,18 +4,18 @@ import java.time.Duration;
 import java.util.function.LongSupplier;
 
 /** Measures by sampling how long a log index has not advanced although it should. Thread-safe. */
-final class StallClock {
+public final class StallClock {
     private final LongSupplier nanoTime;
     private boolean running;
     private long index;
     private long sinceNanos;
 
-    StallClock(LongSupplier nanoTime) {
+    public StallClock(LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
     }
 
     /** Returns the time since the first of the consecutive samples in which this index should have advanced. */
-    synchronized Duration observe(long currentIndex, boolean shouldAdvance) {
+    public synchronized Duration observe(long currentIndex, boolean shouldAdvance) {
         long now = nanoTime.getAsLong();
         if (!running || !shouldAdvance || currentIndex != index) {
             sinceNanos = now;

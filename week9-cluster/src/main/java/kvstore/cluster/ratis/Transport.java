@@ -59,6 +59,7 @@ final class Transport implements RaftServerRpc {
     private final AtomicLong unreadableIndex = new AtomicLong(RaftLog.INVALID_LOG_INDEX);
 
     private volatile long rejectedUntilNanos = System.nanoTime();
+    private volatile boolean resigning;
 
     Transport(RaftServer server, Receiver receiver, RaftMetadata notes) {
         this.server = server;
@@ -126,6 +127,15 @@ final class Transport implements RaftServerRpc {
     static InetSocketAddress address(String text) {
         Address address = Address.parse(text);
         return InetSocketAddress.createUnresolved(address.host(), address.port());
+    }
+
+    /** See {@link RatisMember#setResigning}. */
+    void setResigning(boolean resigning) {
+        this.resigning = resigning;
+    }
+
+    boolean isResigning() {
+        return resigning;
     }
 
     /** Returns the senders whose followers are fetching a snapshot or the entries after it. */

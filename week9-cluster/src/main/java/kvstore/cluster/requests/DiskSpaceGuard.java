@@ -1,12 +1,11 @@
 package kvstore.cluster.requests;
 
-import java.io.IOException;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.peers.DiskFullState;
+import kvstore.cluster.peers.Leadership;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Failures;
@@ -17,8 +16,8 @@ import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a group from filling the disks that its quorum needs. A leader whose disk is nearly full transfers leadership
- * to a node with free space. If too few nodes have free space, puts are rejected. Deletes and touches are still
+ * Keeps a group from filling the disks that its quorum needs. A leader whose disk is nearly full resigns
+ * ({@link Leadership}) for a node with free space. If too few nodes have free space, puts are rejected. Deletes and touches are still
  * accepted; they also write before any space is reclaimed, which is why the threshold is above zero.
  *
  * <p><b>Threads.</b> One thread runs the check; any thread may query.
@@ -27,13 +26,15 @@ public final class DiskSpaceGuard {
 
     private final GroupMember member;
     private final Neighbours neighbours;
+    private final Leadership leadership;
     private final DiskFullState room;
 
     private volatile @Nullable Failure refusal;
 
-    public DiskSpaceGuard(GroupMember member, Neighbours neighbours, DiskFullState room) {
+    public DiskSpaceGuard(GroupMember member, Neighbours neighbours, Leadership leadership, DiskFullState room) {
         this.member = member;
         this.neighbours = neighbours;
+        this.leadership = leadership;
         this.room = room;
     }
 
@@ -63,29 +64,16 @@ public final class DiskSpaceGuard {
     }
 
     /** Reevaluates the state of the disks. Call periodically. */
-    public void look() throws IOException {
+    public void look() {
         Set<String> roomy = idsOf(false);
         if (!room.isFull()) {
             refusal = idsOf(true).isEmpty() || member.isMajority(roomy) ? null : full(lackOfOthers());
             return;
         }
-        Optional<String> next =
-                neighbours
-                        .upToDateSince(System.nanoTime()
-                                - member.timing().recentContact().toNanos())
-                        .stream()
-                        .filter(roomy::contains)
-                        .filter(id -> !neighbours.isDamaged(id))
-                        .filter(member.configuration().members()::isVoter)
-                        .findFirst();
-        refusal = next.isEmpty()
-                ? full("on the leader " + room.lack())
-                : Failures.of(
-                        Reason.UNAVAILABLE,
-                        "leadership is moving to another node, because on this node " + room.lack());
-        if (next.isPresent() && member.leads()) {
-            member.handOver(next.get());
-        }
+        refusal = leadership.hasFitterVoter()
+                ? Failures.of(
+                        Reason.UNAVAILABLE, "leadership is moving to another node, because on this node " + room.lack())
+                : full("on the leader " + room.lack());
     }
 
     private Set<String> idsOf(boolean full) {

@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import kvstore.Cursor;
 import kvstore.KeyRange;
-import kvstore.LocalStore;
+import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.cluster.v1.Progress;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +33,7 @@ final class ExpiryIndex {
     /** Limits the expiry work per log entry, so that a million keys with the same deadline do not stall the group. */
     record Step(int records, long bytes) {}
 
-    private final LocalStore store;
+    private final KeyValueStore store;
     private final Step step;
 
     /** Where the next scan starts. All earlier records are deleted, and this avoids scanning their tombstones. */
@@ -42,12 +42,12 @@ final class ExpiryIndex {
     /** A lower bound of the earliest deadline. Written by the apply thread. */
     private volatile long nextMillis;
 
-    private ExpiryIndex(LocalStore store, Step step) {
+    private ExpiryIndex(KeyValueStore store, Step step) {
         this.store = store;
         this.step = step;
     }
 
-    static ExpiryIndex load(LocalStore store, Step step) throws IOException {
+    static ExpiryIndex load(KeyValueStore store, Step step) throws IOException {
         ExpiryIndex deadlines = new ExpiryIndex(store, step);
         try (Cursor cursor = store.scan(KeyRange.of(FIRST, END))) {
             deadlines.nextMillis = cursor.next() ? deadline(cursor.key()) : NONE;

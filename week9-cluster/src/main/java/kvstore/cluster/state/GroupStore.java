@@ -149,11 +149,12 @@ public final class GroupStore implements Closeable {
         try {
             division.load(store);
             Progress progress = progress(store.get(PROGRESS));
+            MonitoredStore monitored = new MonitoredStore(store, directory, options.disk());
             return new GroupStore(
-                    new MonitoredStore(store, directory, options.disk()),
+                    monitored,
                     division,
                     ClientSessions.load(store, division, progress),
-                    ExpiryIndex.load(store, expiredAtOnce),
+                    ExpiryIndex.load(monitored, expiredAtOnce),
                     progress);
         } catch (IOException | RuntimeException | Error e) {
             try (store) {

@@ -22,8 +22,8 @@ import kvstore.watch.StorePicture.TablePart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects and records corruption in one open store. The first finding marks the store as damaged for as long as it is
- * open; a repair replaces the whole store.
+ * Detects and records corruption in one open store. The first finding marks the store as damaged, until a repair
+ * replaces the whole store, or until a table that was unreadable passes a verification.
  *
  * <p>A table that fails a checksum, is missing, has the wrong size or has an unreadable sector is corrupt. Other
  * errors, such as missing rights or a newer format, are not corruption, because replacing the files would not help.
@@ -37,6 +37,9 @@ public final class StoreIntegrity {
     private final AtomicReference<@Nullable CorruptionException> damage = new AtomicReference<>();
     private volatile BooleanSupplier hasIntactPeer = () -> false;
     private volatile boolean hasUnexplainedFailure;
+
+    /** The last damage that was a transient read error. */
+    private volatile @Nullable CorruptionException cleared;
 
     /** Why tables could not be verified, by name. */
     private final Map<String, String> unverified = new ConcurrentHashMap<>();
@@ -101,7 +104,64 @@ public final class StoreIntegrity {
         return found;
     }
 
-    /** Returns whether an operation has failed with an I/O error, which only a verification can attribute to a table. */
+    /**
+     * Returns whether damage to this store has caused a failure. After a plain I/O error, this verifies all tables,
+     * because it may be a bad sector.
+     */
+    public boolean explains(IOException failure) {
+        if (corruptionIn(failure).isPresent()) {
+            return damage().isPresent();
+        }
+        try {
+            if (hasUnexplainedFailure) {
+                verifyTables();
+            }
+            return false;
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+            return e instanceof CorruptionException;
+        }
+    }
+
+    /** Returns whether the damage is a table that could not be read, and that now passes a verification. */
+    public boolean isReadableAgain() throws IOException {
+        CorruptionException unreadable = damage.get();
+        if (unreadable == null || !isReadError(unreadable)) {
+            return false;
+        }
+        try {
+            verifyBlocks(unreadable.file(), bytes -> {});
+            return true;
+        } catch (CorruptionException stillDamaged) {
+            return false;
+        } catch (NoSuchFileException deleted) { // a compaction deletes a table only after reading all of it
+            return tables().stream().noneMatch(table -> unreadable.file().endsWith(table.name()));
+        }
+    }
+
+    private static boolean isReadError(CorruptionException damage) {
+        Throwable cause = damage.getCause();
+        return cause instanceof CorruptionException ofLink
+                ? isReadError(ofLink)
+                : cause != null && cause.getClass() == IOException.class;
+    }
+
+    /** Marks the store as intact, once it {@link #isReadableAgain}. */
+    public void clearDamage() {
+        cleared = damage.get();
+        damage.set(null);
+    }
+
+    /** Returns whether this damage has ended without a repair. */
+    @SuppressWarnings("ReferenceEquality") // each finding is one exception
+    public boolean hasRecoveredFrom(CorruptionException earlier) {
+        return earlier == cleared;
+    }
+
+    /**
+     * Returns whether an operation has failed with an I/O error since the last {@link #verifyTables}. Only a verification
+     * can attribute such an error to a table.
+     */
     public boolean hasUnexplainedFailure() {
         return hasUnexplainedFailure;
     }
@@ -118,6 +178,7 @@ public final class StoreIntegrity {
 
     /** Verifies every block of every table. */
     public void verifyTables() throws IOException {
+        hasUnexplainedFailure = false;
         unverified.clear();
         for (TablePart table : tables()) {
             verify(table, bytes -> {});

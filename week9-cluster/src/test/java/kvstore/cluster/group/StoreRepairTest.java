@@ -80,6 +80,25 @@ class StoreRepairTest {
     }
 
     @Test
+    void corruptExpiryIndexStallsTheReplicaUntilItIsRepaired() throws IOException {
+        LogEntry.Builder expiring = BitFlips.put("c").toBuilder().setClockMillis(1);
+        expiring.getWritesBuilder(0).getChangesBuilder(0).setTtlMillis(10);
+        commit(expiring.build(), source, damaged);
+        damaged.flush();
+        Path newest = BitFlips.tablesIn(directory.resolve("damaged")).stream()
+                .filter(other -> !other.equals(table))
+                .findFirst()
+                .orElseThrow();
+        BitFlips.flip(newest, 0); // the index comes before the keys
+
+        LogEntry later = LogEntry.newBuilder().setClockMillis(100).build();
+        assertThatThrownBy(() -> commit(later, source, damaged)).isInstanceOf(NotAppliedException.class);
+        repair();
+
+        assertSameAsSource("a", "b", "c");
+    }
+
+    @Test
     void conditionOnACorruptValueStallsTheReplicaAndHasTheSameResultAfterTheRepair() throws IOException {
         LogEntry.Builder conditional = BitFlips.put("c").toBuilder();
         conditional

@@ -135,6 +135,48 @@ class StoreIntegrityTest {
         assertThatThrownBy(store.integrity()::verifyTables).isInstanceOf(CorruptionException.class);
     }
 
+    @Test
+    void tableIsReadableAgainOnlyAfterItsReadErrorHasEnded() throws IOException {
+        openFailure = new IOException("Input/output error");
+        assertThatThrownBy(store.integrity()::verifyTables).isInstanceOf(CorruptionException.class);
+        assertThat(store.integrity().isReadableAgain()).isFalse();
+
+        openFailure = null;
+
+        assertThat(store.integrity().isReadableAgain()).isTrue();
+    }
+
+    @Test
+    void wrongChecksumNeedsARepairEvenIfItDisappears() throws IOException {
+        Path table = BitFlips.tablesIn(directory).get(0);
+        BitFlips.flip(table, 0);
+        assertThatThrownBy(store.integrity()::verifyTables).isInstanceOf(CorruptionException.class);
+
+        BitFlips.flip(table, 0);
+
+        assertThat(store.integrity().isReadableAgain()).isFalse();
+    }
+
+    @Test
+    void verificationAttributesAPlainReadErrorToABadSector() {
+        IOException failure = store.integrity().record(new IOException("Input/output error"));
+        openFailure = new IOException("Input/output error");
+
+        assertThat(store.integrity().explains(failure)).isTrue();
+        assertThat(store.integrity().damage()).isPresent();
+    }
+
+    @Test
+    void eachNewReadErrorNeedsAnotherVerification() throws IOException {
+        var unused = store.integrity().record(new IOException("Input/output error"));
+        store.integrity().verifyTables();
+        assertThat(store.integrity().hasUnexplainedFailure()).isFalse();
+
+        unused = store.integrity().record(new IOException("Input/output error"));
+
+        assertThat(store.integrity().hasUnexplainedFailure()).isTrue();
+    }
+
     static Stream<IOException> otherFailures() {
         return Stream.of(
                 new AccessDeniedException("table"),

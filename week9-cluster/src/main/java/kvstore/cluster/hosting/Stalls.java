@@ -1,0 +1,75 @@
+package kvstore.cluster.hosting;
+
+import java.io.IOException;
+import java.time.Duration;
+import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.group.StoreMachine;
+import kvstore.cluster.peers.Leadership;
+import kvstore.cluster.peers.Neighbours;
+import kvstore.cluster.ratis.RatisMember;
+import kvstore.cluster.ratis.StallClock;
+
+/**
+ * Measures how long a replica has made no progress in each stage of its log, whatever the cause. A leader that stops
+ * applying entries resigns if a quorum of followers has applied more.
+ *
+ * <p><b>Threads.</b> One thread samples; any thread may read. Sampling is not one of the replica's own periodic tasks,
+ * because a hung disk blocks those.
+ */
+public final class Stalls {
+    private final RatisMember<?, ?> log;
+    private final StoreMachine machine;
+    private final GroupMember member;
+    private final Neighbours neighbours;
+    private final Leadership leadership;
+    private final StallClock applyClock = new StallClock(System::nanoTime);
+    private volatile Sample last = Sample.NONE;
+
+    /**
+     * The time for which a replica has been waiting in each stage.
+     *
+     * @param fsync see {@link RatisMember#fsyncStall}
+     * @param commit see {@link RatisMember#commitStall}
+     * @param apply the time spent on one committed entry
+     */
+    public record Sample(Duration fsync, Duration commit, Duration apply) {
+        static final Sample NONE = new Sample(Duration.ZERO, Duration.ZERO, Duration.ZERO);
+
+        /** Returns whether one of the stages that depend only on the local disk has exceeded a limit. */
+        public boolean isDiskStalled(Duration limit) {
+            return fsync.compareTo(limit) > 0 || apply.compareTo(limit) > 0;
+        }
+    }
+
+    Stalls(
+            RatisMember<?, ?> log,
+            StoreMachine machine,
+            GroupMember member,
+            Neighbours neighbours,
+            Leadership leadership) {
+        this.log = log;
+        this.machine = machine;
+        this.member = member;
+        this.neighbours = neighbours;
+        this.leadership = leadership;
+    }
+
+    public Sample last() {
+        return last;
+    }
+
+    /** Call periodically. Does not wait for the disk. */
+    public void sample() throws IOException {
+        try {
+            Duration apply = applyClock.observe(member.applied(), machine.isApplying());
+            last = new Sample(log.fsyncStall(), log.commitStall(), apply);
+            boolean hangs = apply.compareTo(member.timing().unreachableTimeout().multipliedBy(2)) > 0;
+            if (hangs) {
+                neighbours.look(); // the periodic probes may be blocked
+            }
+            log.setResigning(hangs && leadership.isOvertakenByAQuorum());
+        } catch (IllegalArgumentException | IllegalStateException closed) { // thrown by Ratis for a closed log
+            last = Sample.NONE;
+        }
+    }
+}

@@ -1,0 +1,130 @@
+package kvstore.cluster.node;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import kvstore.WriteBatch;
+import kvstore.cluster.v1.GroupStatus;
+import kvstore.io.Disk;
+import kvstore.io.ForwardingDisk;
+import kvstore.io.ReadFile;
+import kvstore.io.RealDisk;
+import kvstore.net.KvClient;
+import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** P17 and P18: a disk hangs while a replica reads a table to apply a committed write. */
+@LongTest
+@Timeout(300)
+class HungReadsIT {
+    private static final List<String> NODES = List.of("n1", "n2", "n3");
+    private static final byte[] KEY = "key".getBytes(UTF_8);
+
+    private final Set<String> hung = ConcurrentHashMap.newKeySet();
+    private final CompletableFuture<Boolean> recovered = new CompletableFuture<>();
+
+    @SuppressWarnings("NullAway.Init")
+    private TestCluster cluster;
+
+    @SuppressWarnings("NullAway.Init")
+    private KvClient client;
+
+    @BeforeEach
+    void startWithTheKeyInATable(@TempDir Path directory) throws Exception {
+        cluster = TestCluster.started(3, directory);
+        try (KvClient first = cluster.client()) {
+            first.put(KEY, KEY);
+        }
+        long written = replica(cluster.leader()).getApplied();
+        Eventually.isTrue(() -> NODES.stream().allMatch(node -> replica(node).getApplied() >= written));
+        cluster.stopAll();
+        for (String node : NODES) {
+            cluster.start(node, TestCluster.options().withBlockCacheBytes(0).withDisk(diskOf(node)));
+        }
+        client = cluster.client();
+        client.put(new byte[] {1}, KEY);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        recovered.complete(true);
+        client.close();
+        cluster.close();
+    }
+
+    @Test
+    void followersReplaceALeaderWhoseReadHangs() throws Exception {
+        String leader = cluster.leader();
+        String follower = cluster.follower();
+
+        hangInAWrite(List.of(leader));
+
+        Eventually.isTrue(() -> replica(leader).getRole() != GroupStatus.Role.LEADER);
+        try (KvClient other = cluster.client(follower)) {
+            other.put(new byte[] {2}, KEY);
+            assertThat(other.get(new byte[] {2})).isEqualTo(KEY);
+        }
+    }
+
+    @Test
+    void readsThatHangOnAllNodesAreReportedAndCauseNoElection() throws Exception {
+        String leader = cluster.leader();
+        long term = replica(leader).getTerm();
+
+        hangInAWrite(NODES);
+
+        Eventually.isTrue(() -> NODES.stream().allMatch(node -> replica(node).getDiskStalled()));
+        assertThat(replica(leader).getTrouble()).contains("has not been applied", "check this node's disk");
+        assertThat(replica(leader).getTerm()).isEqualTo(term);
+    }
+
+    /** A put with a TTL reads the key's previous deadline while it is applied. */
+    private void hangInAWrite(List<String> nodes) {
+        hung.addAll(nodes);
+        var unused = client.writeAsync(new WriteBatch().put(KEY, KEY, Duration.ofHours(1)));
+    }
+
+    private GroupStatus replica(String node) {
+        return cluster.node(node).status().getGroups(0);
+    }
+
+    private Disk diskOf(String node) {
+        return new ForwardingDisk(RealDisk.instance()) {
+            @Override
+            public ReadFile openImmutable(Path file) throws IOException {
+                ReadFile table = super.openImmutable(file);
+                return new ReadFile() {
+                    @Override
+                    public void read(long position, byte[] bytes, int offset, int length) throws IOException {
+                        if (hung.contains(node)) {
+                            recovered.join();
+                        }
+                        table.read(position, bytes, offset, length);
+                    }
+
+                    @Override
+                    public long size() throws IOException {
+                        return table.size();
+                    }
+
+                    @Override
+                    public void close() throws IOException {
+                        table.close();
+                    }
+                };
+            }
+        };
+    }
+}
