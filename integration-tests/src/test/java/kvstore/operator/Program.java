@@ -159,8 +159,12 @@ final class Program implements AutoCloseable {
 
     /** Starts {@code kv node} in its own process, with the same environment as the other nodes. */
     Process startNode(Path directory, Path log, List<String> options) throws IOException {
+        return startNode(directory, log, 512, options);
+    }
+
+    Process startNode(Path directory, Path log, int heapMebibytes, List<String> options) throws IOException {
         List<String> command = new ArrayList<>(jvm);
-        command.addAll(List.of("-Xmx512m", "-cp", jar, "kvstore.cli.Main"));
+        command.addAll(List.of("-Xmx" + heapMebibytes + "m", "-cp", jar, "kvstore.cli.Main"));
         command.addAll(List.of("node", "--data", directory.toString(), "--experiments", "--no-redis", SMALL_CACHE));
         command.addAll(options);
         Files.createDirectories(directory);
