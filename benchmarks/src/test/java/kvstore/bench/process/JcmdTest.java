@@ -2,7 +2,6 @@ package kvstore.bench.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.concurrent.atomic.AtomicReference;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 
@@ -10,13 +9,15 @@ import org.junit.jupiter.api.Test;
 class JcmdTest {
     private static final int BYTES = 64 << 20;
 
+    private byte[] leak = new byte[BYTES];
+
     @Test
     void liveHeapCountsALeakButNoGarbage() throws Exception {
-        AtomicReference<byte[]> leak = new AtomicReference<>(new byte[BYTES]);
+        long leaked = leak.length;
         long retained = Jcmd.liveHeapBytes(ProcessHandle.current());
 
-        leak.set(new byte[0]);
+        leak = new byte[0];
 
-        assertThat(retained - Jcmd.liveHeapBytes(ProcessHandle.current())).isBetween(BYTES / 2L, 2L * BYTES);
+        assertThat(retained - Jcmd.liveHeapBytes(ProcessHandle.current())).isBetween(leaked / 2, 2 * leaked);
     }
 }
