@@ -56,6 +56,7 @@ final class Compactor {
     private final CompactionPicker picker;
     private final ExpiredTables expired;
     private final RangeReclaimer reclaimer;
+    private final ReclaimPace pace = new ReclaimPace(System.nanoTime());
 
     /** Guards the non-volatile state below, and is notified when that state changes. */
     private final Object monitor = new Object();
@@ -374,9 +375,21 @@ final class Compactor {
 
     /** Frees the space of mass deletions, for which a server may never be idle. */
     private Optional<Work> forTombstones(Levels levels) {
-        return levels.bytes() >= MIN_BYTES_TO_RECLAIM && levels.hideMuchData()
-                ? picker.pickWhenIdle(levels).map(this::merging)
+        return levels.bytes() >= MIN_BYTES_TO_RECLAIM && levels.hideMuchData() && pace.allows(System.nanoTime())
+                ? picker.pickWhenIdle(levels)
+                        .map(compaction -> new Work(() -> runPaced(compaction), compaction.reason()))
                 : Optional.empty();
+    }
+
+    private void runPaced(Compaction compaction) throws IOException {
+        long startNanos = System.nanoTime();
+        long bytes = tables.current().bytes();
+        merging(compaction).task.run();
+        pace.record(
+                startNanos,
+                System.nanoTime(),
+                compaction.inputBytes(),
+                bytes - tables.current().bytes());
     }
 
     private @Nullable Work whenIdle(Levels levels) {

@@ -191,7 +191,7 @@ public final class BlockTable implements SortedTable {
 
     @Override
     public long memoryBytes() {
-        return metadata.metadata().memoryBytes() + blocks.memoryBytes();
+        return metadata.isFirst() ? metadata.metadata().memoryBytes() + blocks.memoryBytes() : 0; // links count once
     }
 
     @Override
