@@ -60,7 +60,7 @@ public final class OpenSnapshots {
     private final Set<Long> evicted;
 
     private final String owner;
-    private final Object connection;
+    private final ReaderBudget.Connection connection;
 
     /** @param nanoTime the clock, such as {@link System#nanoTime} */
     public OpenSnapshots(Duration lease, LongSupplier nanoTime, ReaderBudget budget) {
@@ -70,10 +70,10 @@ public final class OpenSnapshots {
         this.held = new ConcurrentHashMap<>();
         this.evicted = new LinkedHashSet<>();
         this.owner = "";
-        this.connection = "";
+        this.connection = new ReaderBudget.Connection("", false);
     }
 
-    private OpenSnapshots(OpenSnapshots all, String owner, Object connection) {
+    private OpenSnapshots(OpenSnapshots all, String owner, ReaderBudget.Connection connection) {
         this.lease = all.lease;
         this.nanoTime = all.nanoTime;
         this.budget = all.budget;
@@ -87,11 +87,12 @@ public final class OpenSnapshots {
      * Returns a view that uses, renews and closes only the snapshots of the caller's user, on whichever connection they
      * were opened.
      *
-     * @param connection the connection to which the budget attributes new readers
+     * @param address identifies the connection to which the budget attributes new readers
      */
-    OpenSnapshots ownedBy(Caller caller, Object connection) {
+    OpenSnapshots ownedBy(Caller caller, Object address) {
         String name = caller.claim().name();
-        return new OpenSnapshots(this, caller.isUser() ? "user/" + name : name, connection);
+        return new OpenSnapshots(
+                this, caller.isUser() ? "user/" + name : name, new ReaderBudget.Connection(address, caller.isNode()));
     }
 
     ReaderBudget budget() {

@@ -48,16 +48,24 @@ public final class ReaderBudget {
         this.nanoTime = nanoTime;
     }
 
+    /**
+     * The connection of a reader.
+     *
+     * @param isNode whether the connection is another node's, which opens readers for many clients and shards. Their
+     *     number is then no sign of a leak
+     */
+    record Connection(Object address, boolean isNode) {}
+
     /** One open scan or snapshot. */
     final class Reader {
-        private final Object connection;
+        private final Connection connection;
         private final Runnable eviction;
         private final long increasesAtStart = retained.increases();
         private volatile long usedNanos = nanoTime.getAsLong();
         private long bytes;
         private boolean closed;
 
-        private Reader(Object connection, Runnable eviction) {
+        private Reader(Connection connection, Runnable eviction) {
             this.connection = connection;
             this.eviction = eviction;
         }
@@ -88,7 +96,7 @@ public final class ReaderBudget {
      *
      * @param eviction releases the reader's data, and makes its next read fail with {@link #evicted}
      */
-    Reader open(Object connection, long bytes, Runnable eviction) {
+    Reader open(Connection connection, long bytes, Runnable eviction) {
         Reader reader = new Reader(connection, eviction);
         reader.resize(bytes);
         readers.add(reader);
@@ -120,7 +128,7 @@ public final class ReaderBudget {
             log.warn(
                     "closing old scans and snapshots, because they retain too much memory; make the client close its"
                             + " cursors, snapshots and transactions: client={}, bytes={}",
-                    reader.connection,
+                    reader.connection.address(),
                     maxBytes);
             reader.close();
             reader.eviction.run();
@@ -141,12 +149,12 @@ public final class ReaderBudget {
                 .filter(reader -> tooMany || reader.increasesAtStart < retained.increases())
                 .map(reader -> new Candidate(reader, now - reader.usedNanos))
                 .toList();
-        Map<Object, Long> idleReaders = candidates.stream()
-                .filter(Candidate::isIdle)
+        Map<Connection, Long> idleReaders = candidates.stream()
+                .filter(candidate -> candidate.isIdle() && !candidate.reader.connection.isNode())
                 .collect(Collectors.groupingBy(candidate -> candidate.reader.connection, Collectors.counting()));
         return candidates.stream()
                 .sorted(Comparator.<Candidate>comparingLong(candidate ->
-                                candidate.isIdle() ? idleReaders.getOrDefault(candidate.reader.connection, 0L) : 0)
+                                candidate.isIdle() ? idleReaders.getOrDefault(candidate.reader.connection, 1L) : 0)
                         .thenComparingLong(Candidate::idleNanos)
                         .reversed())
                 .map(Candidate::reader)

@@ -57,6 +57,19 @@ class ReaderBudgetTest {
     }
 
     @Test
+    void leakingClientDoesNotEvictTheManyReadersOfAShardedScan() {
+        retainMemtables("node", "shard 1");
+        budget.open(connection("node"), 1, () -> evicted.add("shard 2"));
+        budget.open(connection("node"), 1, () -> evicted.add("shard 3"));
+        budget.open(connection("node"), 1, () -> evicted.add("shard 4"));
+        retainMemtables("leaking", "a", "b", "c");
+
+        budget.check();
+
+        assertThat(evicted).containsExactly("a");
+    }
+
+    @Test
     void singleReaderMayExceedTheBudget() {
         retainMemtables("client", "only");
         retained.add(10 * MEMTABLE_BYTES);
@@ -69,12 +82,16 @@ class ReaderBudgetTest {
     @Test
     void readersThatRetainNothingSurviveTheExcessOfOthers() {
         retained.add(10 * MEMTABLE_BYTES);
-        budget.open("client", 1, () -> evicted.add("a"));
-        budget.open("client", 1, () -> evicted.add("b"));
+        budget.open(connection("client"), 1, () -> evicted.add("a"));
+        budget.open(connection("client"), 1, () -> evicted.add("b"));
 
         budget.check();
 
         assertThat(evicted).isEmpty();
+    }
+
+    private static ReaderBudget.Connection connection(String name) {
+        return new ReaderBudget.Connection(name, name.equals("node"));
     }
 
     private void retainMemtables(String connection, String... names) {
@@ -85,7 +102,7 @@ class ReaderBudgetTest {
 
     /** Opens a reader, flushes its memtable, and lets a second pass. */
     private ReaderBudget.Reader retainMemtable(String connection, String name) {
-        ReaderBudget.Reader reader = budget.open(connection, 1, () -> {
+        ReaderBudget.Reader reader = budget.open(connection(connection), 1, () -> {
             evicted.add(name);
             retained.add(-MEMTABLE_BYTES);
         });
