@@ -319,15 +319,20 @@ public final class HostedGroups implements Closeable {
                 cleanLater(group);
             } else {
                 // The first group's own indexes must be gone before the shards build new ones beside the shared ones.
-                new ForeignKeys(first, options.disk()).remove();
-                new ForeignKeys(group, options.disk()).remove();
+                Stream.of(first, group).distinct().forEach(this::removeForeignKeys);
             }
+        } finally {
+            cleanups.decrementAndGet();
+        }
+    }
+
+    private void removeForeignKeys(HostedGroup group) {
+        try {
+            new ForeignKeys(group, options.disk()).remove();
         } catch (IOException | RuntimeException e) {
             LOG.warn(
                     "cannot delete the keys of other shards; they stay on disk until the node restarts: {}",
                     e.getMessage());
-        } finally {
-            cleanups.decrementAndGet();
         }
     }
 

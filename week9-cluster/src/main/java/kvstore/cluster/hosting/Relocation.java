@@ -148,16 +148,27 @@ final class Relocation {
             return;
         }
         requireIntactQuorum(now, next, present);
-        if (next.stream().noneMatch(this::isSelf)) { // a leader does not remove itself
-            // A less fit successor would return the leadership.
-            Fitness own = group.leadership().ownFitness();
-            var unused = group.leadership()
-                    .transfer(
-                            heir -> wanted.contains(heir.id()) && !own.isBetterThan(heir.fitness()),
-                            wanted.get(0)::equals)
-                    .orElseThrow(() -> new IOException("no remaining node can lead group " + group.id()));
+        if (next.stream().anyMatch(this::isSelf)) {
+            changeVoters(now, next, change);
             return;
         }
+        // A leader does not remove itself, and a less fit successor would return the leadership.
+        Fitness own = group.leadership().ownFitness();
+        Optional<String> heir = group.leadership()
+                .transfer(
+                        other -> wanted.contains(other.id()) && !own.isBetterThan(other.fitness()),
+                        wanted.get(0)::equals);
+        if (heir.isEmpty()) {
+            if (ids(now.voters()).containsAll(next)) {
+                throw new IOException("no remaining node can lead group " + group.id());
+            }
+            Set<String> withNewcomer = new HashSet<>(next);
+            withNewcomer.addAll(ids(now.voters()));
+            changeVoters(now, withNewcomer, change); // the newcomer can lead in the next step
+        }
+    }
+
+    private void changeVoters(Members now, Set<String> next, VoterChange change) throws IOException {
         List<Member> voters = Stream.concat(now.all().stream(), first.member().members().stream())
                 .filter(node -> next.contains(node.getId()))
                 .collect(Collectors.toMap(Member::getId, node -> node, (one, same) -> one))

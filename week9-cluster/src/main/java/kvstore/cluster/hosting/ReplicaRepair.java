@@ -145,16 +145,33 @@ public final class ReplicaRepair {
         List<Member> peers =
                 group.neighbours().current().stream().map(Neighbour::member).toList();
         try {
-            if (machine.clearReadError()) {
-                LOG.warn("the replica of group {} is readable again; check its disk", group.id());
-                return;
+            // A second read error suggests a failing sector, so then the store is replaced if there is a source.
+            if (integrity().hasRecovered() || !clearReadError()) {
+                repairFromOneOf(peers);
             }
-            RepairSources.tryEach(group.id(), peers, group.member().contacts(), this::repairFrom);
         } catch (IOException | RuntimeException | Error e) {
             history.failed(started);
             progress = Reasons.of(e);
             if (!progress.equals(before) && group.member().isAlive()) {
                 LOG.warn("the replica of group {} is still damaged: {}", group.id(), progress);
+            }
+        }
+    }
+
+    private boolean clearReadError() throws IOException {
+        boolean cleared = machine.clearReadError();
+        if (cleared) {
+            LOG.warn("the replica of group {} is readable again; check its disk", group.id());
+        }
+        return cleared;
+    }
+
+    private void repairFromOneOf(List<Member> peers) throws IOException {
+        try {
+            RepairSources.tryEach(group.id(), peers, group.member().contacts(), this::repairFrom);
+        } catch (IOException e) {
+            if (!clearReadError()) {
+                throw e;
             }
         }
     }

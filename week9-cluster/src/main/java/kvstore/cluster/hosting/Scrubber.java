@@ -49,7 +49,8 @@ public final class Scrubber implements Closeable {
     private final Set<GroupStore> examined = Collections.newSetFromMap(new WeakHashMap<>());
 
     private volatile boolean closed;
-    private long failuresCheckedNanos = System.nanoTime();
+    private long failureCheckDueNanos = System.nanoTime() + FAILURE_CHECK_NANOS;
+    private long failureCheckNanos;
     private long rate;
 
     /** The time at which the rate allows the bytes that have been read so far. */
@@ -91,14 +92,15 @@ public final class Scrubber implements Closeable {
     private void scrub() throws IOException {
         for (boolean hasMore = true; hasMore; ) {
             hasMore = false;
-            boolean checksFailures = System.nanoTime() - failuresCheckedNanos > FAILURE_CHECK_NANOS;
+            boolean checksFailures = System.nanoTime() - failureCheckDueNanos > 0;
             try {
                 for (HostedGroup group : groups.all()) {
                     hasMore |= scrub(group, checksFailures);
                 }
             } finally {
-                if (checksFailures) { // measured from the end, because a check may verify a whole store
-                    failuresCheckedNanos = System.nanoTime();
+                if (checksFailures) { // a full disk also causes failures, each of which leads to a verification
+                    failureCheckDueNanos = System.nanoTime() + FAILURE_CHECK_NANOS + 10 * failureCheckNanos;
+                    failureCheckNanos = 0;
                 }
             }
         }
@@ -112,7 +114,9 @@ public final class Scrubber implements Closeable {
         try {
             return group.member().use(store -> {
                 if (checksFailures) {
+                    long started = System.nanoTime();
                     checkFailures(store);
+                    failureCheckNanos += System.nanoTime() - started;
                 }
                 rate = configuredRate();
                 return rate > 0

@@ -11,7 +11,7 @@ import kvstore.cluster.ratis.StallClock;
 
 /**
  * Measures how long a replica has made no progress in each stage of its log, whatever the cause. A leader that stops
- * applying entries resigns if a quorum of followers has applied more.
+ * applying entries resigns once a quorum of followers has long been ahead.
  *
  * <p><b>Threads.</b> One thread samples; any thread may read. Sampling is not one of the replica's own periodic tasks,
  * because a hung disk blocks those.
@@ -23,6 +23,7 @@ public final class Stalls {
     private final Neighbours neighbours;
     private final Leadership leadership;
     private final StallClock applyClock = new StallClock(System::nanoTime);
+    private final StallClock overtakenClock = new StallClock(System::nanoTime);
     private volatile Sample last = Sample.NONE;
 
     /**
@@ -63,11 +64,14 @@ public final class Stalls {
         try {
             Duration apply = applyClock.observe(member.applied(), machine.isApplying());
             last = new Sample(log.fsyncStall(), log.commitStall(), apply);
-            boolean hangs = apply.compareTo(member.timing().unreachableTimeout().multipliedBy(2)) > 0;
-            if (hangs) {
+            boolean isSlow = apply.compareTo(member.timing().responseTimeout()) > 0;
+            if (isSlow) {
                 neighbours.look(); // the periodic probes may be blocked
             }
-            log.setResigning(hangs && leadership.isOvertakenByAQuorum());
+            // Measured from when the followers were done, because an entry may be slow on all replicas.
+            Duration behind = overtakenClock.observe(member.applied(), isSlow && leadership.isOvertakenByAQuorum());
+            log.setResigning(
+                    behind.compareTo(member.timing().unreachableTimeout().multipliedBy(2)) > 0);
         } catch (IllegalArgumentException | IllegalStateException closed) { // thrown by Ratis for a closed log
             last = Sample.NONE;
         }

@@ -143,7 +143,7 @@ public final class Balancer {
     public static void requireShards(int requested, int actual) {
         if (requested != 0 && requested != actual) {
             throw new IllegalArgumentException("the cluster already has " + actual + " shards, and their number cannot"
-                    + " change; omit --shards, or restore a backup into a new cluster and shard that");
+                    + " change; omit --shards, or shard a new cluster and fill it with 'kv restore --into-empty'");
         }
     }
 

@@ -167,8 +167,9 @@ final class LogRetention {
         long entries = RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), receiver.groupCount());
         long first = Long.MAX_VALUE;
 
+        RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(space, entries, receiver.groupCount());
         RetentionLimit lagging = prefersLog.getAsBoolean()
-                ? RetentionLimit.forSnapshotReceiver(space, entries).forAbsentMember()
+                ? receiving.forAbsentMember()
                 : RetentionLimit.forLaggingMember(machine.snapshotBytes(), space, entries);
         for (long index : commitIndexes().values()) {
             boolean needsSnapshot =
@@ -178,9 +179,6 @@ final class LogRetention {
             }
         }
 
-        // Few snapshots are transferred at a time, so a receiver may use the share of all groups.
-        RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(
-                space, RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), 1));
         for (LogSender sender : Transport.of(member).catchingUp()) {
             long index = sender.matchIndex();
             List<LogSegment> needed = from(index, segments);

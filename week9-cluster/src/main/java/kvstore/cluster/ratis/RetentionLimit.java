@@ -18,7 +18,7 @@ record RetentionLimit(long bytes, long entries) {
     /** The retained entries of all groups together may take an eighth of the heap. */
     private static final int HEAP_DIVISOR = 8;
 
-    /** Lets a transfer finish even with a small heap. */
+    /** Few snapshots are transferred at a time, so a transfer may exceed its group's share of the heap. */
     private static final long MIN_ENTRIES_AFTER_SNAPSHOT = 200_000;
 
     /** A tenth of the disk stays free, up to this size: twice the default threshold at which puts are rejected. */
@@ -41,11 +41,13 @@ record RetentionLimit(long bytes, long entries) {
 
     /**
      * Returns the limit for a member that is fetching a snapshot or the entries after it. It is higher, because a purge
-     * would force another transfer, and so on. The log may take half of the space that would be free without it.
+     * would force another transfer, and so on. The logs may take half of the space that would be free without them.
+     * The groups share that beyond the first gigabyte, because a node that returns fetches all its snapshots at once.
      */
-    static RetentionLimit forSnapshotReceiver(Optional<DiskSpace> disk, long entries) {
-        return new RetentionLimit(
-                disk.map(DiskSpace::freeBytes).orElse(MAX_BYTES), Math.max(entries, MIN_ENTRIES_AFTER_SNAPSHOT));
+    static RetentionLimit forSnapshotReceiver(Optional<DiskSpace> disk, long entries, int groups) {
+        long freeBytes = disk.map(DiskSpace::freeBytes).orElse(MAX_BYTES);
+        long shareBytes = Math.max(Math.min(freeBytes, MAX_BYTES), freeBytes / Math.max(1, groups));
+        return new RetentionLimit(shareBytes, Math.max(entries, MIN_ENTRIES_AFTER_SNAPSHOT));
     }
 
     /** Returns this limit for a member that may never return. */

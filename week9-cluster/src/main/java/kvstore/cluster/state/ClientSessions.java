@@ -140,6 +140,11 @@ final class ClientSessions {
         }
     }
 
+    /** Treats the IDs up to this one as expired, unless they have a session. */
+    void forgetUpTo(long number) {
+        forgotten = Math.max(forgotten, number);
+    }
+
     /** Returns whether this is the group that allocates client IDs. */
     boolean isFirst() {
         return forgotten == Long.MAX_VALUE;

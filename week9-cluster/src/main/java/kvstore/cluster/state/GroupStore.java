@@ -201,6 +201,7 @@ public final class GroupStore implements Closeable {
         }
         if (entry.hasRestore()) {
             restore.apply(entry.getRestore(), !hasBeenWritten() && locks.isEmpty() && !division.isDividing());
+            clients.forgetUpTo(restore.pending().getPlan().getClients()); // the backup may have their writes
         }
         clients.save(clock, batch);
         extension.addTo(batch);

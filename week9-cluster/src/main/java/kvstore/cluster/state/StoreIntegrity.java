@@ -152,6 +152,11 @@ public final class StoreIntegrity {
         damage.set(null);
     }
 
+    /** Returns whether any damage to this store has ended without a repair. */
+    public boolean hasRecovered() {
+        return cleared != null;
+    }
+
     /** Returns whether this damage has ended without a repair. */
     @SuppressWarnings("ReferenceEquality") // each finding is one exception
     public boolean hasRecoveredFrom(CorruptionException earlier) {

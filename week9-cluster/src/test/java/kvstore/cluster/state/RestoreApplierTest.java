@@ -56,6 +56,18 @@ class RestoreApplierTest {
     }
 
     @Test
+    void restoredShardRejectsTheClientsOfTheOldCluster() throws IOException {
+        group.store().become(PlacedGroup.newBuilder().setSlots(Slots.COUNT - 1).build());
+        group.reopen(directory.resolve("store"));
+        apply(begin(), finish());
+
+        Outcome retry = group.once(
+                0, put("a", "again").toBuilder().setClient(5).setNumber(1).build());
+
+        assertThat(retry.kind()).isEqualTo(Outcome.Kind.CLIENT_FORGOTTEN);
+    }
+
+    @Test
     void unfinishedRestoreServesNoReadsEvenFromASnapshotTransfer() throws IOException {
         apply(begin(), load("", "a"));
 
