@@ -171,6 +171,16 @@ class ClusterIT {
         assertThat(cluster.node("n2").isPaused()).isFalse();
     }
 
+    @Test
+    void restartOfTheRunningLeaderReplacesNothing() throws Exception {
+        LocalNode leader = Eventually.present(ClusterIT::leader);
+        String id = leader.self().getId();
+
+        assertThat(answer("cluster", "restart", "leader")).endsWith(" is already running\n");
+
+        assertThat(cluster.node(leader.name()).self().getId()).isEqualTo(id);
+    }
+
     /** Fills the leader's disk, because the leader is the node that votes again when its disk is already full. */
     @Test
     @LongTest

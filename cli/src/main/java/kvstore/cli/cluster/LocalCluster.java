@@ -272,7 +272,16 @@ public final class LocalCluster implements ClusterNodes {
 
     /** Returns whether a node has a directory. If not, {@link #restart} replaces the node. */
     public boolean hasDirectory(String name) throws IOException {
-        return existingNodes().stream().anyMatch(node -> node.name().equals(NodeNames.of(name)));
+        String wanted = members().nameOf(name);
+        return existingNodes().stream().anyMatch(node -> node.name().equals(wanted));
+    }
+
+    /** Returns the names of the members whose directory is missing, as far as the running nodes know. */
+    public List<String> withoutDirectory() throws IOException {
+        return state().nodes().stream()
+                .filter(node -> node.place() == NodeState.Place.GONE)
+                .map(NodeState::name)
+                .toList();
     }
 
     /** Returns the membership operations. */

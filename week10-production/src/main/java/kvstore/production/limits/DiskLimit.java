@@ -77,8 +77,8 @@ public enum DiskLimit {
     public String describe(Map<String, ByteString> settings) {
         ByteString value = settings.get(setting());
         return value == null
-                ? defaultPercent + "% or " + defaultPercent + "GiB, whichever is less"
-                : value.toStringUtf8().replace("B", "iB");
+                ? defaultPercent + "% or " + defaultPercent + "GB, whichever is less"
+                : value.toStringUtf8();
     }
 
     /** Returns the threshold in bytes for a disk of the given size. */

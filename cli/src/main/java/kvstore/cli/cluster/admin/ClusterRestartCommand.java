@@ -49,15 +49,27 @@ final class ClusterRestartCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         LocalCluster cluster = ClusterCommand.of(context);
-        if (node != null
-                && !cluster.hasDirectory(node)
-                && !isReplacementConfirmed(cluster.members().nameOf(node))) {
+        String replaced = node == null || cluster.hasDirectory(node)
+                ? null
+                : cluster.members().nameOf(node);
+        if (replaced != null && !isReplacementConfirmed(replaced)) {
             return ExitStatus.USAGE;
         }
         List<LocalNode> started = cluster.restart(node);
         String names = started.stream().map(LocalNode::name).collect(Collectors.joining(", "));
-        context.printDone(names.isEmpty() ? "All nodes are running" : names + " started");
+        List<String> lost = node == null ? cluster.withoutDirectory() : List.of();
+        if (!names.isEmpty()) {
+            context.printDone(names + " started");
+        } else if (node != null) {
+            context.printDone(cluster.members().nameOf(node) + " is already running");
+        } else {
+            context.printDone(lost.isEmpty() ? "All nodes are running" : "All nodes that have a directory are running");
+        }
         context.out().flush(); // so that a terminal shows this line before the notes
+        if (replaced != null) {
+            context.note("kv: " + replaced + " had no directory, and was replaced by a new node");
+        }
+        lost.forEach(name -> context.note("kv: " + name + " has no directory; 'kv cluster status' shows what to do"));
         for (LocalNode other : cluster.nodes()) {
             if (other.isPaused()) {
                 context.note(
@@ -75,6 +87,7 @@ final class ClusterRestartCommand extends Subcommand {
     private boolean isReplacementConfirmed(String name) throws IOException {
         return confirmation.isGiven(
                 context,
-                name + " has no directory, so a new node will replace it and copy the data from the other replicas");
+                name
+                        + " has no directory. If it is a member, a new node will replace it, and copy the data from the others");
     }
 }

@@ -195,6 +195,11 @@ final class ClusterSetCommand extends Subcommand {
     }
 
     /** Shows the named limit, or all that apply. */
+    /** Spells a size as every release prints and accepts this command's values, because scripts compare and reuse them. */
+    private static String valueOf(long bytes) {
+        return ByteSize.exact(bytes).replace("iB", "B");
+    }
+
     private int show(SettingsClient settings) throws IOException {
         Map<String, ByteString> all = settings.all();
         Map<String, String> limits = new LinkedHashMap<>();
@@ -205,11 +210,11 @@ final class ClusterSetCommand extends Subcommand {
         limits.put(REPLICAS, Integer.toString(placement.replicas()));
         limits.put(REBUILD_AFTER, describe(placement.rebuildAfter()));
         long scrubRate = Scrubber.rateIn(all);
-        limits.put(SCRUB_RATE, scrubRate == 0 ? "off" : ByteSize.exact(scrubRate));
+        limits.put(SCRUB_RATE, scrubRate == 0 ? "off" : valueOf(scrubRate));
         if (!name.isEmpty() || settings.hasEtcd()) {
             limits.put(ETCD_HISTORY, describe(HistoryRetention.in(all)));
             RequestLimits requests = RequestLimits.in(all);
-            limits.put(ETCD_REQUEST_SIZE, ByteSize.exact(requests.bytes()));
+            limits.put(ETCD_REQUEST_SIZE, valueOf(requests.bytes()));
             limits.put(ETCD_TXN_OPS, Integer.toString(requests.operations()));
         }
         for (Map.Entry<String, String> limit : limits.entrySet()) {
