@@ -243,7 +243,10 @@ final class Exercises {
 
     /** Returns the stub that replaces a task's solution in a region, whose index counts the task's regions in its file. */
     List<String> stub(Task task, int region, String indentation) {
-        return Stream.of("// " + task.title() + ".", "// Read " + task.place() + ".", task.stubStatement(week, region))
+        return Stream.of(
+                        "// " + task.title() + ".",
+                        "// Read " + task.placeOfAllStages() + ".",
+                        task.stubStatement(week, region))
                 .map(line -> indentation + line)
                 .toList();
     }

@@ -111,8 +111,7 @@ final class SourceMerge {
                 && exercises.tasks().stream()
                         .filter(task -> task.name().equals(part.task())
                                 && !task.placeholders().isEmpty())
-                        .anyMatch(task ->
-                                task.hasStubIn(exercises.week(), part.body().get(STUB_LINES - 1)));
+                        .anyMatch(task -> task.hasStubIn(exercises.week(), String.join("\n", part.body())));
         return isPlaceholder || part.isStub();
     }
 

@@ -70,6 +70,12 @@ record Task(
         return chapter + ", step " + step;
     }
 
+    /** Like {@link #place}, with the steps of all stages, which share the task's stubs. */
+    String placeOfAllStages() {
+        int last = parts().stream().mapToInt(Task::step).max().orElse(step);
+        return last > step ? chapter + ", steps " + step + " to " + last : place();
+    }
+
     /** Returns the statement that takes the place of the task's region with the given index. */
     String stubStatement(Week week, int region) {
         String notDone = notDone(week, exercise());
@@ -78,13 +84,28 @@ record Task(
                 : placeholders.get(region) + " // placeholder: " + notDone;
     }
 
-    /** Returns whether a source has a stub of this task. A placeholder ends with its code, even if its comment stays. */
+    /**
+     * Returns whether a source has a stub of this task. A placeholder is solved once its statement has changed or has
+     * other code beside it, even if its comment stays.
+     */
     boolean hasStubIn(Week week, String source) {
         if (placeholders.isEmpty()) {
             return source.contains(notDone(week, exercise()));
         }
-        List<String> lines = Layout.ignore(source.lines().toList());
-        return IntStream.range(0, placeholders.size()).anyMatch(region -> lines.contains(stubStatement(week, region)));
+        List<String> lines = Layout.ignore(source.lines().toList()).stream()
+                .filter(line -> isMarker(line) || !(line.isEmpty() || line.startsWith("//")))
+                .toList();
+        List<String> stubs = IntStream.range(0, placeholders.size())
+                .mapToObj(region -> stubStatement(week, region))
+                .toList();
+        return IntStream.range(0, lines.size())
+                .anyMatch(at -> stubs.contains(lines.get(at))
+                        && (at == 0 || isMarker(lines.get(at - 1)))
+                        && (at == lines.size() - 1 || isMarker(lines.get(at + 1))));
+    }
+
+    private static boolean isMarker(String line) {
+        return line.startsWith("// exercise ");
     }
 
     /** The exception message thrown by the task's stub. */

@@ -63,6 +63,18 @@ class RaftCopyTest {
         assertThat(unwritten(copy)).doesNotContain("compare-logs");
     }
 
+    @Test
+    void placeholderWithCodeBesideItCountsAsWritten() throws IOException {
+        WorkingCopy copy = start(WEEK7);
+
+        Student.edit(
+                student.source(WEEK7, "raft/Elections"),
+                "(?m)^(.*false; // .*/compare-logs)",
+                "if (request.lastTerm() < 1) { return true; }\n$1");
+
+        assertThat(unwritten(copy)).doesNotContain("compare-logs");
+    }
+
     private WorkingCopy start(Week week) throws IOException {
         Learning.of(week, StarterHarness.root()).start(student.copy(week));
         return CopyUpdate.open(Exercises.of(week, StarterHarness.root()), student.copy(week), note -> {});
