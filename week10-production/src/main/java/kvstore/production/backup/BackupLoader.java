@@ -30,6 +30,7 @@ import kvstore.cluster.state.GroupCursor;
 import kvstore.cluster.state.GroupSnapshot;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.RestoreApplier;
+import kvstore.cluster.state.RestoredData;
 import kvstore.cluster.v1.OwnedSlots;
 import kvstore.cluster.v1.RestorePlan;
 import kvstore.cluster.v1.RestoreReply;
@@ -188,7 +189,7 @@ final class BackupLoader {
         Path directory = scratch.resolve("extension");
         try (KeyValueStore records =
                 StorageEngine.named("leveled").open(directory, options.withDurability(Durability.NONE))) {
-            var unused = source.extension().restoreInto(records, restore);
+            var unused = RestoredData.copyExtension(source, records, restore);
             try (Cursor cursor = records.scan(ExtensionState.KEYS)) {
                 while (cursor.next()) {
                     sender.add(cursor.key(), cursor.value(), 0);

@@ -120,7 +120,7 @@ public final class ExtensionState {
     }
 
     /** As {@link Extension#restore}. */
-    public long restoreInto(KeyValueStore target, Extension.Restore restore) throws IOException {
+    long restoreInto(KeyValueStore target, Extension.Restore restore) throws IOException {
         Active current = active;
         return current == null ? 0 : current.extension.restore(store, target, restore);
     }

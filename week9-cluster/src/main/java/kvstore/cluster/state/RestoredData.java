@@ -66,7 +66,13 @@ public final class RestoredData implements Closeable {
     public void addExtension(GroupStore group, boolean withData) throws IOException {
         revision.raiseAbove(group.extension().revision());
         Extension.Restore restore = new Extension.Restore(group.settings(), revision.get(), revision.time(), withData);
-        entries += group.extension().restoreInto(store, restore);
+        entries += copyExtension(group, store, restore);
+    }
+
+    /** As {@link Extension#restore}, from a group's store. */
+    public static long copyExtension(GroupStore group, KeyValueStore target, Extension.Restore restore)
+            throws IOException {
+        return group.extension().restoreInto(target, restore);
     }
 
     /** Enables the {@link Extension}, and returns the store so that the caller can write its initial records. */
