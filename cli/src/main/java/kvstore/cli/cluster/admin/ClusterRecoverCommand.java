@@ -37,8 +37,8 @@ import picocli.CommandLine.Option;
         description = "Creates a new cluster from the surviving nodes after a permanent loss of quorum.",
         footer = {
             "",
-            "Without --data or --backup, only reports what the nodes contain and what would be",
-            "lost. The old nodes' directories are not modified. All nodes must be stopped.",
+            "Without --data or --backup, only reports what the nodes contain and what would",
+            "be lost. The old nodes' directories are not modified. All nodes must be stopped.",
             "",
             "Examples:",
             "  kv cluster recover --from /var/lib/kvstore",

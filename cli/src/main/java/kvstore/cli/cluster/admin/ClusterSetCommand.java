@@ -187,7 +187,7 @@ final class ClusterSetCommand extends Subcommand {
         int lowest = limit.applyAsInt(RequestLimits.DEFAULT);
         int highest = limit.applyAsInt(RequestLimits.HIGHEST);
         if (number < lowest || number > highest) {
-            LongFunction<String> text = isSize ? ByteSize::exact : Long::toString;
+            LongFunction<String> text = isSize ? ClusterSetCommand::valueOf : Long::toString;
             throw new IllegalArgumentException(name + " is " + text.apply(lowest) + " to " + text.apply(highest)
                     + ", or 'default', not '" + Escaping.visible(value) + "'");
         }
