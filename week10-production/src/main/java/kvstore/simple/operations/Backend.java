@@ -28,6 +28,6 @@ public record Backend(Handler commands, Backups.Source source, Peers peers, Clos
                     }
                 },
                 new Peers(UUID.randomUUID().toString()), // no other process knows this secret
-                store::close);
+                store);
     }
 }
