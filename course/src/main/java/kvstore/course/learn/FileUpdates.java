@@ -157,8 +157,8 @@ final class FileUpdates {
     /** Merges the copy's file {@code from} with the given file {@code name}. They differ for a renamed file. */
     private String merged(String from, String name) throws IOException {
         Conflicts.requireNone(copy, List.of(from)); // conflicts must not be nested
-        String own = moved.withoutCarried(from, own(from), copy);
-        String base = adapt(name, base(from));
+        String own = RenamedFiles.inPackageOf(newer(name), base(from), moved.withoutCarried(from, own(from), copy));
+        String base = RenamedFiles.inPackageOf(newer(name), base(from), adapt(name, base(from)));
         String newer = hasOnlySignatures(name) && !own.contains(Task.NOT_DONE)
                 ? signatures(newer(name), base::contains) // new methods must not reopen a finished class
                 : adapt(name, newer(name));

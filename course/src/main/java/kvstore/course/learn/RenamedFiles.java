@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The Java files that an update has renamed or moved to another package.
@@ -13,6 +14,8 @@ import java.util.regex.Matcher;
  * @param oldNames by the new name
  */
 record RenamedFiles(Map<String, String> oldNames) {
+    private static final Pattern PACKAGE = Pattern.compile("(?m)^package [\\w.]+;");
+
     /**
      * Pairs each removed file with the only added file that has its class name or all of its exercises' methods.
      *
@@ -49,6 +52,16 @@ record RenamedFiles(Map<String, String> oldNames) {
                     "\\b" + classOf(file.getValue()) + "\\b", Matcher.quoteReplacement(classOf(file.getKey())));
         }
         return renamed;
+    }
+
+    /**
+     * Moves a version of a file from the package of its base to that of the newer text. The merge then sees no change of
+     * that line, which would conflict with an edit next to it.
+     */
+    static String inPackageOf(String newer, String base, String text) {
+        Matcher from = PACKAGE.matcher(base);
+        Matcher to = PACKAGE.matcher(newer);
+        return from.find() && to.find() ? text.replace(from.group(), to.group()) : text;
     }
 
     private static String classOf(String name) {

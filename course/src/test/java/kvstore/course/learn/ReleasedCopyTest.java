@@ -153,7 +153,21 @@ class ReleasedCopyTest {
                 .isEmpty();
     }
 
-    private void assertMerged(Week week, String name, String before) throws IOException {
+    /** Returns the name of a file after the update, which may have moved it to another package. */
+    private String currentName(Week week, String name) throws IOException {
+        Path copy = student.copy(week);
+        if (Files.exists(copy.resolve(name)) || Files.exists(copy.resolve(name + ".removed"))) {
+            return name;
+        }
+        String fileName = name.substring(name.lastIndexOf('/'));
+        return Exercises.sources(copy, week.module() + "/src").stream()
+                .filter(other -> other.endsWith(fileName))
+                .findFirst()
+                .orElse(name);
+    }
+
+    private void assertMerged(Week week, String oldName, String before) throws IOException {
+        String name = currentName(week, oldName);
         Path file = student.copy(week).resolve(name);
         String own = Student.text(Files.exists(file) ? file : Path.of(file + ".removed"));
         assertThat(own).as(name).startsWith(OWN_LINE);
