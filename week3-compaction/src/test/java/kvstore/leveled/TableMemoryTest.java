@@ -59,6 +59,7 @@ class TableMemoryTest {
 
         original.close();
 
+        assertThat(pinnedBytes(link)).isPositive();
         assertThat(link.get(key(KEYS / 2))).asString(UTF_8).isEqualTo("a");
     }
 
@@ -78,8 +79,10 @@ class TableMemoryTest {
     @Test
     void tablesWithEqualIndexesKeepTheirOwnValues() throws IOException {
         KeyValueStore one = fill(open("one"), "a");
+        long once = pinnedBytes(one);
         KeyValueStore other = fill(open("other"), "b");
 
+        assertThat(pinnedBytes(other)).isEqualTo(2 * once);
         assertThat(one.get(key(1))).asString(UTF_8).isEqualTo("a");
         assertThat(other.get(key(1))).asString(UTF_8).isEqualTo("b");
     }
