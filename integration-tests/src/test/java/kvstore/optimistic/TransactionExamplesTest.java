@@ -67,7 +67,7 @@ class TransactionExamplesTest {
                     new Validator(before, now)
                             .checkKeys(keys.stream().map(key -> bytes(key)).toList());
                 } catch (ConflictException e) {
-                    result = "conflict on " + e.getMessage().split("\"", -1)[1];
+                    result = "conflict on " + String.valueOf(e.getMessage()).split("\"", -1)[1];
                 }
                 example.hasRow(keys, result);
             }

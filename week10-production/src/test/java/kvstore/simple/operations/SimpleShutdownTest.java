@@ -70,7 +70,7 @@ class SimpleShutdownTest {
 
     @Test
     void drainGivesUpOnACommandThatHangs() throws Exception {
-        startSlowCommand(shutdown);
+        var unused = startSlowCommand(shutdown);
 
         assertThat(result(inThread(() -> shutdown.drain(SHORT)))).isFalse();
     }
@@ -96,7 +96,7 @@ class SimpleShutdownTest {
 
     @Test
     void stopDrainsThenClosesTheConnectionsThenTheStore() throws Exception {
-        startSlowCommand(shutdown);
+        var unused = startSlowCommand(shutdown);
         FutureTask<Boolean> stopped = new FutureTask<>(() -> stop(FOREVER));
         awaitWaiting(start(stopped));
 
@@ -108,7 +108,7 @@ class SimpleShutdownTest {
 
     @Test
     void storeStaysOpenUnderACommandThatHangs() throws Exception {
-        startSlowCommand(shutdown);
+        var unused = startSlowCommand(shutdown);
 
         assertThat(result(inThread(() -> stop(SHORT)))).isFalse();
 

@@ -1,6 +1,5 @@
 package kvstore.bench.clusters;
 
-import kvstore.bench.process.Jcmd;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -16,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import kvstore.bench.memory.Trends;
+import kvstore.bench.process.Jcmd;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;

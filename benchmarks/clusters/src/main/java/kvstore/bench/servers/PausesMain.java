@@ -1,6 +1,5 @@
 package kvstore.bench.servers;
 
-import kvstore.bench.process.Jcmd;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import kvstore.WriteBatch;
 import kvstore.bench.process.AtExit;
+import kvstore.bench.process.Jcmd;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Provenance;
