@@ -194,12 +194,12 @@ final class ClusterSetCommand extends Subcommand {
         return ByteString.copyFromUtf8(Long.toString(number));
     }
 
-    /** Shows the named limit, or all that apply. */
     /** Spells a size as every release prints and accepts this command's values, because scripts compare and reuse them. */
     private static String valueOf(long bytes) {
         return ByteSize.exact(bytes).replace("iB", "B");
     }
 
+    /** Shows the named limit, or all that apply. */
     private int show(SettingsClient settings) throws IOException {
         Map<String, ByteString> all = settings.all();
         Map<String, String> limits = new LinkedHashMap<>();
