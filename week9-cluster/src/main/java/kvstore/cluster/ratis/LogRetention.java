@@ -68,7 +68,7 @@ final class LogRetention {
     private long lastFlushedNanos = System.nanoTime();
 
     private enum Resource {
-        DISK("free up disk space on this node"),
+        DISK("free up disk space on this node if it has less than 2 GiB"),
         HEAP("give this node a larger heap");
 
         private final String remedy;
@@ -167,9 +167,9 @@ final class LogRetention {
         long entries = RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), receiver.groupCount());
         long first = Long.MAX_VALUE;
 
-        RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(space, entries, receiver.groupCount());
+        RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(space, entries);
         RetentionLimit lagging = prefersLog.getAsBoolean()
-                ? receiving.forAbsentMember()
+                ? receiving
                 : RetentionLimit.forLaggingMember(machine.snapshotBytes(), space, entries);
         for (long index : commitIndexes().values()) {
             boolean needsSnapshot =
