@@ -46,6 +46,9 @@ final class LogRetention {
     /** Spans several segments, so that at least one can be purged. */
     private static final long LONG_BYTES = 8 * RatisSettings.SEGMENT_BYTES;
 
+    /** The open segment and the one before it, which current followers may still need. */
+    private static final int CACHED_SEGMENTS = 2;
+
     private static final long UNKNOWN = RaftLog.INVALID_LOG_INDEX;
     private static final Disk DISK = RealDisk.instance(); // Ratis always uses the real file system
 
@@ -68,7 +71,7 @@ final class LogRetention {
     private long lastFlushedNanos = System.nanoTime();
 
     private enum Resource {
-        DISK("free up disk space on this node if it has less than 2 GiB"),
+        DISK("free up disk space on this node"),
         HEAP("give this node a larger heap");
 
         private final String remedy;
@@ -105,6 +108,10 @@ final class LogRetention {
         List<LogSegment> segments = LogSegment.in(directory, DISK);
         outpaced.keySet().retainAll(Transport.of(member).catchingUp());
         purgeCorruptSegment(segments);
+        if (segments.size() > CACHED_SEGMENTS && member.getInfo().isLeader()) {
+            CacheEviction.evictUpTo(
+                    segments.get(segments.size() - 1 - CACHED_SEGMENTS).last(), member);
+        }
         if (machine.hasMoreOnDisk()) {
             lastFlushedNanos = System.nanoTime();
         } else if (machine.needsLog()
@@ -167,9 +174,9 @@ final class LogRetention {
         long entries = RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), receiver.groupCount());
         long first = Long.MAX_VALUE;
 
-        RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(space, entries);
+        RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(space, entries, receiver.groupCount());
         RetentionLimit lagging = prefersLog.getAsBoolean()
-                ? receiving
+                ? receiving.forAbsentMember()
                 : RetentionLimit.forLaggingMember(machine.snapshotBytes(), space, entries);
         for (long index : commitIndexes().values()) {
             boolean needsSnapshot =

@@ -16,6 +16,7 @@ enum PrivateField {
     ROUND_TERM("impl.LeaderElection$ConfAndTerm", "term"),
     FOLLOWER_INFO_MAP("impl.LeaderStateImpl", "followerInfoMap"),
     FOLLOWERS_BY_ID("impl.LeaderStateImpl$FollowerInfoMap", "map"),
+    CACHE("raftlog.segmented.SegmentedRaftLog", "cache"),
     CACHE_EVICTION("raftlog.segmented.SegmentedRaftLog", "cacheEviction");
 
     @SuppressWarnings("ImmutableEnumChecker") // not modified after construction

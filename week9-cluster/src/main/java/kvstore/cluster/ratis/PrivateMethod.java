@@ -30,7 +30,8 @@ enum PrivateMethod {
     SET_RAFT_CONF("impl.ServerState", "setRaftConf", LogEntryProto.class),
     TRUNCATE("impl.ServerState", "truncate", long.class),
     SET_LEADER_ELECTION_PAUSE("impl.RoleInfo", "setLeaderElectionPause", boolean.class),
-    STOP_AND_REMOVE_SENDERS("impl.LeaderStateImpl", "stopAndRemoveSenders", Predicate.class);
+    STOP_AND_REMOVE_SENDERS("impl.LeaderStateImpl", "stopAndRemoveSenders", Predicate.class),
+    EVICT_CACHE("raftlog.segmented.SegmentedRaftLogCache", "evictCache", long[].class, long.class, long.class);
 
     @SuppressWarnings("ImmutableEnumChecker") // not modified after construction
     private final Method method;

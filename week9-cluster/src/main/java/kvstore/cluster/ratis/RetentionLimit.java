@@ -41,11 +41,18 @@ record RetentionLimit(long bytes, long entries) {
 
     /**
      * Returns the limit for a member that is fetching a snapshot or the entries after it. It is higher, because a purge
-     * would force another transfer, and so on. The log may take half of the space that would be free without it.
+     * would force another transfer, and so on. The logs may take half of the space that would be free without them.
+     * The groups share that beyond the first gigabyte, because a node that returns fetches all its snapshots at once.
      */
-    static RetentionLimit forSnapshotReceiver(Optional<DiskSpace> disk, long entries) {
+    static RetentionLimit forSnapshotReceiver(Optional<DiskSpace> disk, long entries, int groups) {
         long freeBytes = disk.map(DiskSpace::freeBytes).orElse(MAX_BYTES);
-        return new RetentionLimit(Math.min(freeBytes, MAX_BYTES), Math.max(entries, MIN_ENTRIES_AFTER_SNAPSHOT));
+        long shareBytes = Math.max(Math.min(freeBytes, MAX_BYTES), freeBytes / Math.max(1, groups));
+        return new RetentionLimit(shareBytes, Math.max(entries, MIN_ENTRIES_AFTER_SNAPSHOT));
+    }
+
+    /** Returns this limit for a member that may never return. */
+    RetentionLimit forAbsentMember() {
+        return new RetentionLimit(Math.min(bytes, MAX_BYTES), entries);
     }
 
     boolean allows(long logBytes, long flushedEntries) {

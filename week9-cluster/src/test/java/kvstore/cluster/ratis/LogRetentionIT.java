@@ -13,6 +13,7 @@ import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -73,6 +74,43 @@ class LogRetentionIT {
             group.member(lagging).partitions().set(group.members());
 
             assertRetained(group, snapshot + 1);
+        });
+    }
+
+    @Test
+    void entriesThatAreRetainedForASnapshotReceiverLeaveTheHeap() throws Exception {
+        withOneLeader(group -> {
+            startEndlessTransfer(group);
+            RaftLog log = RatisInternals.divisionOf(group.leader()).getRaftLog();
+            CacheEviction.stopperOf(log).run(); // as if Ratis' eviction thread had missed every signal
+            for (int i = 0; i < 3; i++) {
+                writeSegments(group);
+            }
+            assertThat(RatisInternals.cachedSegments(log)).isGreaterThan(6);
+
+            group.leader().shortenLog();
+
+            assertThat(RatisInternals.cachedSegments(log)).isLessThanOrEqualTo(2);
+        });
+    }
+
+    @Test
+    void leaderWarnsIfItCannotRetainTheEntriesAfterASnapshot() throws Exception {
+        withOneLeader(group -> {
+            String lagging = startEndlessTransfer(group);
+            RatisMember<?, ?> leader = (RatisMember<?, ?>) RatisInternals.field(group.leader(), "log");
+            writeSegments(group);
+            group.leader().shortenLog();
+            assertThat(leader.catchUpWarnings()).isEmpty();
+
+            group.disk().setFreeMegabytes(5);
+            group.leader().shortenLog();
+
+            assertThat(leader.catchUpWarnings())
+                    .singleElement()
+                    .asString()
+                    .startsWith(lagging + " must fetch another snapshot")
+                    .endsWith("free up disk space on this node");
         });
     }
 

@@ -40,6 +40,12 @@ public final class RatisInternals {
         return value;
     }
 
+    /** Returns the number of closed segments whose entries are on the heap. */
+    static long cachedSegments(RaftLog log) throws Exception {
+        Object cache = field(log, "cache");
+        return (Long) ReflectionSupport.invokeMethod(cache.getClass().getDeclaredMethod("getCachedSegmentNum"), cache);
+    }
+
     /** Sets an election timeout beyond the range of {@code ClusterTiming}. */
     static void setElectionTimeout(GroupMember member, TimeDuration timeout) throws Exception {
         Object properties = divisionOf(member).properties();

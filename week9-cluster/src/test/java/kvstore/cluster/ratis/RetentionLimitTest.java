@@ -29,8 +29,16 @@ class RetentionLimitTest {
 
     @Test
     void logForASnapshotReceiverIsNoLargerThanTheFreeSpace() {
-        assertThat(RetentionLimit.forSnapshotReceiver(disk(70, 1_000), 1_000))
+        assertThat(RetentionLimit.forSnapshotReceiver(disk(70, 1_000), 1_000, 8))
                 .isEqualTo(new RetentionLimit(70 << 20, 200_000));
+    }
+
+    @Test
+    void logForASnapshotReceiverMayTakeItsGroupsShareOfTheFreeSpace() {
+        RetentionLimit limit = RetentionLimit.forSnapshotReceiver(disk(50_000, 200_000), 1_000, 2);
+
+        assertThat(limit.bytes()).isEqualTo(25_000L << 20);
+        assertThat(limit.forAbsentMember().bytes()).isEqualTo(1 << 30);
     }
 
     @Test
