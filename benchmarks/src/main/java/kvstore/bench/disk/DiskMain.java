@@ -2,6 +2,7 @@ package kvstore.bench.disk;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -40,7 +41,6 @@ public final class DiskMain implements Callable<Integer> {
     private static final long CACHE_BYTES = 256 << 20;
     private static final long SECONDS = 6;
     private static final List<String> JAVA = List.of("-Xmx1g", ChildJob.EXIT_WITHOUT_MEMORY);
-    private static final int PACED_RUNS = 3;
     private static final List<String> PUT_RESULTS =
             List.of(DiskWorker.PUTS, DiskWorker.PUT_PERCENTILE, DiskWorker.SLOW_PUTS, DiskWorker.SLOWEST_PUT);
 
@@ -92,8 +92,14 @@ public final class DiskMain implements Callable<Integer> {
         Map<String, Double> theirs = new LinkedHashMap<>();
         for (Part part : parts) {
             if (part != Part.PACED) {
-                ours.putAll(measure(part, providers.get(0), plan));
-                theirs.putAll(measure(part, providers.get(1), plan));
+                List<Measurements> ourRounds = new ArrayList<>();
+                List<Measurements> theirRounds = new ArrayList<>();
+                while (ourRounds.size() < (part == Part.LARGE ? DiskWorker.ROUNDS : 1)) {
+                    ourRounds.add(new Measurements(measure(part, providers.get(0), plan)));
+                    theirRounds.add(new Measurements(measure(part, providers.get(1), plan)));
+                }
+                ours.putAll(DiskWorker.medians(ourRounds).metrics());
+                theirs.putAll(DiskWorker.medians(theirRounds).metrics());
             }
         }
         Table table = new Table("", List.of(store, peer, "ratio"));
@@ -113,7 +119,8 @@ public final class DiskMain implements Callable<Integer> {
         if (parts.contains(Part.PACED)) {
             page.table(atPeersRate(plan, theirs));
         }
-        page.paragraph("Each value is from one run with " + data + Provenance.of(machine, "benchmarks/run disk"));
+        page.paragraph("Median of " + DiskWorker.ROUNDS + " rounds for YCSB and large values, otherwise one run, with "
+                + data + Provenance.of(machine, "benchmarks/run disk"));
         System.out.print(page.end());
         return 0;
     }
@@ -126,7 +133,7 @@ public final class DiskMain implements Callable<Integer> {
      */
     private Table atPeersRate(Plan plan, Map<String, Double> mixed) throws IOException {
         Table table = new Table("at the peer's rate", PUT_RESULTS);
-        for (int run = 1; run <= PACED_RUNS; run++) {
+        for (int run = 1; run <= DiskWorker.ROUNDS; run++) {
             Map<String, Double> theirs = run == 1 && mixed.containsKey(DiskWorker.PUTS)
                     ? mixed
                     : measure(Part.PACED, Subjects.named(peer), plan);

@@ -5,9 +5,11 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryMXBean;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import kvstore.bench.process.ChildJob;
 import kvstore.bench.process.Measurements;
+import kvstore.bench.report.Sample;
 import kvstore.bench.store.Subject;
 import kvstore.bench.store.SubjectProvider.Settings;
 import kvstore.bench.workload.IdleWait;
@@ -25,6 +27,9 @@ public final class DiskWorker {
     static final String SLOWEST_PUT = "slowest of these puts, ms";
     static final String PUT_PERCENTILE = "p99.99 of these puts, ms";
     static final String SLOW_PUTS = "puts over " + TailLatency.SLOW_MILLIS + " ms";
+
+    /** For the rows that depend on when a compaction happens to start. */
+    static final int ROUNDS = 3;
 
     private static final int MANY_THREADS = 16;
     private static final int LARGE_VALUE_BYTES = 32 << 10;
@@ -101,12 +106,30 @@ public final class DiskWorker {
         IdleWait.ofDisk();
         gets(store);
         scans(store);
+        List<Measurements> rounds = new ArrayList<>();
+        while (rounds.size() < ROUNDS) {
+            rounds.add(ycsb(mixed));
+        }
+        measured.addMissing(medians(rounds));
+    }
+
+    /** Returns the median of each metric. All rounds must have the same metrics. */
+    static Measurements medians(List<Measurements> rounds) {
+        Measurements medians = Measurements.empty();
+        for (String name : rounds.get(0).metrics().keySet()) {
+            medians.add(name, Sample.median(rounds, round -> round.metrics().getOrDefault(name, Double.NaN)));
+        }
+        return medians;
+    }
+
+    private static Measurements ycsb(MixedLoops mixed) throws Exception {
+        Measurements round = Measurements.empty();
         for (Workload workload : Workload.values()) {
             if (workload.isOfYcsb()) {
-                measured.add(
-                        workload.id() + ", operations/s", mixed.ycsb(workload).perSecond());
+                round.add(workload.id() + ", operations/s", mixed.ycsb(workload).perSecond());
             }
         }
+        return round;
     }
 
     private void sorted(Subject store) throws Exception {
@@ -179,8 +202,12 @@ public final class DiskWorker {
     private void largeValues(Subject store) throws Exception {
         Plan large = planOf(Math.max(1, plan.payloadBytes() / LARGE_VALUE_BYTES), LARGE_VALUE_BYTES, 1, plan.seed());
         long before = ioBytes(WRITTEN) - ioBytes(CANCELLED);
+        long started = System.nanoTime();
         TailLatency puts = new MixedLoops(store, large, new Keys(large.count(), large.seed())).fill();
         measured.add("puts/s of 32 KiB values", puts.perSecond());
+        IDLE.await(directory());
+        double seconds = (System.nanoTime() - started) / 1e9 - IDLE.stillMillis() / 1e3;
+        measured.add("these puts/s, until compaction has finished", large.count() / seconds);
         double written = ioBytes(WRITTEN) - ioBytes(CANCELLED) - before;
         measured.add("bytes written to disk per byte of these values", written / large.payloadBytes());
     }
