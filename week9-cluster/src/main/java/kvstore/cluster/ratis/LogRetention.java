@@ -68,6 +68,9 @@ final class LogRetention {
     /** The warning for each snapshot receiver whose entries were purged, until it has caught up or is down. */
     private final Map<LogSender, String> outpaced = new ConcurrentHashMap<>();
 
+    /** The warning for each snapshot receiver that is far behind, and may be slower than the writes. */
+    private final Map<LogSender, String> farBehind = new ConcurrentHashMap<>();
+
     private long lastFlushedNanos = System.nanoTime();
 
     private enum Resource {
@@ -107,6 +110,7 @@ final class LogRetention {
     void look() throws IOException {
         List<LogSegment> segments = LogSegment.in(directory, DISK);
         outpaced.keySet().retainAll(Transport.of(member).catchingUp());
+        farBehind.keySet().retainAll(Transport.of(member).catchingUp());
         purgeCorruptSegment(segments);
         if (segments.size() > CACHED_SEGMENTS && member.getInfo().isLeader()) {
             CacheEviction.evictUpTo(
@@ -189,6 +193,7 @@ final class LogRetention {
         for (LogSender sender : Transport.of(member).catchingUp()) {
             long index = sender.matchIndex();
             List<LogSegment> needed = from(index, segments);
+            reportLag(sender, bytes(needed));
             if (fits(needed, durable, receiving)) {
                 first = Math.min(first, index);
             } else if (!needed.isEmpty()) {
@@ -198,8 +203,23 @@ final class LogRetention {
         return first;
     }
 
+    private void reportLag(LogSender sender, long bytes) {
+        if (bytes > LONG_BYTES) {
+            farBehind.put(
+                    sender,
+                    nameOf(sender) + " is catching up from a snapshot, and lacks " + (bytes >> 20)
+                            + " MiB of later writes; if that does not shrink after the transfer, write less");
+        } else {
+            farBehind.remove(sender);
+        }
+    }
+
+    private static String nameOf(LogSender sender) {
+        return NodeIds.nameOf(sender.getFollowerId().toString());
+    }
+
     private void outpace(LogSender sender, Resource lacking) {
-        String warning = NodeIds.nameOf(sender.getFollowerId().toString())
+        String warning = nameOf(sender)
                 + " must fetch another snapshot, because this node could not retain all writes during the transfer;"
                 + " write less until it has caught up, or " + lacking.remedy;
         if (outpaced.put(sender, warning) == null) {
@@ -207,9 +227,11 @@ final class LogRetention {
         }
     }
 
-    /** Returns a warning for each member that cannot catch up from its snapshot. Any thread may call this. */
+    /** Returns a warning for each member that may not catch up from its snapshot. Any thread may call this. */
     List<String> warnings() {
-        return List.copyOf(outpaced.values());
+        Map<LogSender, String> warnings = new HashMap<>(farBehind);
+        warnings.putAll(outpaced);
+        return List.copyOf(warnings.values());
     }
 
     /**

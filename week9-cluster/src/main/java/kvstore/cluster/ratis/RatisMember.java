@@ -340,7 +340,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         return retention.damage();
     }
 
-    /** Returns a warning for each member whose snapshot transfer the writes have outpaced. */
+    /** Returns a warning for each member that the writes may keep from catching up after a snapshot. */
     public List<String> catchUpWarnings() {
         return retention.warnings();
     }

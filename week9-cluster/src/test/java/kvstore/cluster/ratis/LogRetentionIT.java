@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import kvstore.cluster.group.GroupMember;
@@ -95,18 +96,30 @@ class LogRetentionIT {
     }
 
     @Test
+    void leaderReportsHowFarASnapshotReceiverIsBehind() throws Exception {
+        withOneLeader(group -> {
+            String lagging = startEndlessTransfer(group);
+            for (int i = 0; i < 3; i++) {
+                writeSegments(group);
+            }
+
+            assertThat(warningsAfterShortening(group))
+                    .singleElement()
+                    .asString()
+                    .matches(lagging + " is catching up from a snapshot, and lacks \\d\\d MiB of later writes; .*");
+        });
+    }
+
+    @Test
     void leaderWarnsIfItCannotRetainTheEntriesAfterASnapshot() throws Exception {
         withOneLeader(group -> {
             String lagging = startEndlessTransfer(group);
-            RatisMember<?, ?> leader = (RatisMember<?, ?>) RatisInternals.field(group.leader(), "log");
             writeSegments(group);
-            group.leader().shortenLog();
-            assertThat(leader.catchUpWarnings()).isEmpty();
+            assertThat(warningsAfterShortening(group)).isEmpty();
 
             group.disk().setFreeMegabytes(5);
-            group.leader().shortenLog();
 
-            assertThat(leader.catchUpWarnings())
+            assertThat(warningsAfterShortening(group))
                     .singleElement()
                     .asString()
                     .startsWith(lagging + " must fetch another snapshot")
@@ -270,6 +283,11 @@ class LogRetentionIT {
     private static long firstEntryAfterShortening(TestGroup group, GroupMember member) throws IOException {
         member.shortenLog();
         return group.logOf(group.nameOf(member)).get(0).first();
+    }
+
+    private static List<String> warningsAfterShortening(TestGroup group) throws Exception {
+        group.leader().shortenLog();
+        return ((RatisMember<?, ?>) RatisInternals.field(group.leader(), "log")).catchUpWarnings();
     }
 
     private static long logBytes(TestGroup group) throws IOException {
