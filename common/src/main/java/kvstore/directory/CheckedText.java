@@ -1,8 +1,10 @@
 package kvstore.directory;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.CorruptionException;
@@ -21,13 +23,38 @@ public final class CheckedText {
     /** Matches a file's first word. A relocated copy of release 0.3.0 wrote its own package name there. */
     static final String PRODUCT = "[\\w.$]+";
 
-    private static final Pattern TEXT = Pattern.compile("(.*\n)crc32c (0x[0-9A-F]{8})\n", Pattern.DOTALL);
+    private static final String LABEL = "crc32c ";
+    private static final Pattern TEXT = Pattern.compile("(.*\n)" + LABEL + "(0x[0-9A-F]{8})\n", Pattern.DOTALL);
 
     private CheckedText() {}
 
     /** Returns the file contents for the given lines, with the checksum line appended. */
     public static byte[] encode(String lines) {
-        return (lines + "crc32c " + checksum(lines) + "\n").getBytes(StandardCharsets.US_ASCII);
+        return encode(lines, StandardCharsets.US_ASCII);
+    }
+
+    /** Like {@link #encode(String)}, for lines that need not be ASCII. {@link #decodeUtf8} reads them. */
+    public static byte[] encodeUtf8(String lines) {
+        return encode(lines, StandardCharsets.UTF_8);
+    }
+
+    private static byte[] encode(String lines, Charset charset) {
+        return (lines + LABEL + checksum(lines.getBytes(charset)) + "\n").getBytes(charset);
+    }
+
+    /**
+     * Verifies the checksum, and returns the text before it, which may be empty.
+     *
+     * @param advice the suggested action if the file is corrupt
+     */
+    public static String decodeUtf8(Path file, byte[] content, String advice) throws CorruptionException {
+        String text = new String(content, StandardCharsets.UTF_8);
+        String lines = text.substring(0, Math.max(0, text.lastIndexOf(LABEL)));
+        if (!Arrays.equals(content, encodeUtf8(lines))) {
+            throw new CorruptionException(
+                    file, lines.length(), "a checksum of the lines before", "something else; " + advice);
+        }
+        return lines;
     }
 
     /** Reads a file. A file larger than {@code maxBytes} is reported as corrupt without being loaded. */
@@ -56,15 +83,14 @@ public final class CheckedText {
         if (!parts.matches()) {
             throw new CorruptionException(file, 0, expected, "other bytes");
         }
-        String checksum = checksum(whole.group(1));
+        String checksum = checksum(whole.group(1).getBytes(StandardCharsets.ISO_8859_1));
         if (!whole.group(2).equals(checksum)) {
             throw new CorruptionException(file, whole.start(2), "checksum " + checksum, "checksum " + whole.group(2));
         }
         return parts;
     }
 
-    private static String checksum(String lines) {
-        byte[] bytes = lines.getBytes(StandardCharsets.ISO_8859_1);
+    private static String checksum(byte[] bytes) {
         return Crc32c.toString(new Crc32c().of(bytes, 0, bytes.length));
     }
 }

@@ -12,6 +12,7 @@ import kvstore.cluster.group.StoreRepair;
 import kvstore.cluster.peers.Neighbour;
 import kvstore.cluster.ratis.RatisMember;
 import kvstore.cluster.ratis.RepairLog;
+import kvstore.cluster.state.SmallFile;
 import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.Damage;
 import kvstore.cluster.v1.LogEntry;
@@ -40,7 +41,7 @@ public final class ReplicaRepair {
     private final RatisMember<LogEntry, ?> log;
     private final StoreMachine machine;
     private final RepairHistory history;
-    private final HintFile marker;
+    private final SmallFile marker;
     private volatile String progress = PENDING;
     private CompletableFuture<?> attempt = CompletableFuture.completedFuture(null);
 
@@ -54,13 +55,13 @@ public final class ReplicaRepair {
         this.log = log;
         this.machine = machine;
         this.history = history;
-        this.marker = new HintFile(group.directory(), "DAMAGED", disk);
+        this.marker = new SmallFile(group.directory().resolve("DAMAGED"), disk);
         machine.retryReadsWhile(group.neighbours()::hasIntactPeer);
         verifyMarkedTable();
     }
 
     private void verifyMarkedTable() throws IOException {
-        Optional<String> name = marker.read();
+        Optional<String> name = marker.readHint();
         if (name.isEmpty()) {
             return;
         }
@@ -70,7 +71,7 @@ public final class ReplicaRepair {
                     integrity().verify(table, bytes -> {});
                 }
             }
-            marker.delete();
+            marker.remove();
         } catch (CorruptionException e) {
             LOG.debug("the replica is still damaged; the first check reports that", e);
         }
@@ -121,7 +122,7 @@ public final class ReplicaRepair {
             }
             progress = PENDING;
             known = null;
-            marker.delete();
+            marker.remove();
         }
         if (damage == null) {
             return;
@@ -129,7 +130,7 @@ public final class ReplicaRepair {
         if (damage != before) {
             LOG.error("the replica of group {} is damaged: {}", group.id(), damage.getMessage());
             known = damage;
-            marker.write(String.valueOf(damage.file().getFileName()));
+            marker.writeHint(String.valueOf(damage.file().getFileName()));
         }
         if (group.member().health() == ReplicaHealth.INTACT) {
             return; // log compaction removes a corrupt segment

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import kvstore.cluster.state.SmallFile;
 import kvstore.cluster.state.StoreIntegrity;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
@@ -24,7 +25,7 @@ final class ReplicaScrub {
     private static final Pattern POSITION =
             Pattern.compile("started ([0-9]{1,18}) next ([0-9]{1,18}) end ([0-9]{1,18})");
 
-    private final HintFile file;
+    private final SmallFile file;
     private final Duration interval;
 
     /** The start of the current or last pass, on the wall clock because it must survive a restart. */
@@ -39,9 +40,9 @@ final class ReplicaScrub {
     private boolean closed;
 
     ReplicaScrub(Path directory, Disk disk, Duration interval) throws IOException {
-        this.file = new HintFile(directory, "SCRUB", disk);
+        this.file = new SmallFile(directory.resolve("SCRUB"), disk);
         this.interval = interval;
-        Matcher saved = POSITION.matcher(file.read().orElse(""));
+        Matcher saved = POSITION.matcher(file.readHint().orElse(""));
         if (saved.matches()) {
             startedMillis = Long.parseLong(saved.group(1));
             next = Long.parseLong(saved.group(2));
@@ -87,7 +88,7 @@ final class ReplicaScrub {
     private synchronized void advanceTo(long table) throws IOException {
         next = table;
         if (!closed) {
-            file.write("started " + startedMillis + " next " + next + " end " + end);
+            file.writeHint("started " + startedMillis + " next " + next + " end " + end);
         }
     }
 

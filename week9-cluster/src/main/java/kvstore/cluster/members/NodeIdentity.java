@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import kvstore.UnsupportedFormatException;
-import kvstore.cluster.state.ChecksummedText;
 import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.MirroredFile;
+import kvstore.cluster.state.SmallFile;
 import kvstore.cluster.v1.Member;
+import kvstore.directory.CheckedText;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
 
@@ -85,7 +86,7 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
         String lines = FIRST_LINE + format + "\ncluster " + cluster + "\ngroup " + group + "\nnode "
                 + line(self)
                 + firstMembers.stream().map(member -> "member " + line(member)).collect(Collectors.joining());
-        return ChecksummedText.encode(lines);
+        return CheckedText.encodeUtf8(lines);
     }
 
     private static String line(Member member) {
@@ -112,7 +113,7 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
     }
 
     private static NodeIdentity decode(Path path, byte[] content) throws IOException {
-        List<String> lines = ChecksummedText.decode(path, content).lines().toList();
+        List<String> lines = CheckedText.decodeUtf8(path, content, SmallFile.REPLACE).lines().toList();
         int version = Integer.parseInt(lines.get(0).substring(FIRST_LINE.length()));
         if (version > FORMAT_VERSION) {
             throw new UnsupportedFormatException(path, "node format", version, FORMAT_VERSION);

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import kvstore.CorruptionException;
 import kvstore.cluster.members.NodeIdentity;
-import kvstore.cluster.state.ChecksummedText;
 import kvstore.cluster.state.SmallFile;
 import kvstore.cluster.state.StateDirectories;
+import kvstore.directory.CheckedText;
 import kvstore.io.Disk;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +28,7 @@ public record SettingFile(Path directory, String name, Disk disk) {
         SmallFile copy = copy().orElse(null);
         if (copy != null && copy.exists()) {
             try {
-                return Optional.of(ChecksummedText.decode(copy.path(), copy.read()));
+                return Optional.of(copy.readText());
             } catch (CorruptionException e) {
                 if (!original().exists()) {
                     throw e;
@@ -50,7 +50,7 @@ public record SettingFile(Path directory, String name, Disk disk) {
     /** Stores the text durably. An unchanged text only repairs the files, and succeeds on a full disk. */
     public void write(String text) throws IOException {
         byte[] plain = text.getBytes(UTF_8);
-        byte[] checksummed = ChecksummedText.encode(text);
+        byte[] checksummed = CheckedText.encodeUtf8(text);
         SmallFile copy = copy().orElse(null);
         if (copy == null) {
             original().update(plain);

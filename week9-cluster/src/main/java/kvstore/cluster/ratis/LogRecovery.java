@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import kvstore.CorruptionException;
 import kvstore.cluster.ratis.SegmentContent.Rest;
-import kvstore.cluster.state.ChecksummedText;
 import kvstore.cluster.state.SmallFile;
 import kvstore.consensus.LogPosition;
 import kvstore.io.AppendFile;
@@ -29,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * {@link SegmentContent} describes the format, and how a torn tail is distinguished from corruption.
  */
 final class LogRecovery {
-    static final String REPLACE = ChecksummedText.REPLACE;
+    static final String REPLACE = SmallFile.REPLACE;
 
     private static final Logger LOG = LoggerFactory.getLogger(LogRecovery.class);
     private static final Disk DISK = RealDisk.instance(); // Ratis always uses the real file system

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Properties;
 import java.util.regex.Pattern;
 import kvstore.CorruptionException;
-import kvstore.cluster.state.ChecksummedText;
+import kvstore.directory.CheckedText;
 
 /**
  * A term and the vote in it. Stored as Java properties, so that Ratis and earlier releases ignore the checksum line.
@@ -28,7 +28,7 @@ record StoredVote(long term, String votedFor) {
     }
 
     byte[] encode() {
-        return ChecksummedText.encode("term=" + term + "\nvotedFor=" + votedFor + "\n");
+        return CheckedText.encodeUtf8("term=" + term + "\nvotedFor=" + votedFor + "\n");
     }
 
     static StoredVote decode(Path file, byte[] content) throws IOException {
@@ -36,7 +36,7 @@ record StoredVote(long term, String votedFor) {
         Properties vote = new Properties();
         try {
             vote.load(new StringReader(
-                    WITHOUT_CHECKSUM.matcher(text).matches() ? text : ChecksummedText.decode(file, content)));
+                    WITHOUT_CHECKSUM.matcher(text).matches() ? text : CheckedText.decodeUtf8(file, content, LogRecovery.REPLACE)));
             return new StoredVote(Long.parseLong(vote.getProperty("term", "")), vote.getProperty("votedFor", ""));
         } catch (IllegalArgumentException e) {
             throw new CorruptionException(file, 0, "a term and a vote", e.getMessage() + "; " + LogRecovery.REPLACE);

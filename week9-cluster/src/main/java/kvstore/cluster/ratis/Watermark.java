@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
-import kvstore.cluster.state.ChecksummedText;
 import kvstore.cluster.state.SmallFile;
+import kvstore.directory.CheckedText;
 import kvstore.io.Disk;
 
 /**
@@ -54,7 +54,7 @@ final class Watermark {
     }
 
     private static long parse(SmallFile file) throws IOException {
-        Matcher lines = LINES.matcher(ChecksummedText.decode(file.path(), file.read()));
+        Matcher lines = LINES.matcher(file.readText());
         boolean isWatermark = lines.lookingAt();
         if (isWatermark && Integer.parseInt(lines.group(1)) > 1) {
             throw new UnsupportedFormatException(file.path(), "watermark format", Integer.parseInt(lines.group(1)), 1);
@@ -73,7 +73,7 @@ final class Watermark {
     /** Durably records that all entries up to an index are committed and on disk. */
     synchronized void raise(long committed) throws IOException {
         if (committed > entry) {
-            file.write(ChecksummedText.encode(BEGINNING + committed + "\n"));
+            file.write(CheckedText.encode(BEGINNING + committed + "\n"));
             entry = committed;
         }
     }

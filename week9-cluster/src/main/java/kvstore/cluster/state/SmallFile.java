@@ -3,14 +3,26 @@ package kvstore.cluster.state;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import kvstore.CorruptionException;
+import kvstore.directory.CheckedText;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
+import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A file that is read whole and replaced atomically. After a crash it has either the old or the new content. */
 public record SmallFile(Path path, Disk disk) {
+    /** The advice for a corrupt file that has no intact copy. */
+    public static final String REPLACE = "replace this node, for instance with 'kv cluster replace'";
+
+    private static final Logger LOG = LoggerFactory.getLogger(SmallFile.class);
+    private static final Pattern HINT = Pattern.compile("(.*)\n");
+    private static final int MAX_HINT_BYTES = 256;
+
     public boolean exists() throws IOException {
         return disk.exists(path);
     }
@@ -25,6 +37,31 @@ public record SmallFile(Path path, Disk disk) {
             opened.read(0, content, 0, content.length);
         }
         return content;
+    }
+
+    /** Verifies the checksum of a {@link CheckedText}, and returns the lines before it. */
+    public String readText() throws IOException {
+        return CheckedText.decodeUtf8(path, read(), REPLACE);
+    }
+
+    /** Reads a hint: one checksummed line whose loss costs only time. A corrupt file is deleted and counts as absent. */
+    public Optional<String> readHint() throws IOException {
+        if (!exists()) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(CheckedText.parts(path, CheckedText.read(disk, path, MAX_HINT_BYTES), HINT, "one line")
+                    .group(1));
+        } catch (CorruptionException e) {
+            LOG.warn("{}; the file is not essential, and is deleted", e.getMessage());
+            remove();
+            return Optional.empty();
+        }
+    }
+
+    /** Replaces the content with a {@linkplain #readHint hint}, durably. */
+    public void writeHint(String line) throws IOException {
+        write(CheckedText.encode(line + "\n"));
     }
 
     /** Replaces the content, durably. */
@@ -61,8 +98,7 @@ public record SmallFile(Path path, Disk disk) {
                 write(content);
             }
         } catch (IOException e) {
-            LoggerFactory.getLogger(SmallFile.class)
-                    .warn("cannot update the redundant file {}; the next start retries: {}", path, e.getMessage());
+            LOG.warn("cannot update the redundant file {}; the next start retries: {}", path, e.getMessage());
         }
     }
 

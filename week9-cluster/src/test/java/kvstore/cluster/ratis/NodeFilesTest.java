@@ -16,11 +16,11 @@ import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.node.SettingFile;
-import kvstore.cluster.state.ChecksummedText;
 import kvstore.cluster.state.Directories;
 import kvstore.cluster.state.MirroredFile;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.Member;
+import kvstore.directory.CheckedText;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -163,8 +163,8 @@ class NodeFilesTest {
 
     @Test
     void newerFormatIsNotCorruption() throws IOException {
-        Files.write(node.resolve("NODE"), ChecksummedText.encode("kvstore node format 99\n"));
-        Files.write(node.resolve("log.watermark"), ChecksummedText.encode("kvstore watermark format 2\n"));
+        Files.write(node.resolve("NODE"), CheckedText.encode("kvstore node format 99\n"));
+        Files.write(node.resolve("log.watermark"), CheckedText.encode("kvstore watermark format 2\n"));
 
         assertThatThrownBy(this::start).isInstanceOf(UnsupportedFormatException.class);
         assertThatThrownBy(() -> Watermark.of(node.resolve("log"), DISK))

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.UUID;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.ClusterTiming;
-import kvstore.cluster.state.ChecksummedText;
 import kvstore.cluster.state.LiveDirectory;
 import kvstore.cluster.v1.Member;
+import kvstore.directory.CheckedText;
 import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import kvstore.ports.FreePorts;
@@ -65,7 +65,7 @@ class VoteIT {
                 assertThat(running.member().term()).isGreaterThanOrEqualTo(term);
                 assertThat(forcedNotes())
                         .as("what was forced")
-                        .contains(new String(ChecksummedText.encode("term=" + term + "\nvotedFor=n2\n"), UTF_8));
+                        .contains(new String(CheckedText.encode("term=" + term + "\nvotedFor=n2\n"), UTF_8));
             }
         }
     }
