@@ -8,6 +8,7 @@ import java.util.List;
 import kvstore.bench.process.ChildJvm;
 import kvstore.bench.process.MachineInfo;
 import kvstore.bench.process.Measurements;
+import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.process.StoreRound;
 import kvstore.bench.report.Json;
 
@@ -94,7 +95,8 @@ public record Comparison(
     private ComparisonResult.Run measure(Contender contender, int run, Path own) throws IOException {
         if (contender.isFoundByName()) {
             // A halted process leaves its unpacked native libraries behind. The stores' disk may not allow executables.
-            try (WorkDirectory libraries = WorkDirectory.in(Path.of(System.getProperty("java.io.tmpdir")))) {
+            try (ScratchDirectory libraries = ScratchDirectory.in(Path.of(System.getProperty("java.io.tmpdir")), "compare")) {
+                libraries.mark();
                 child("measure", contender, own, libraries.path()).run(Measurements.empty(), ChildJvm.NO_LIMIT);
                 child("recover", contender, own, libraries.path()).run(Measurements.empty(), ChildJvm.NO_LIMIT);
             }

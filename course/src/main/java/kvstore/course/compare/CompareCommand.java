@@ -27,7 +27,7 @@ import kvstore.bench.compare.ComparisonText;
 import kvstore.bench.compare.Contender;
 import kvstore.bench.compare.KeyChoice;
 import kvstore.bench.compare.LoadSettings;
-import kvstore.bench.compare.WorkDirectory;
+import kvstore.bench.process.ScratchDirectory;
 import kvstore.bench.report.Json;
 import kvstore.bench.report.ShellWords;
 import kvstore.bench.workload.Workload;
@@ -391,8 +391,8 @@ public final class CompareCommand extends Subcommand {
         Path parent = StoreLocation.choose(in, context.environment().variable("TMPDIR"));
         String variable = context.environment().variable("KV_JAVA_OPTS");
         List<String> javaOptions = variable == null ? List.of() : List.of(variable.split("\\s+", -1));
-        try (WorkDirectory place = WorkDirectory.in(parent)) {
-            place.removeLeftOvers(told -> context.note("kv: " + told));
+        try (ScratchDirectory place = ScratchDirectory.in(parent, "compare")) {
+            place.removeLeftOvers("a comparison", told -> context.note("kv: " + told));
             return run(new Comparison(load, compared, runs, place.path(), javaOptions));
         }
     }

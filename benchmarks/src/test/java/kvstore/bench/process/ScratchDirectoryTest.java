@@ -1,4 +1,4 @@
-package kvstore.bench.compare;
+package kvstore.bench.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class WorkDirectoryTest {
+class ScratchDirectoryTest {
     @TempDir
     @SuppressWarnings("NullAway.Init")
     private Path directory;
@@ -19,7 +19,8 @@ class WorkDirectoryTest {
 
     @Test
     void nothingIsLeftWhenItIsClosed() throws IOException {
-        try (WorkDirectory place = WorkDirectory.in(directory)) {
+        try (ScratchDirectory place = ScratchDirectory.in(directory, "compare")) {
+            place.mark();
             Files.writeString(place.path().resolve("some"), "data");
         }
 
@@ -32,8 +33,8 @@ class WorkDirectoryTest {
         Path left = only(directory);
         other.destroyForcibly().waitFor();
 
-        try (WorkDirectory place = WorkDirectory.in(directory)) {
-            place.removeLeftOvers(told::add);
+        try (ScratchDirectory place = ScratchDirectory.in(directory, "compare")) {
+            place.removeLeftOvers("a comparison", told::add);
 
             assertThat(told).containsExactly("removed " + left + ", which a comparison that was killed had left");
             assertThat(directory.toFile().list())
@@ -46,8 +47,8 @@ class WorkDirectoryTest {
         Process other = other();
         Path used = only(directory);
 
-        try (WorkDirectory place = WorkDirectory.in(directory)) {
-            place.removeLeftOvers(told::add);
+        try (ScratchDirectory place = ScratchDirectory.in(directory, "compare")) {
+            place.removeLeftOvers("a comparison", told::add);
 
             assertThat(told).isEmpty();
             assertThat(used.resolve("store/data")).hasContent("entries");
@@ -58,10 +59,11 @@ class WorkDirectoryTest {
 
     @Test
     void twoOfOneProcessLeaveEachOtherAlone() throws Exception {
-        try (WorkDirectory first = WorkDirectory.in(directory);
-                WorkDirectory second = WorkDirectory.in(directory)) {
-            first.removeLeftOvers(told::add);
-            second.removeLeftOvers(told::add);
+        try (ScratchDirectory first = ScratchDirectory.in(directory, "compare");
+                ScratchDirectory second = ScratchDirectory.in(directory, "compare")) {
+            second.mark();
+            first.removeLeftOvers("a comparison", told::add);
+            second.removeLeftOvers("a comparison", told::add);
 
             assertThat(told).isEmpty();
             assertThat(first.path()).isDirectory();
@@ -79,8 +81,8 @@ class WorkDirectoryTest {
         Path linked = Files.createDirectory(directory.resolve("kv-bench-compare-4"));
         Files.createSymbolicLink(linked.resolve("owner"), file);
 
-        try (WorkDirectory place = WorkDirectory.in(directory)) {
-            place.removeLeftOvers(told::add);
+        try (ScratchDirectory place = ScratchDirectory.in(directory, "compare")) {
+            place.removeLeftOvers("a comparison", told::add);
         }
 
         assertThat(told).isEmpty();
@@ -91,14 +93,14 @@ class WorkDirectoryTest {
         assertThat(linked).isDirectory();
     }
 
-    /** Starts a process that owns a non-empty workplace. */
+    /** Starts a process that owns a non-empty directory. */
     private Process other() throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx64m",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        WorkDirectoryTest.class.getName(),
+                        ScratchDirectoryTest.class.getName(),
                         directory.toString())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -116,7 +118,8 @@ class WorkDirectoryTest {
 
     /** Entry point of the child process that the tests start. */
     public static void main(String[] arguments) throws Exception {
-        try (WorkDirectory place = WorkDirectory.in(Path.of(arguments[0]))) {
+        try (ScratchDirectory place = ScratchDirectory.in(Path.of(arguments[0]), "compare")) {
+            place.mark();
             Path store = Files.createDirectory(place.path().resolve("store"));
             Files.writeString(store.resolve("data"), "entries");
             System.out.println("works");
