@@ -5,16 +5,21 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Set;
+import java.util.UUID;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Atomic file replacement: writes a temporary file, fsyncs it, and renames it over the target. */
 public final class AtomicFile {
     private static final int BUFFER_BYTES = 1 << 16;
+    private static final Pattern HIDDEN = Pattern.compile("\\.update-(\\d{1,18})\\..*");
 
     private AtomicFile() {}
 
@@ -65,13 +70,38 @@ public final class AtomicFile {
                 write(stream, target, content);
             }
         } else {
-            replace(destination.path(), target, content);
+            Path file = destination.path();
+            replace(file, unfinished(file), FilePermissions.of(file), target, content);
         }
     }
 
-    private static void replace(Path file, Path target, Content content) throws IOException {
-        FilePermissions rights = FilePermissions.of(file);
-        Path unfinished = unfinished(file);
+    /**
+     * Writes a file in a directory that {@code kv} maintains, such as a working copy, so that an interruption leaves
+     * either the old or the new contents. Creates missing directories, and replaces a symbolic link instead of
+     * following it. The temporary file is hidden; if the process is killed, the next write there deletes it.
+     */
+    public static void install(Path file, byte[] contents) throws IOException {
+        Path directory = Files.createDirectories(file.getParent());
+        deleteAbandoned(directory);
+        Path hidden = directory.resolve(".update-" + ProcessHandle.current().pid() + "." + UUID.randomUUID());
+        replace(file, hidden, FilePermissions.DEFAULT, file, out -> out.write(contents));
+    }
+
+    /** Deletes the temporary files of processes that were killed. */
+    private static void deleteAbandoned(Path directory) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
+            for (Path file : files) {
+                Matcher name = HIDDEN.matcher(file.getFileName().toString());
+                if (name.matches()
+                        && ProcessHandle.of(Long.parseLong(name.group(1))).isEmpty()) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+
+    private static void replace(Path file, Path unfinished, FilePermissions rights, Path target, Content content)
+            throws IOException {
         FileChannel opened = FileChannel.open(
                 unfinished, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), rights.whileUnfinished());
         try (FileChannel channel = opened) {

@@ -10,6 +10,9 @@ import java.util.Map;
 
 /** A file's owner, group and mode, captured so that they can be applied to its replacement. */
 final class FilePermissions {
+    /** Leaves the replacement with the defaults for a new file. */
+    static final FilePermissions DEFAULT = new FilePermissions(Map.of());
+
     private static final String VIEW = "unix";
 
     private final Map<String, Object> attributes;
@@ -22,7 +25,7 @@ final class FilePermissions {
     static FilePermissions of(Path file) throws IOException {
         boolean kept = Files.exists(file)
                 && file.getFileSystem().supportedFileAttributeViews().contains(VIEW);
-        return new FilePermissions(kept ? Files.readAttributes(file, VIEW + ":uid,gid,mode") : Map.of());
+        return kept ? new FilePermissions(Files.readAttributes(file, VIEW + ":uid,gid,mode")) : DEFAULT;
     }
 
     /** Returns the creation attributes for the replacement: owner-only until it receives the old file's permissions. */

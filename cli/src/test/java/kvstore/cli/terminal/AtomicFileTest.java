@@ -63,6 +63,16 @@ class AtomicFileTest {
     }
 
     @Test
+    void installReplacesALinkAndLeavesItsTarget() throws IOException {
+        Path link = Files.createSymbolicLink(temporary.resolve("link"), file);
+
+        AtomicFile.install(link, new byte[] {'x'});
+
+        assertThat(link).hasContent("x");
+        assertThat(file).hasContent("old");
+    }
+
+    @Test
     void linkToNoFileYetMakesIt() throws IOException {
         Path link = Files.createSymbolicLink(temporary.resolve("link"), Path.of("new"));
 

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.cli.terminal.AtomicFile;
 
 /**
  * Reads and changes the files of a working copy as {@link Baseline#read raw} texts. A preview keeps its changes in
@@ -92,7 +93,7 @@ final class CopyFiles {
             pending.put(name, Optional.of(text));
         } else {
             beforeWrite.run();
-            AtomicFile.write(directory.resolve(name), text.getBytes(ISO_8859_1));
+            AtomicFile.install(directory.resolve(name), text.getBytes(ISO_8859_1));
         }
     }
 

@@ -16,6 +16,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kvstore.cli.terminal.AtomicFile;
 import kvstore.codec.Html;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +105,7 @@ final class MavenFiles {
             }
         }
         if (!updated.equals(pom)) {
-            AtomicFile.write(copy, updated.getBytes(ISO_8859_1));
+            AtomicFile.install(copy, updated.getBytes(ISO_8859_1));
         }
     }
 
@@ -118,11 +119,11 @@ final class MavenFiles {
         Path pom = directory.resolve("pom.xml");
         String current = aggregator(week, directory, root);
         if (!Files.exists(pom)) {
-            AtomicFile.write(pom, current.getBytes(UTF_8));
+            AtomicFile.install(pom, current.getBytes(UTF_8));
         } else if (!modulesOf(directory).containsAll(modulesIn(current))) {
             String modules =
                     MODULES.matcher(current).results().findFirst().orElseThrow().group();
-            AtomicFile.write(
+            AtomicFile.install(
                     pom,
                     MODULES.matcher(Files.readString(pom))
                             .replaceFirst(Matcher.quoteReplacement(modules))
@@ -140,7 +141,7 @@ final class MavenFiles {
         Path config = Files.createDirectories(directory.resolve(".mvn")).resolve("maven.config");
         Set<String> options = new LinkedHashSet<>(Files.exists(config) ? Files.readAllLines(config) : List.of());
         if (options.addAll(needed)) {
-            AtomicFile.write(config, (String.join("\n", options) + "\n").getBytes(UTF_8));
+            AtomicFile.install(config, (String.join("\n", options) + "\n").getBytes(UTF_8));
         }
     }
 

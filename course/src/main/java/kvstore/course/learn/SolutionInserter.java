@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import kvstore.cli.terminal.AtomicFile;
 
 /** Inserts a reference solution or a stub into a working copy, after backing up the affected files. */
 final class SolutionInserter {
@@ -40,7 +41,7 @@ final class SolutionInserter {
             Path path = copy.file(files.get(i));
             Path kept = free(path);
             Files.copy(path, kept);
-            AtomicFile.write(path, texts.get(i).getBytes(UTF_8));
+            AtomicFile.install(path, texts.get(i).getBytes(UTF_8));
             done.add(copy.shown(files.get(i)) + (taken ? " has the stub again" : " has our solution")
                     + "; your version is in " + kept.getFileName());
         }

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import kvstore.StoreLockedException;
 import kvstore.StoreOptions;
 import kvstore.cli.Run;
+import kvstore.cli.terminal.AtomicFile;
 import kvstore.programs.ChildProcess;
 import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
@@ -68,7 +69,7 @@ class ExportTest {
     @GateTest
     void projectHasOnlyTheNeededCodeAndNamesItsAuthors() throws IOException {
         student.solve(WEEK1);
-        AtomicFile.write(
+        AtomicFile.install(
                 student.source(WEEK1, "mine/Trace"), "package kvstore.mine; public class Trace {}".getBytes(UTF_8));
         student.prepend(WEEK1, "simple/log/WriteAheadLog", "simple-append", "new kvstore.mine.Trace();");
 

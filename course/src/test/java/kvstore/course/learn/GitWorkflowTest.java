@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import kvstore.cli.terminal.AtomicFile;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +64,7 @@ class GitWorkflowTest {
 
     @Test
     void weekThatTheCommitLacksIsNotRecreatedButCanBeStarted() throws IOException {
-        AtomicFile.write(student.copy(WEEK8).resolve("week7-raft/target/mine/A.class"), new byte[1]);
+        AtomicFile.install(student.copy(WEEK8).resolve("week7-raft/target/mine/A.class"), new byte[1]);
         git(clone, "checkout", "HEAD~");
 
         assertThat(status()).contains("week8   not started");

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import kvstore.bench.process.ScratchDirectory;
+import kvstore.cli.terminal.AtomicFile;
 import kvstore.ports.FreePorts;
 import kvstore.programs.ChildProcess;
 import kvstore.repeat.LongTest;
@@ -66,7 +67,7 @@ class LearnerJourneyIT {
 
     /** Adds {@code SETNX} outside the markers, with a class in the student's own package. */
     private static void addCommand(Student student) throws IOException {
-        AtomicFile.write(
+        AtomicFile.install(
                 student.source(WEEK4, "mine/Values"),
                 "package kvstore.mine; public class Values { public static boolean isAbsent(byte[] v) { return v == null; } }"
                         .getBytes(UTF_8));

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import kvstore.cli.terminal.AtomicFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,7 +32,7 @@ class MovedExerciseTest {
         root = directory.toRealPath();
         copy = root.resolve("learn/week5");
         for (String pom : List.of("pom.xml", "week5-hashing/pom.xml")) {
-            AtomicFile.write(
+            AtomicFile.install(
                     root.resolve(pom), Files.readAllBytes(StarterHarness.root().resolve(pom)));
         }
         write(root, "Log", SYNC, MARK);
@@ -166,7 +167,7 @@ class MovedExerciseTest {
     }
 
     private static void write(Path directory, String name, String... members) throws IOException {
-        AtomicFile.write(file(directory, name), source(name, members).getBytes(UTF_8));
+        AtomicFile.install(file(directory, name), source(name, members).getBytes(UTF_8));
     }
 
     private static Path file(Path directory, String name) {

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
+import kvstore.cli.terminal.AtomicFile;
 import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
@@ -259,7 +260,7 @@ class RepositoryUpdateTest {
     void secondCloneContinuesFromACommitWithoutGeneratedFiles() throws IOException {
         String expected = editBothSides(RING);
         for (String generated : List.of("week5-hashing/target/a", "data/a", "backup/1/a")) {
-            AtomicFile.write(copy.resolve(generated), root.toString().getBytes(UTF_8));
+            AtomicFile.install(copy.resolve(generated), root.toString().getBytes(UTF_8));
         }
         Path second = directory.resolve("second clone");
         git(root, "init");

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import kvstore.cli.terminal.AtomicFile;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -126,7 +127,7 @@ class SharedModuleTest {
     void ownFileOfWeek7ReachesWeek8(String file) throws IOException {
         student.solve(WEEK7);
         String name = "week7-raft/src/" + file;
-        AtomicFile.write(student.copy(WEEK7).resolve(name), "// mine".getBytes(UTF_8));
+        AtomicFile.install(student.copy(WEEK7).resolve(name), "// mine".getBytes(UTF_8));
 
         student.solve(WEEK8);
 

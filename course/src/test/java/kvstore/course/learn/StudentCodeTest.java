@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import kvstore.cli.Run;
+import kvstore.cli.terminal.AtomicFile;
 import kvstore.repeat.GateTest;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
@@ -114,7 +115,7 @@ class StudentCodeTest {
     @LongTest
     void ownPackageOfAnEarlierWeekIsCompiled() throws IOException {
         solve(Week.WEEK1, Track.MAIN);
-        AtomicFile.write(
+        AtomicFile.install(
                 directory.resolve("week1/week1-wal/src/main/java/mine/Trace.java"),
                 "package mine; public class Trace {}".getBytes(UTF_8));
         edit(LOG, APPEND, "new mine.Trace(); " + APPEND);
