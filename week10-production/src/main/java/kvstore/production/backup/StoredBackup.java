@@ -21,7 +21,8 @@ import kvstore.net.ClusterStore;
 /**
  * A committed backup that can be verified and restored. Neither operation modifies it.
  *
- * <p><b>Errors.</b> Corruption is reported as an {@link IOException} with a suggested action.
+ * <p><b>Errors.</b> Corruption is reported as an {@link IOException} with a suggested action, whose cause is a {@link
+ * CorruptionException}.
  */
 public final class StoredBackup {
     private final BackupTarget target;
@@ -101,19 +102,19 @@ public final class StoredBackup {
     private void verifyFiles(Predicate<Backup.StoredFile> hashed) throws IOException {
         Set<String> problems = new TreeSet<>();
         for (Backup.StoredFile file : backup.distinctFiles().values()) {
-            String path = target.describe(BackupTarget.FILES + "/" + file.sha256());
             if (!target.has(file)) {
-                problems.add(path + " is missing or has another size");
+                problems.add(describe(file) + " is missing or has another size");
             } else if (hashed.test(file) && !target.hasIntact(file)) {
-                problems.add(path + " is damaged");
+                problems.add(describe(file) + " is damaged");
             }
         }
         if (!problems.isEmpty()) {
-            throw notWhole(String.join("; ", problems));
+            String why = String.join("; ", problems);
+            throw notWhole(why, new CorruptionException(Path.of(name), 0, "the listed files", "that " + why));
         }
     }
 
-    private IOException notWhole(String why) throws IOException {
+    private IOException notWhole(String why, CorruptionException cause) throws IOException {
         List<String> others = Catalog.of(target).readable().entrySet().stream()
                 .filter(other -> !other.getKey().equals(name)
                         && other.getValue().cluster().equals(cluster()))
@@ -122,7 +123,7 @@ public final class StoredBackup {
         return new IOException("the backup " + name + " cannot be restored: " + why
                 + (others.isEmpty()
                         ? "; make a new one"
-                        : "; try another one, such as " + target.describe(others.get(others.size() - 1))));
+                        : "; try another one, such as " + target.describe(others.get(others.size() - 1))), cause);
     }
 
     /** An action on one opened shard. */
@@ -142,16 +143,24 @@ public final class StoredBackup {
 
     /** Runs an action on one shard, whose files {@link #forEachGroup} has verified. */
     void use(Backup.Group group, Path scratch, StoreOptions options, Step step) throws IOException {
-        try (OpenedGroup opened = OpenedGroup.open(
-                group.files(), target::file, scratch.resolve(anyName()), options.withDisk(target.disk()))) {
+        Path directory = scratch.resolve("backup-" + UUID.randomUUID());
+        try (OpenedGroup opened =
+                OpenedGroup.open(group.files(), target::file, directory, options.withDisk(target.disk()))) {
             step.run(opened);
         } catch (CorruptionException e) {
-            throw notWhole("it is damaged (" + e.getMessage() + ")");
+            // The store reports the path of its temporary link or copy, which no longer exists.
+            String why = group.files().stream()
+                    .filter(file -> e.file().endsWith(directory.getFileName().resolve(file.name())))
+                    .map(file -> describe(file) + " is damaged at offset " + e.offset() + " (expected " + e.expected()
+                            + ", found " + e.found() + ")")
+                    .findFirst()
+                    .orElse(e.getMessage());
+            throw notWhole(why, e);
         }
     }
 
-    private static String anyName() {
-        return "backup-" + UUID.randomUUID();
+    private String describe(Backup.StoredFile file) {
+        return target.describe(BackupTarget.FILES + "/" + file.sha256());
     }
 
     /**

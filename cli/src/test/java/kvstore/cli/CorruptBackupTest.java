@@ -1,0 +1,104 @@
+package kvstore.cli;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.UUID;
+import kvstore.StoreOptions;
+import kvstore.cli.terminal.ExitStatus;
+import kvstore.cluster.state.GroupStore;
+import kvstore.cluster.v1.LogEntry;
+import kvstore.io.RealDisk;
+import kvstore.net.v1.Change;
+import kvstore.net.v1.Write;
+import kvstore.production.backup.BackupDirectory;
+import kvstore.production.backup.OfflineBackup;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** How {@code kv backup check} and {@code kv restore} report a backup with a corrupt table. */
+class CorruptBackupTest {
+    private static final String VALUE = "q7Xk2-vR9mZ4";
+
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void backUpOneKey() throws IOException {
+        Change.Builder put =
+                Change.newBuilder().setKey(ByteString.copyFromUtf8("key")).setValue(ByteString.copyFromUtf8(VALUE));
+        LogEntry entry = LogEntry.newBuilder()
+                .addWrites(Write.newBuilder().addChanges(put))
+                .build();
+        String group = UUID.randomUUID().toString();
+        StoreOptions options = StoreOptions.defaults();
+        try (GroupStore store = GroupStore.open(directory.resolve("store"), options);
+                OfflineBackup backup =
+                        new OfflineBackup(new BackupDirectory(backups(), RealDisk.instance()), directory, options)) {
+            var unused = store.apply(1, 1, entry);
+            store.flush();
+            backup.add(group, store, Optional.empty());
+            backup.finish(UUID.randomUUID(), group);
+        }
+    }
+
+    @Test
+    void checkReportsAFlippedBitAsCorruption() throws IOException {
+        Path table = corruptTable();
+
+        assertCorrupt(table + " is damaged", "backup", "check", backups().toString());
+    }
+
+    @Test
+    void checkReportsAMissingFileAsCorruption() throws IOException {
+        Path table = table();
+        Files.delete(table);
+
+        assertCorrupt(table + " is missing", "backup", "check", backups().toString());
+    }
+
+    @Test
+    void restoreNamesTheBackupsOwnFile() throws IOException {
+        Path table = corruptTable();
+
+        assertCorrupt(
+                table + " is damaged at offset",
+                "restore",
+                backups().toString(),
+                "--data",
+                directory.resolve("restored").toString());
+    }
+
+    private void assertCorrupt(String message, String... arguments) {
+        Run run = new Run(directory.resolve("unused"));
+
+        assertThat(run.kv(arguments)).as(run::errors).isEqualTo(ExitStatus.DAMAGED);
+        assertThat(run.errors()).contains(message, "make a new one").doesNotContain("kv-scratch-");
+    }
+
+    private Path corruptTable() throws IOException {
+        Path table = table();
+        String flipped = Files.readString(table, ISO_8859_1).replace(VALUE, "p" + VALUE.substring(1));
+        return Files.writeString(table, flipped, ISO_8859_1);
+    }
+
+    private Path table() throws IOException {
+        Path files = backups().resolve("files");
+        for (String name : RealDisk.instance().list(files)) {
+            if (Files.readString(files.resolve(name), ISO_8859_1).contains(VALUE)) {
+                return files.resolve(name);
+            }
+        }
+        throw new AssertionError("no file of the backup has the value");
+    }
+
+    private Path backups() {
+        return directory.resolve("backups");
+    }
+}
