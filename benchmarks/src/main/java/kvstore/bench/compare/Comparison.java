@@ -95,7 +95,8 @@ public record Comparison(
     private ComparisonResult.Run measure(Contender contender, int run, Path own) throws IOException {
         if (contender.isFoundByName()) {
             // A halted process leaves its unpacked native libraries behind. The stores' disk may not allow executables.
-            try (ScratchDirectory libraries = ScratchDirectory.in(Path.of(System.getProperty("java.io.tmpdir")), "compare")) {
+            try (ScratchDirectory libraries =
+                    ScratchDirectory.in(Path.of(System.getProperty("java.io.tmpdir")), "compare")) {
                 libraries.mark();
                 child("measure", contender, own, libraries.path()).run(Measurements.empty(), ChildJvm.NO_LIMIT);
                 child("recover", contender, own, libraries.path()).run(Measurements.empty(), ChildJvm.NO_LIMIT);

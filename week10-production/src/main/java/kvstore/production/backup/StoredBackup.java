@@ -120,10 +120,12 @@ public final class StoredBackup {
                         && other.getValue().cluster().equals(cluster()))
                 .map(Map.Entry::getKey)
                 .toList();
-        return new IOException("the backup " + name + " cannot be restored: " + why
-                + (others.isEmpty()
-                        ? "; make a new one"
-                        : "; try another one, such as " + target.describe(others.get(others.size() - 1))), cause);
+        return new IOException(
+                "the backup " + name + " cannot be restored: " + why
+                        + (others.isEmpty()
+                                ? "; make a new one"
+                                : "; try another one, such as " + target.describe(others.get(others.size() - 1))),
+                cause);
     }
 
     /** An action on one opened shard. */

@@ -113,7 +113,8 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
     }
 
     private static NodeIdentity decode(Path path, byte[] content) throws IOException {
-        List<String> lines = CheckedText.decodeUtf8(path, content, SmallFile.REPLACE).lines().toList();
+        List<String> lines =
+                CheckedText.decodeUtf8(path, content, SmallFile.REPLACE).lines().toList();
         int version = Integer.parseInt(lines.get(0).substring(FIRST_LINE.length()));
         if (version > FORMAT_VERSION) {
             throw new UnsupportedFormatException(path, "node format", version, FORMAT_VERSION);

@@ -36,7 +36,9 @@ record StoredVote(long term, String votedFor) {
         Properties vote = new Properties();
         try {
             vote.load(new StringReader(
-                    WITHOUT_CHECKSUM.matcher(text).matches() ? text : CheckedText.decodeUtf8(file, content, LogRecovery.REPLACE)));
+                    WITHOUT_CHECKSUM.matcher(text).matches()
+                            ? text
+                            : CheckedText.decodeUtf8(file, content, LogRecovery.REPLACE)));
             return new StoredVote(Long.parseLong(vote.getProperty("term", "")), vote.getProperty("votedFor", ""));
         } catch (IllegalArgumentException e) {
             throw new CorruptionException(file, 0, "a term and a vote", e.getMessage() + "; " + LogRecovery.REPLACE);
