@@ -19,11 +19,6 @@ public final class RedisFrontend implements Closeable {
         this.server = server;
     }
 
-    public static RedisFrontend start(StoreService node, String host, int port, Protection protection)
-            throws IOException {
-        return start(node, host, port, protection, ClusterTiming.DEFAULT);
-    }
-
     public static RedisFrontend start(
             StoreService node, String host, int port, Protection protection, ClusterTiming timing) throws IOException {
         PatientService patient = new PatientService(node, timing.redisTimeout());
