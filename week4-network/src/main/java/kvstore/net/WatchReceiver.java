@@ -27,6 +27,15 @@ public interface WatchReceiver {
     /** Ends the watch with a failure. */
     void fail(Failure failure);
 
+    /**
+     * Reports that the producer holds a snapshot for this client, until it runs the returned action.
+     *
+     * @param release closes the snapshot; called if the server's readers retain too much memory
+     */
+    default Runnable holdSnapshot(Runnable release) {
+        return () -> {};
+    }
+
     /** The producer of a watch's events. Its methods run on a network thread and must not block. */
     interface Source {
         /** Signals that the client is ready again. */

@@ -89,6 +89,11 @@ final class AuthorizedWatch implements WatchReceiver {
     }
 
     @Override
+    public Runnable holdSnapshot(Runnable release) {
+        return client.holdSnapshot(release);
+    }
+
+    @Override
     public void fail(Failure failure) {
         client.fail(failure);
     }

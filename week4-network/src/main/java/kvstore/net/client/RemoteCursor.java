@@ -25,11 +25,15 @@ public final class RemoteCursor implements Cursor {
 
     private static final int LARGEST_PAGE_BYTES = 1 << 20;
 
+    /** A node holds the pages of all shards for each scan of its clients. */
+    private static final int LARGEST_SHARD_PAGE_BYTES = 128 << 10;
+
     private final ReadConnection connection;
     private final PageStream pages;
     private final CallTimeout timeout;
     private final boolean mayGoOn;
     private int pageBytes = FIRST_PAGE_BYTES;
+    private int largestPageBytes = LARGEST_PAGE_BYTES;
     private @Nullable CompletableFuture<ScanPage> ahead;
     private List<Entry> entries;
     private boolean lastPage;
@@ -48,14 +52,17 @@ public final class RemoteCursor implements Cursor {
     /**
      * Starts a snapshot scan without blocking, so that scans of several servers can start in parallel.
      *
+     * @param isShard whether the cursor is merged with those of other shards
      * @param firstPage decorates the future of the first page
      */
     static RemoteCursor begin(
             ReadConnection connection,
             ScanRequest request,
+            boolean isShard,
             CallTimeout timeout,
             UnaryOperator<CompletableFuture<ScanPage>> firstPage) {
         RemoteCursor cursor = new RemoteCursor(connection, connection.pages(), ScanPage.getDefaultInstance(), timeout);
+        cursor.largestPageBytes = isShard ? LARGEST_SHARD_PAGE_BYTES : LARGEST_PAGE_BYTES;
         cursor.ahead = firstPage.apply(cursor.pages.next(
                 request.toBuilder().setPageBytes(FIRST_PAGE_BYTES).build()));
         return cursor;
@@ -150,7 +157,7 @@ public final class RemoteCursor implements Cursor {
     }
 
     private CompletableFuture<ScanPage> ask() {
-        pageBytes = Math.min(pageBytes * 2, LARGEST_PAGE_BYTES);
+        pageBytes = Math.min(pageBytes * 2, largestPageBytes);
         return pages.next(ScanRequest.newBuilder().setPageBytes(pageBytes).build());
     }
 

@@ -25,6 +25,7 @@ public final class RemoteSnapshot implements VersionedSnapshot {
     private final ReadConnection connection;
     private final long id;
     private final List<ReadPoint> readPoints;
+    private final boolean isShard;
     private final CallTimeout timeout;
 
     // Set once, by close.
@@ -33,7 +34,8 @@ public final class RemoteSnapshot implements VersionedSnapshot {
     // Set once, before the first read.
     private volatile boolean replaceable;
 
-    private RemoteSnapshot(ReadConnection connection, SnapshotLease lease, CallTimeout timeout) {
+    private RemoteSnapshot(ReadConnection connection, SnapshotLease lease, boolean isShard, CallTimeout timeout) {
+        this.isShard = isShard;
         this.timeout = timeout;
         this.connection = connection;
         this.id = lease.getSnapshot();
@@ -48,8 +50,10 @@ public final class RemoteSnapshot implements VersionedSnapshot {
      * @param timeout applies to each read of the snapshot
      */
     public static CompletableFuture<Snapshot> open(ReadConnection connection, Request request, CallTimeout timeout) {
+        boolean isShard = !request.getOpenSnapshot().getGroup().isEmpty();
         return ReplyDecoder.result(
-                connection.ask(request), reply -> new RemoteSnapshot(connection, reply.getSnapshot(), timeout));
+                connection.ask(request),
+                reply -> new RemoteSnapshot(connection, reply.getSnapshot(), isShard, timeout));
     }
 
     /** Takes a snapshot of all shards on the server, as described by {@code OpenSnapshot.for_transaction}. */
@@ -123,7 +127,7 @@ public final class RemoteSnapshot implements VersionedSnapshot {
 
     private Cursor scan(KeyRange range, boolean descending) throws IOException {
         checkOpen();
-        return RemoteCursor.begin(connection, Ranges.scan(range, descending, id), timeout, this::watched);
+        return RemoteCursor.begin(connection, Ranges.scan(range, descending, id), isShard, timeout, this::watched);
     }
 
     private <T> CompletableFuture<T> watched(CompletableFuture<T> answer) {

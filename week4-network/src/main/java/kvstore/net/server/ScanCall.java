@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
+import kvstore.net.Slots;
+import kvstore.net.VersionedSnapshot;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.link.MessageSizes;
@@ -74,6 +76,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private @Nullable Cursor cursor;
     private ReaderBudget.@Nullable Reader reader;
     private long readBytes;
+    private int shards;
     private boolean evicted;
     private boolean closed;
 
@@ -184,7 +187,15 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         }
         KeyRange range = Ranges.of(request.getRange());
         cursor = request.getDescending() ? view.scanReverse(range) : view.scan(range);
-        reader = service.snapshots().openReader(CURSOR_BYTES, this::evict);
+        shards = Slots.ofRange(range).isPresent()
+                ? 1
+                : Math.max(1, VersionedSnapshot.readPointsOf(view).size());
+        reader = service.snapshots().openReader(bufferBytes(), this::evict);
+    }
+
+    /** A scan across shards has a cursor for each. */
+    private synchronized long bufferBytes() {
+        return shards * (CURSOR_BYTES + Math.min(readBytes, MAX_READAHEAD_BYTES));
     }
 
     private synchronized void evict() {
@@ -205,7 +216,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         readBytes += bytes;
         if (reader != null) {
             reader.touch();
-            reader.resize(CURSOR_BYTES + Math.min(readBytes, MAX_READAHEAD_BYTES));
+            reader.resize(bufferBytes());
         }
         return page;
     }

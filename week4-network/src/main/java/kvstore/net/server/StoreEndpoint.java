@@ -95,7 +95,8 @@ public final class StoreEndpoint extends StoreGrpc.StoreImplBase {
 
     @Override
     public void watch(WatchRequest request, StreamObserver<WatchReply> client) {
-        WatchCall call = new WatchCall((ServerCallStreamObserver<WatchReply>) client, watches::remove);
+        WatchCall call = new WatchCall(
+                (ServerCallStreamObserver<WatchReply>) client, requests().snapshots(), watches::remove);
         watches.add(call);
         call.start(service(), request);
     }

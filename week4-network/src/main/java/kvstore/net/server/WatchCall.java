@@ -1,6 +1,8 @@
 package kvstore.net.server;
 
 import io.grpc.stub.ServerCallStreamObserver;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
@@ -10,20 +12,28 @@ import kvstore.net.v1.WatchReply;
 import kvstore.net.v1.WatchRequest;
 import org.jspecify.annotations.Nullable;
 
-/** The server side of a watch. It only serializes access to the gRPC call from several threads. */
+/** The server side of a watch. It serializes access to the gRPC call, and charges snapshots to the {@link ReaderBudget}. */
 final class WatchCall implements WatchReceiver {
     /** The approximate limit on unread bytes buffered per watch. */
     private static final int UNREAD_BYTES = 4 << 10;
 
+    /** The estimated heap usage of the cursor over a snapshot's entries, with its readahead. */
+    private static final int CURSOR_BYTES = 128 << 10;
+
     private final ServerCallStreamObserver<WatchReply> client;
+    private final OpenSnapshots snapshots;
     private final Consumer<WatchCall> onEnd;
+
+    /** One for each shard whose current entries are being sent. */
+    private final Set<ReaderBudget.Reader> readers = ConcurrentHashMap.newKeySet();
 
     // Guarded by this.
     private @Nullable Source source;
     private boolean over;
 
     /** @param onEnd runs once, when the watch has ended in any way */
-    WatchCall(ServerCallStreamObserver<WatchReply> client, Consumer<WatchCall> onEnd) {
+    WatchCall(ServerCallStreamObserver<WatchReply> client, OpenSnapshots snapshots, Consumer<WatchCall> onEnd) {
+        this.snapshots = snapshots;
         this.client = client;
         this.onEnd = onEnd;
         client.setOnReadyThreshold(UNREAD_BYTES);
@@ -72,7 +82,19 @@ final class WatchCall implements WatchReceiver {
     public synchronized void send(WatchReply reply) {
         if (!over) {
             client.onNext(reply);
+            readers.forEach(ReaderBudget.Reader::touch);
         }
+    }
+
+    @Override
+    public Runnable holdSnapshot(Runnable release) {
+        ReaderBudget.Reader reader = snapshots.openReader(CURSOR_BYTES, release);
+        readers.add(reader);
+        snapshots.budget().check();
+        return () -> {
+            readers.remove(reader);
+            reader.close();
+        };
     }
 
     @Override

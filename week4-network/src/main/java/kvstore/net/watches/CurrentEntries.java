@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Streams a snapshot of the watched entries at the client's pace. If the client stops reading, the snapshot is released
- * after a timeout, because it pins old data; the transfer then restarts.
+ * after a timeout, or sooner if memory is short, because it pins old data; the transfer then restarts.
  *
  * <p><b>Threads.</b> Runs on threads that may block on disk I/O.
  */
@@ -29,6 +29,7 @@ final class CurrentEntries {
     private final LongConsumer onEnd;
 
     private @Nullable VersionedEntries open;
+    private Runnable endHold = () -> {};
     private boolean over;
     private volatile long lastPageNanos = System.nanoTime();
 
@@ -58,6 +59,7 @@ final class CurrentEntries {
         if (current == null) {
             current = entries.read(keys.range());
             open = current;
+            endHold = client.holdSnapshot(this::closeView);
             page.setReset(true);
         }
         int bytes = 0;
@@ -102,6 +104,7 @@ final class CurrentEntries {
     private synchronized void closeView() {
         VersionedEntries view = open;
         open = null;
+        endHold.run();
         try (view) {
             return;
         } catch (IOException | RuntimeException e) {

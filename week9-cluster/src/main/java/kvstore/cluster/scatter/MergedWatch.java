@@ -268,6 +268,11 @@ public final class MergedWatch implements WatchReceiver.Source {
             });
         }
 
+        @Override
+        public Runnable holdSnapshot(Runnable release) {
+            return client.holdSnapshot(release);
+        }
+
         /** Resumes the shard's watch if backpressure had stopped it and the client is ready again. */
         private void callAgain() {
             if (wasRefused && takesMore()) {
