@@ -229,10 +229,10 @@ final class Proposals {
             boolean overdue = expiryEntriesOwed > 0 && isTimeNeeded(OVERDUE_MILLIS);
             synchronized (monitor) {
                 long before = waiting.bytes();
-                boolean onlyExpiry = overdue && paused == null && !hasStep;
+                boolean onlyExpiry = overdue && paused == null;
                 taken = onlyExpiry ? List.of() : waiting.takeEntry();
                 expiryEntriesOwed = onlyExpiry ? expiryEntriesOwed - 1 : ttlsIn(taken) / TTLS_PER_EXPIRY_ENTRY;
-                hasStep = false;
+                hasStep &= onlyExpiry;
                 if (taken.isEmpty() && !onlyExpiry && (!evenNothing || paused != null)) {
                     turnTaken = false;
                     return;

@@ -333,6 +333,17 @@ class ProposalsTest {
     }
 
     @Test
+    void stepOfATransactionDoesNotBypassOverdueExpiry() {
+        expiryIsOverdue = true;
+        putWithTtls(1_000);
+        var unused = proposals.write(List.of(Steps.of(Step.newBuilder())));
+
+        commit(5);
+
+        assertThat(entries).containsExactly(1, 0, 0, 0, 0, 1);
+    }
+
+    @Test
     void writesResumeOnceExpiryHasCaughtUp() {
         expiryIsOverdue = true;
         putWithTtls(1_000);
