@@ -175,12 +175,14 @@ final class LogRetention {
     /** Returns the first entry to retain for other members, or {@link Long#MAX_VALUE} if there is none. */
     private long firstRetained(List<LogSegment> segments, long durable) throws IOException {
         Optional<DiskSpace> space = options.disk().space(directory);
-        long entries = RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), receiver.groupCount());
+        long heapBytes = Runtime.getRuntime().maxMemory();
+        long entries = RetentionLimit.entriesPerGroup(heapBytes, receiver.groupCount());
         long first = Long.MAX_VALUE;
 
-        RetentionLimit receiving = RetentionLimit.forSnapshotReceiver(space, entries, receiver.groupCount());
+        RetentionLimit receiving =
+                RetentionLimit.forSnapshotReceiver(space, heapBytes, receiver.groupsWithSnapshotReceivers());
         RetentionLimit lagging = prefersLog.getAsBoolean()
-                ? receiving.forAbsentMember()
+                ? RetentionLimit.forSnapshotReceiver(space, heapBytes, 1).forAbsentMember()
                 : RetentionLimit.forLaggingMember(machine.snapshotBytes(), space, entries);
         for (long index : commitIndexes().values()) {
             boolean needsSnapshot =

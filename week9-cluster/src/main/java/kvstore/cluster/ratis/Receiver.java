@@ -163,6 +163,13 @@ public final class Receiver implements Closeable {
         return servers.size();
     }
 
+    /** Returns the number of groups in which this node retains its log for a member that has fetched a snapshot. */
+    int groupsWithSnapshotReceivers() {
+        return (int) servers.values().stream()
+                .filter(server -> !transport(server).catchingUp().isEmpty())
+                .count();
+    }
+
     private RaftServer server(RaftRpcRequestProto header) throws IOException {
         partitions().check(header.getRequestorId().toStringUtf8());
         RaftGroupId group = ProtoUtils.toRaftGroupId(header.getRaftGroupId());

@@ -18,9 +18,6 @@ record RetentionLimit(long bytes, long entries) {
     /** The retained entries of all groups together may take an eighth of the heap. */
     private static final int HEAP_DIVISOR = 8;
 
-    /** Few snapshots are transferred at a time, so a transfer may exceed its group's share of the heap. */
-    private static final long MIN_ENTRIES_AFTER_SNAPSHOT = 200_000;
-
     /** A tenth of the disk stays free, up to this size: twice the default threshold at which puts are rejected. */
     private static final long MAX_RESERVE_BYTES = 10L << 30;
 
@@ -42,12 +39,12 @@ record RetentionLimit(long bytes, long entries) {
     /**
      * Returns the limit for a member that is fetching a snapshot or the entries after it. It is higher, because a purge
      * would force another transfer, and so on. The logs may take half of the space that would be free without them.
-     * The groups share that beyond the first gigabyte, because a node that returns fetches all its snapshots at once.
+     *
+     * @param groups the number of groups on this node that have such a member; they share the space and the heap
      */
-    static RetentionLimit forSnapshotReceiver(Optional<DiskSpace> disk, long entries, int groups) {
+    static RetentionLimit forSnapshotReceiver(Optional<DiskSpace> disk, long heapBytes, int groups) {
         long freeBytes = disk.map(DiskSpace::freeBytes).orElse(MAX_BYTES);
-        long shareBytes = Math.max(Math.min(freeBytes, MAX_BYTES), freeBytes / Math.max(1, groups));
-        return new RetentionLimit(shareBytes, Math.max(entries, MIN_ENTRIES_AFTER_SNAPSHOT));
+        return new RetentionLimit(freeBytes / Math.max(1, groups), entriesPerGroup(heapBytes, groups));
     }
 
     /** Returns this limit for a member that may never return. */

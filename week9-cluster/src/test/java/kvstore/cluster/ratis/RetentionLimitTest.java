@@ -29,15 +29,15 @@ class RetentionLimitTest {
 
     @Test
     void logForASnapshotReceiverIsNoLargerThanTheFreeSpace() {
-        assertThat(RetentionLimit.forSnapshotReceiver(disk(70, 1_000), 1_000, 8))
-                .isEqualTo(new RetentionLimit(70 << 20, 200_000));
+        assertThat(RetentionLimit.forSnapshotReceiver(disk(70, 1_000), 512 << 20, 1))
+                .isEqualTo(new RetentionLimit(70 << 20, 209_715));
     }
 
     @Test
-    void logForASnapshotReceiverMayTakeItsGroupsShareOfTheFreeSpace() {
-        RetentionLimit limit = RetentionLimit.forSnapshotReceiver(disk(50_000, 200_000), 1_000, 2);
+    void groupsWithSnapshotReceiversShareTheFreeSpaceAndTheHeap() {
+        RetentionLimit limit = RetentionLimit.forSnapshotReceiver(disk(50_000, 200_000), 512 << 20, 2);
 
-        assertThat(limit.bytes()).isEqualTo(25_000L << 20);
+        assertThat(limit).isEqualTo(new RetentionLimit(25_000L << 20, 104_857));
         assertThat(limit.forAbsentMember().bytes()).isEqualTo(1 << 30);
     }
 
