@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import kvstore.CorruptionException;
 
 /**
  * One member's interface to a replicated log. Every implementation provides the guarantees of Raft:
@@ -120,6 +121,16 @@ public interface Consensus<E, R> extends Closeable {
 
     /** Discards the log entries that the state machine no longer needs. Call it periodically, from one thread. */
     void shortenLog() throws IOException;
+
+    /** Returns the corruption that replication has found in the log, until {@link #shortenLog} has discarded it. */
+    default Optional<CorruptionException> damage() {
+        return Optional.empty();
+    }
+
+    /** Opens the log for a repair of the state machine, which replays the entries after a snapshot. */
+    default CommittedLog openForRepair() throws IOException {
+        throw new IOException("this log cannot replay its entries");
+    }
 
     /** Returns whether this member is still running. A member stops if its disk fails. */
     boolean isAlive();

@@ -121,9 +121,7 @@ public final class ClusterState {
     List<NodeState> workingVoters(GroupStatus group) {
         Quorum quorum = Quorum.of(group);
         return nodes.stream()
-                .filter(node -> node.status().filter(quorum::counts).isPresent())
-                .filter(node -> node.groups().stream()
-                        .noneMatch(replica -> replica.getGroup().equals(group.getGroup()) && replica.hasDamage()))
+                .filter(node -> node.status().filter(quorum::countsAsFit).isPresent())
                 .toList();
     }
 

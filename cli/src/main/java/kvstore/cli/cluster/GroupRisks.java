@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cluster.members.Quorum;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.PlacedGroup;
 
@@ -94,7 +95,7 @@ final class GroupRisks {
         if (node.status().isEmpty()) {
             return Optional.of(state.isBeingReplaced(node) ? " is being replaced" : IS_MISSING);
         }
-        if (Quorum.hasStalledDisk(node.status().get())) {
+        if (Fitness.hasStalledDisk(node.status().get())) {
             return Optional.of(" has a disk that does not respond");
         }
         return switch (quorum.stateOn(node.status().get())) {

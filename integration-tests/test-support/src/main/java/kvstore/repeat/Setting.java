@@ -26,7 +26,7 @@ public enum Setting {
     SCALE("kvstore.lab.scale"),
     /** Restricts {@code DamageIT} and {@code DamagedFilesIT} to the corruptions whose description contains this text. */
     DAMAGE("kvstore.lab.damage"),
-    /** How many histories {@code HistoryIT}, {@code SimulatedHistoryTest} or {@code LessonHistoryTest} checks. */
+    /** How many histories {@code HistoryIT}, {@code SimulatedHistoryTest}, {@code DiskFaultSearchTest} or {@code LessonHistoryTest} checks. */
     HISTORIES("kvstore.histories"),
     /** How many schedules {@code ConsensusSearchIT} runs. */
     SCHEDULES("kvstore.schedules"),

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeControl;
+import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.Durations;
@@ -74,6 +75,10 @@ public final class MetricsPage {
         page.gauge(
                 "index_bytes", "Heap that the indexes and filters of this node's tables take.", status.getIndexBytes());
         page.gauge("max_heap_bytes", "The limit of this node's heap.", status.getMaxHeapBytes());
+        page.gauge(
+                "disk_stalled",
+                "1 while an fsync or a read of one of this node's replicas is long overdue.",
+                Fitness.hasStalledDisk(status) ? 1 : 0);
         page.gauge(
                 "last_backup_timestamp_seconds",
                 "Time of the last backup known to this node; 0 if none.",

@@ -97,6 +97,12 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has a damaged replica of group {{ $labels.group }}: {{ $labels.file }} is corrupt"
           description: "The repair is automatic; 'kv cluster status' shows whether it is waiting for something."
+      - alert: DiskStalled
+        expr: kvstore_disk_stalled > 0
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk of {{ $labels.instance }} does not respond, so its replicas count toward no quorum"
+          description: "Check the disk, and replace the node if the disk does not recover."
       - alert: DiskCorruptsFiles
         expr: sum by (job, cluster, instance) (increase(kvstore_replica_repairs_total[1d])) > 1.5
         labels: {severity: warning}

@@ -54,6 +54,7 @@ class AlertsTest {
             RequestsFail       | REQUESTS = 0+1000x30; kvstore_requests_failed_total{reason="unavailable"} = ? | 0+20x30 | 0+5x30
             ReplicasDiffer     | kvstore_replicas_differ = ?                                             | 0x29 1        | 0x30
             ReplicaDamaged     | kvstore_replica_damaged = ?                                             | 0x29 1        | 0x30
+            DiskStalled        | kvstore_disk_stalled = ?                                                | 0x29 1        | 0x30
             DiskCorruptsFiles  | kvstore_replica_repairs_total = ?                                       | 0x10 1x9 2x9  | 0x10 1x19
             CommitsStalled     | kvstore_commit_stall_seconds = ?                                        | 0x29 20       | 5x30
             TransactionStuck   | kvstore_oldest_lock_seconds = ?                                         | 0x29 40       | 3x30

@@ -50,6 +50,7 @@ class MetricsIT {
                         "unresolved_transactions",
                         "oldest_lock_seconds",
                         "commit_stall_seconds",
+                        "disk_stalled",
                         "commit_duration_seconds",
                         "fsync_duration_seconds",
                         "peer_round_trip_seconds",

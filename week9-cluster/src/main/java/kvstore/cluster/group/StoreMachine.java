@@ -82,7 +82,7 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     @Override
     public LogPosition open() throws IOException {
         directories.removeOthers();
-        return use(GroupStore.open(directories.current(), options));
+        return use(StoreIntegrity.open(directories.current(), options));
     }
 
     private LogPosition use(GroupStore opened) {
@@ -96,7 +96,7 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
 
     /** Switches to a store that contains every delivered entry. */
     private void use(GroupStore opened, LogPosition flushed) {
-        StoreIntegrity.of(opened).retryReadsWhile(() -> hasIntactPeer.getAsBoolean());
+        StoreIntegrity.of(opened).retryReadsWhile(this::hasIntactPeer);
         synchronized (this) {
             store = opened;
             passed.clear();
@@ -116,7 +116,11 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
         this.hasIntactPeer = hasIntactPeer;
     }
 
-    ReplicaHealth health() {
+    public boolean hasIntactPeer() {
+        return hasIntactPeer.getAsBoolean();
+    }
+
+    public ReplicaHealth health() {
         if (isStalled()) {
             return ReplicaHealth.STALLED;
         }

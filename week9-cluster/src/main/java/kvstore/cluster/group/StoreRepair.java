@@ -10,6 +10,7 @@ import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
+import kvstore.consensus.CommittedLog;
 import kvstore.consensus.LogPosition;
 import kvstore.io.Closing;
 

@@ -26,6 +26,7 @@ import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.peers.QuorumDiagnosis;
 import kvstore.cluster.peers.SnapshotFetcher;
+import kvstore.cluster.peers.SnapshotSpace;
 import kvstore.cluster.peers.SnapshotTransfer;
 import kvstore.cluster.ratis.GroupSetup;
 import kvstore.cluster.ratis.RatisMember;
@@ -35,6 +36,7 @@ import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
+import kvstore.cluster.v1.ReplicaHealth;
 import kvstore.io.Disk;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,7 +82,7 @@ public final class HostedGroup implements Closeable {
             SnapshotFetcher snapshots,
             boolean first,
             NodeResources shared,
-            RepairHistory history,
+            RepairDriver driver,
             Disk disk)
             throws IOException {
         this.directory = directory;
@@ -103,7 +105,12 @@ public final class HostedGroup implements Closeable {
         this.disks = new DiskSpaceGuard(member, neighbours, leadership, shared.room());
         this.service = new GroupService(member, first ? "" : member.group(), neighbours, quorum, disks, shared);
         this.scrub = new ReplicaScrub(directory, disk, member.timing().get(SCRUB_INTERVAL));
-        this.repair = new ReplicaRepair(this, log, machine, history, disk);
+        machine.retryReadsWhile(neighbours::hasIntactPeer);
+        RepairSources sources = RepairSources.of(member.group(), neighbours::members, member.contacts(), disk);
+        this.repair = new ReplicaRepair(directory, disk, log, machine, sources, driver);
+        // A stalled replica cannot compact its log, and must leave enough space for the node to run.
+        log.declineEntriesWhen(
+                () -> machine.health() == ReplicaHealth.STALLED && SnapshotSpace.isExhausted(directory, disk));
     }
 
     /**
@@ -115,19 +122,19 @@ public final class HostedGroup implements Closeable {
     public static HostedGroup open(
             Path directory, NodeIdentity identity, boolean first, StoreOptions options, NodeResources shared)
             throws IOException {
-        RepairHistory history = new RepairHistory(
+        RepairDriver driver = new RepairDriver(
                 identity.group().toString(), shared.receiver().contacts().timing());
-        return open(directory, identity, first, options, shared, history);
+        return open(directory, identity, first, options, shared, driver);
     }
 
-    /** @param history includes any repair that was needed to start the replica */
+    /** @param driver knows of any repair that was needed to start the replica */
     static HostedGroup open(
             Path directory,
             NodeIdentity identity,
             boolean first,
             StoreOptions options,
             NodeResources shared,
-            RepairHistory history)
+            RepairDriver driver)
             throws IOException {
         String group = identity.group().toString();
         Disk disk = options.disk();
@@ -147,7 +154,7 @@ public final class HostedGroup implements Closeable {
         GroupMember member =
                 new GroupMember(group, log, machine, shared.receiver().contacts(), new ScopedTimer(shared.timer()));
         try {
-            return new HostedGroup(directory, identity, log, machine, member, snapshots, first, shared, history, disk);
+            return new HostedGroup(directory, identity, log, machine, member, snapshots, first, shared, driver, disk);
         } catch (IOException | RuntimeException | Error e) {
             try (member) {
                 throw e;
@@ -179,9 +186,9 @@ public final class HostedGroup implements Closeable {
                 leadership::resignIfUnfit);
     }
 
-    /** Starts moving a shard's replicas according to the placement. */
-    void relocate(Relocation relocation) {
-        repeat(moving, "cannot move replicas between nodes", relocation::look);
+    /** Like {@link #repeat}, for a task that waits for membership changes. */
+    public void repeatSlowly(String failure, Housekeeping.Work work) {
+        repeat(moving, failure, work);
     }
 
     /** Schedules a periodic task that runs only while the member is alive. */

@@ -20,17 +20,16 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.StoreResources;
 import kvstore.cluster.group.GroupConfiguration;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.members.NodeIdentity;
-import kvstore.cluster.members.RemovalRule;
 import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.ratis.RatisMember;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.state.Directories;
-import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.directory.DataDirectory;
@@ -168,34 +167,31 @@ public final class HostedGroups implements Closeable {
 
     /** Creates the shards that started at a placement version, if their checkpoint still exists. */
     private void seed(long placement, List<PlacedGroup> shards) throws IOException {
-        try (ShardSeed data =
-                ShardSeed.find(first, node, identity, shardOptions(), placement).orElse(null)) {
-            if (data != null) {
-                forEach(shards.stream(), group -> {
-                    data.make(group);
-                    startIfNeeded(group);
-                });
-                data.remove();
+        if (options.disk().isDirectory(first.member().divided(placement))) {
+            try (ShardSeed data = new ShardSeed(first, node, identity, shardOptions(), placement)) {
+                forEach(shards.stream(), group -> seed(group, data));
+                if (shards.stream().noneMatch(unstarted::awaitsRepair)) {
+                    data.remove();
+                }
             }
-        } catch (IOException e) {
-            if (StoreIntegrity.corruptionIn(e).isEmpty() || !haveLeaders(shards)) {
-                throw e;
-            }
-            LOG.warn(
-                    "the new shards will receive snapshots, because their initial data is corrupt: {}", e.getMessage());
-            ShardSeed.remove(first, placement, options.disk());
         }
+    }
+
+    private void seed(PlacedGroup shard, ShardSeed data) throws IOException {
+        if (unstarted.repairIfDamaged(shard.getGroup())) {
+            return;
+        }
+        try {
+            data.make(shard);
+        } catch (CorruptionException e) {
+            unstarted.damaged(shard.getGroup(), e, false, cancelled -> data.makeFromPeers(shard, cancelled));
+            return;
+        }
+        startIfNeeded(shard);
     }
 
     private StoreOptions shardOptions() {
         return options.withResources(Objects.requireNonNull(stores));
-    }
-
-    private boolean haveLeaders(List<PlacedGroup> shards) {
-        RemovalRule rule =
-                RemovalRule.observe(first.member().members(), first.member().contacts());
-        return shards.stream()
-                .allMatch(shard -> rule.committedView(shard.getGroup(), 0).isPresent());
     }
 
     /** An action for one shard. */
@@ -266,14 +262,14 @@ public final class HostedGroups implements Closeable {
 
     private void startIfNeeded(PlacedGroup placed) throws IOException {
         String group = placed.getGroup();
-        if (others.containsKey(group) || unstarted.repairIfDamaged(placed)) {
+        if (others.containsKey(group) || unstarted.repairIfDamaged(group)) {
             return;
         }
         try {
             start(placed);
             unstarted.clear(group);
         } catch (IOException e) {
-            unstarted.failed(group, e);
+            unstarted.failed(placed, e);
         }
     }
 
@@ -297,9 +293,10 @@ public final class HostedGroups implements Closeable {
         NodeIdentity own = NodeIdentity.readAndRepair(directory, disk)
                 .at(identity.self().getAddress(), identity.self().getLogAddress());
         HostedGroup started =
-                HostedGroup.open(directory, own, false, shardOptions(), shared, unstarted.historyOf(group));
+                HostedGroup.open(directory, own, false, shardOptions(), shared, unstarted.driverOf(group));
         started.keepHouse();
-        started.relocate(new Relocation(started, first, this::placement));
+        started.repeatSlowly(
+                "cannot move replicas between nodes", new Relocation(started, first, this::placement)::look);
         others.put(group, started);
         LOG.info("this node hosts a replica of group {}", group);
         cleanLater(started);

@@ -37,10 +37,6 @@ public final class RepairHistory {
     private long dueNanos;
     private String file = "";
 
-    public RepairHistory(String group, ClusterTiming timing) {
-        this(group, timing, System::nanoTime);
-    }
-
     RepairHistory(String group, ClusterTiming timing, LongSupplier nanoTime) {
         this.group = group;
         this.backoffNanos = timing.get(REPAIR_BACKOFF).toNanos();

@@ -1,62 +1,58 @@
 package kvstore.cluster.hosting;
 
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import kvstore.CorruptionException;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.StoreMachine;
 import kvstore.cluster.group.StoreRepair;
-import kvstore.cluster.peers.Neighbour;
-import kvstore.cluster.ratis.RatisMember;
-import kvstore.cluster.ratis.RepairLog;
 import kvstore.cluster.state.SmallFile;
 import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.Damage;
-import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.ReplicaHealth;
-import kvstore.io.BackgroundThreads;
+import kvstore.consensus.CommittedLog;
+import kvstore.consensus.Consensus;
 import kvstore.io.Disk;
-import kvstore.io.Reasons;
 import kvstore.watch.StorePicture.TablePart;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reacts to corruption in the store of a running replica by starting a {@link StoreRepair}. The
+ * Reports the corruption in a running replica to its {@link RepairDriver}, with a {@link StoreRepair} as the remedy. The
  * file {@code DAMAGED} names the corrupt table, so that a restart does not make the replica appear intact.
  *
  * <p><b>Threads.</b> One thread calls {@link #check}; any thread may call the other methods.
  */
 public final class ReplicaRepair {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);
-    private static final Executor REPAIRS = BackgroundThreads.named("kvstore-repair");
-    static final String PENDING = "it will be repaired automatically";
 
-    private final HostedGroup group;
-    private final RatisMember<LogEntry, ?> log;
+    private final Consensus<?, ?> log;
     private final StoreMachine machine;
-    private final RepairHistory history;
+    private final RepairSources sources;
+    private final RepairDriver driver;
     private final SmallFile marker;
-    private volatile String progress = PENDING;
-    private CompletableFuture<?> attempt = CompletableFuture.completedFuture(null);
 
     /** The corruption that the last check saw. */
-    private volatile @Nullable CorruptionException known;
+    private @Nullable CorruptionException known;
 
-    ReplicaRepair(
-            HostedGroup group, RatisMember<LogEntry, ?> log, StoreMachine machine, RepairHistory history, Disk disk)
+    /** @param directory the group's directory on this node */
+    public ReplicaRepair(
+            Path directory,
+            Disk disk,
+            Consensus<?, ?> log,
+            StoreMachine machine,
+            RepairSources sources,
+            RepairDriver driver)
             throws IOException {
-        this.group = group;
         this.log = log;
         this.machine = machine;
-        this.history = history;
-        this.marker = new SmallFile(group.directory().resolve("DAMAGED"), disk);
-        machine.retryReadsWhile(group.neighbours()::hasIntactPeer);
+        this.sources = sources;
+        this.driver = driver;
+        this.marker = new SmallFile(directory.resolve("DAMAGED"), disk);
+        driver.end(false); // it may be left from an earlier run of the replica
         verifyMarkedTable();
     }
 
@@ -85,11 +81,8 @@ public final class ReplicaRepair {
     public Optional<Damage> damage() {
         return integrity()
                 .damage()
-                .or(() -> Optional.ofNullable(known))
-                .map(found -> Damage.newBuilder()
-                        .setFile(found.file().toString())
-                        .setRepair(progress)
-                        .build());
+                .or(driver::damage)
+                .map(found -> driver.describe(found).build());
     }
 
     /** As {@link StoreIntegrity#trouble}. */
@@ -98,13 +91,13 @@ public final class ReplicaRepair {
     }
 
     public RepairHistory history() {
-        return history;
+        return driver.history();
     }
 
     /** Rejects a request for a snapshot or a backup if this replica is damaged and another one may be intact. */
     public void requireFitAsSource() throws IOException {
         Optional<CorruptionException> damage = integrity().damage();
-        if (damage.isPresent() && group.neighbours().hasIntactPeer()) {
+        if (damage.isPresent() && machine.hasIntactPeer()) {
             throw new IOException("this replica sends no data until it has been repaired: "
                     + damage.get().getMessage());
         }
@@ -112,76 +105,55 @@ public final class ReplicaRepair {
 
     /** Takes the next step if the replica is damaged. Call periodically. */
     @SuppressWarnings("ReferenceEquality") // each store keeps one exception
-    void check() throws IOException {
-        CorruptionException before = known;
-        CorruptionException damage = integrity().damage().or(log::damage).orElse(null);
-        if (before != null
-                && damage != before) { // readable again, or replaced by a repair or by a snapshot from the leader
-            if (!integrity().hasRecoveredFrom(before)) {
-                history.repaired(before);
-            }
-            progress = PENDING;
-            known = null;
-            marker.remove();
-        }
-        if (damage == null) {
+    public void check() throws IOException {
+        if (driver.isAttempting()) {
             return;
         }
-        if (damage != before) {
-            LOG.error("the replica of group {} is damaged: {}", group.id(), damage.getMessage());
+        CorruptionException damage = integrity().damage().or(log::damage).orElse(null);
+        if (damage != known) {
+            driver.end(true); // unless the remedy has ended it, a snapshot from the leader or log compaction has
             known = damage;
-            marker.writeHint(String.valueOf(damage.file().getFileName()));
+            if (damage == null) {
+                marker.remove();
+            } else {
+                driver.begin(damage);
+                marker.writeHint(String.valueOf(damage.file().getFileName()));
+            }
         }
-        if (group.member().health() == ReplicaHealth.INTACT) {
-            return; // log compaction removes a corrupt segment
-        }
-        if (attempt.isDone() && history.isDue()) {
-            attempt = CompletableFuture.runAsync(this::repair, REPAIRS);
+        if (machine.health() != ReplicaHealth.INTACT) { // log compaction removes a corrupt segment
+            driver.attemptIfDue(cancelled -> repair());
         }
     }
 
-    private void repair() {
-        long started = System.nanoTime();
-        String before = progress;
-        List<Member> peers =
-                group.neighbours().current().stream().map(Neighbour::member).toList();
+    private boolean repair() throws IOException {
+        // A second read error suggests a failing sector, so then the store is replaced if there is a source.
+        if (!integrity().hasRecovered() && clearReadError()) {
+            return false;
+        }
         try {
-            // A second read error suggests a failing sector, so then the store is replaced if there is a source.
-            if (integrity().hasRecovered() || !clearReadError()) {
-                repairFromOneOf(peers);
+            sources.tryEach(this::repairFrom);
+            return true;
+        } catch (IOException e) {
+            if (clearReadError()) {
+                return false;
             }
-        } catch (IOException | RuntimeException | Error e) {
-            history.failed(started);
-            progress = Reasons.of(e);
-            if (!progress.equals(before) && group.member().isAlive()) {
-                LOG.warn("the replica of group {} is still damaged: {}", group.id(), progress);
-            }
+            throw e;
         }
     }
 
     private boolean clearReadError() throws IOException {
         boolean cleared = machine.clearReadError();
         if (cleared) {
-            LOG.warn("the replica of group {} is readable again; check its disk", group.id());
+            LOG.warn("the replica of group {} is readable again; check its disk", sources.group());
         }
         return cleared;
     }
 
-    private void repairFromOneOf(List<Member> peers) throws IOException {
-        try {
-            RepairSources.tryEach(group.id(), peers, group.member().contacts(), this::repairFrom);
-        } catch (IOException e) {
-            if (!clearReadError()) {
-                throw e;
-            }
-        }
-    }
-
     private void repairFrom(Member source) throws IOException {
-        try (RepairLog entries = log.openForRepair()) {
+        try (CommittedLog entries = log.openForRepair()) {
             if (integrity().damage().isPresent()) {
-                progress = "it is being repaired from " + NodeIds.nameOf(source.getId());
-                new StoreRepair(machine, entries, group.member().timing()).run(group.snapshots()::fetchOnce, source);
+                driver.setProgress("it is being repaired from " + NodeIds.nameOf(source.getId()));
+                new StoreRepair(machine, entries, driver.timing()).run(sources.snapshots(), source);
             }
         }
     }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.Executor;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.cluster.members.NodeIdentity;
@@ -19,10 +18,7 @@ import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.PlacedGroup;
-import kvstore.io.BackgroundThreads;
 import kvstore.io.Reasons;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The shard replicas on this node that have failed to start, and their repair. A corrupt store is replaced by a
@@ -32,19 +28,13 @@ import org.slf4j.LoggerFactory;
  * <p><b>Threads.</b> Thread-safe. Repairs run in the background, so that they delay no other replica.
  */
 public final class UnstartedReplicas implements Closeable {
-    private static final Logger LOG = LoggerFactory.getLogger(UnstartedReplicas.class);
-    private static final Executor REPAIRS = BackgroundThreads.named("kvstore-repair");
-
     private final Path node;
     private final HostedGroup first;
     private final StoreOptions options;
     private final NodeResources shared;
     private final Map<String, GroupStatus> statuses = new ConcurrentSkipListMap<>();
-    private final Map<String, IOException> corruptions = new ConcurrentHashMap<>();
-    private final Map<String, RepairHistory> histories = new ConcurrentHashMap<>();
-    private final Map<String, Attempt> attempts = new ConcurrentHashMap<>();
-
-    private record Attempt(CompletableFuture<?> done, CompletableFuture<?> cancelled) {}
+    private final Map<String, RepairDriver> drivers = new ConcurrentHashMap<>();
+    private final Map<String, RepairDriver.Remedy> remedies = new ConcurrentHashMap<>();
 
     UnstartedReplicas(Path node, HostedGroup first, StoreOptions options, NodeResources shared) {
         this.node = node;
@@ -54,13 +44,24 @@ public final class UnstartedReplicas implements Closeable {
     }
 
     public List<GroupStatus> statuses() {
-        return List.copyOf(statuses.values());
+        return statuses.values().stream().map(this::withProgress).toList();
     }
 
-    /** Returns the history of a shard's replica, which outlives the replica's restarts. */
-    RepairHistory historyOf(String group) {
-        return histories.computeIfAbsent(
-                group, id -> new RepairHistory(id, first.member().timing()));
+    private GroupStatus withProgress(GroupStatus replica) {
+        GroupStatus.Builder status = replica.toBuilder();
+        if (replica.hasDamage()) {
+            status.getDamageBuilder().setRepair(driverOf(replica.getGroup()).progress());
+        }
+        return status.build();
+    }
+
+    RepairDriver driverOf(String group) {
+        return drivers.computeIfAbsent(
+                group, id -> new RepairDriver(id, first.member().timing()));
+    }
+
+    boolean awaitsRepair(PlacedGroup shard) {
+        return remedies.containsKey(shard.getGroup());
     }
 
     boolean contains(String group) {
@@ -73,76 +74,66 @@ public final class UnstartedReplicas implements Closeable {
     }
 
     /** Records why a replica has failed to start, and rethrows a failure that is not corruption. */
-    void failed(String group, IOException failure) throws IOException {
-        GroupStatus.Builder status = GroupStatus.newBuilder()
+    void failed(PlacedGroup shard, IOException failure) throws IOException {
+        String group = shard.getGroup();
+        CorruptionException found = StoreIntegrity.corruptionIn(failure).orElse(null);
+        if (found == null) {
+            statuses.put(group, stopped(group).setTrouble(Reasons.of(failure)).build());
+            throw failure;
+        }
+        if (failure instanceof DamagedStoreException) {
+            damaged(group, found, false, cancelled -> replaceStore(shard, found, cancelled));
+        } else { // the exception's own advice is for a node that cannot start
+            damaged(
+                    group,
+                    new CorruptionException(found.file(), found.offset(), found.expected(), "something else"),
+                    true,
+                    cancelled -> deleteIfRemoved(group));
+        }
+    }
+
+    /** Keeps a replica stopped until the remedy has succeeded. */
+    void damaged(String group, CorruptionException found, boolean needsRemoval, RepairDriver.Remedy remedy) {
+        driverOf(group).begin(found);
+        remedies.put(group, remedy);
+        statuses.put(
+                group,
+                stopped(group)
+                        .setDamage(driverOf(group).describe(found).setNeedsRemoval(needsRemoval))
+                        .build());
+    }
+
+    private GroupStatus.Builder stopped(String group) {
+        return GroupStatus.newBuilder()
                 .setGroup(group)
                 .setRole(GroupStatus.Role.STOPPED)
                 .setWithoutLog(true)
-                .setRepairs(historyOf(group).repairs());
-        CorruptionException corruption = StoreIntegrity.corruptionIn(failure).orElse(null);
-        if (corruption == null) {
-            statuses.put(group, status.setTrouble(Reasons.of(failure)).build());
-            throw failure;
-        }
-        // The exception's own advice is for a node that cannot start.
-        LOG.error(
-                "the replica of group {} is damaged: {} is corrupt at offset {}",
-                group,
-                corruption.file(),
-                corruption.offset());
-        status.getDamageBuilder()
-                .setFile(corruption.file().toString())
-                .setRepair(ReplicaRepair.PENDING)
-                .setNeedsRemoval(!(failure instanceof DamagedStoreException));
-        statuses.put(group, status.build());
-        corruptions.put(group, failure);
+                .setRepairs(driverOf(group).history().repairs());
     }
 
     /** Returns whether a replica must be repaired before it can start, and begins an attempt if one is due. */
-    boolean repairIfDamaged(PlacedGroup shard) {
-        String group = shard.getGroup();
-        Attempt last = attempts.get(group);
-        if (last != null && !last.done.isDone()) {
-            return true;
+    boolean repairIfDamaged(String group) {
+        RepairDriver driver = driverOf(group);
+        RepairDriver.Remedy remedy = remedies.get(group);
+        if (remedy == null || (driver.damage().isEmpty() && !driver.isAttempting())) {
+            remedies.remove(group);
+            return false;
         }
-        IOException failure = corruptions.get(group);
-        if (failure != null && historyOf(group).isDue()) {
-            CompletableFuture<?> cancelled = new CompletableFuture<>();
-            attempts.put(
-                    group,
-                    new Attempt(
-                            CompletableFuture.runAsync(() -> repair(shard, failure, cancelled), REPAIRS), cancelled));
-        }
-        return failure != null;
+        driver.attemptIfDue(remedy);
+        return true;
     }
 
-    private void repair(PlacedGroup shard, IOException failure, CompletableFuture<?> cancelled) {
-        String group = shard.getGroup();
-        Path directory = node.resolve(group);
-        long started = System.nanoTime();
-        try {
-            if (failure instanceof DamagedStoreException) {
-                List<Member> assigned = first.member().members().stream()
-                        .filter(other -> shard.getNodesList().contains(other.getId()))
-                        .toList();
-                new StartupRepair(directory, NodeIdentity.read(directory, options.disk()), options, shared)
-                        .replaceStore(assigned, cancelled);
-            } else {
-                deleteIfRemoved(group, directory);
-            }
-            historyOf(group).repaired(StoreIntegrity.corruptionIn(failure).orElseThrow());
-            corruptions.remove(group);
-        } catch (IOException | RuntimeException | Error e) {
-            historyOf(group).failed(started);
-            statuses.computeIfPresent(
-                    group,
-                    (id, status) -> status.toBuilder()
-                            .setDamage(status.getDamage().toBuilder().setRepair(Reasons.of(e)))
-                            .build());
-        }
+    private boolean replaceStore(PlacedGroup shard, CorruptionException damage, CompletableFuture<?> cancelled)
+            throws IOException {
+        Path directory = node.resolve(shard.getGroup());
+        List<Member> assigned = first.member().members().stream()
+                .filter(other -> shard.getNodesList().contains(other.getId()))
+                .toList();
+        return new StartupRepair(directory, NodeIdentity.read(directory, options.disk()), options, shared)
+                .replaceStore(damage, assigned, cancelled);
     }
 
-    private void deleteIfRemoved(String group, Path directory) throws IOException {
+    private boolean deleteIfRemoved(String group) throws IOException {
         RemovalRule rule =
                 RemovalRule.observe(first.member().members(), first.member().contacts());
         if (rule.obstacleToDeletion(group, first.neighbours().selfId(), 0).isPresent()) {
@@ -150,13 +141,16 @@ public final class UnstartedReplicas implements Closeable {
                     "it will be recreated automatically, which needs an intact quorum of the other replicas, and a leader of release 0.6.0 or later");
         }
         HostedGroups.delete(
-                directory, group, rule.committedView(group, 0).orElseThrow().getTerm(), options.disk());
+                node.resolve(group),
+                group,
+                rule.committedView(group, 0).orElseThrow().getTerm(),
+                options.disk());
+        return true;
     }
 
     /** Cancels the repairs and waits for them, so that they write nothing afterwards. */
     @Override
     public void close() {
-        attempts.values().forEach(attempt -> attempt.cancelled.complete(null));
-        attempts.values().forEach(attempt -> attempt.done.join());
+        remedies.keySet().forEach(group -> driverOf(group).close());
     }
 }

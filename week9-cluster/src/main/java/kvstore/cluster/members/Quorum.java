@@ -3,6 +3,7 @@ package kvstore.cluster.members;
 import java.util.Collection;
 import java.util.List;
 import kvstore.cluster.peers.Connectivity;
+import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -72,12 +73,17 @@ public final class Quorum {
 
     /** Returns whether a reachable node counts toward the quorum. */
     public boolean counts(NodeStatus node) {
-        return voters.contains(node.getNode()) && stateOn(node) == ReplicaState.WORKING && !hasStalledDisk(node);
+        return voters.contains(node.getNode())
+                && stateOn(node) == ReplicaState.WORKING
+                && !Fitness.hasStalledDisk(node);
     }
 
-    /** Returns whether a node's disk hangs. Its replicas share that disk, so none of them counts. */
-    public static boolean hasStalledDisk(NodeStatus node) {
-        return node.getGroupsList().stream().anyMatch(GroupStatus::getDiskStalled);
+    /** Returns whether a reachable node counts toward the quorum, and could also serve the group's data. */
+    public boolean countsAsFit(NodeStatus node) {
+        return counts(node)
+                && node.getGroupsList().stream()
+                        .anyMatch(replica ->
+                                replica.getGroup().equals(group) && Fitness.of(node, replica) == Fitness.FIT);
     }
 
     /** Returns whether too few of these nodes count toward the quorum and reach each other. False if the voters are unknown. */

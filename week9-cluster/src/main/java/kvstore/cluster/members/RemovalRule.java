@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import kvstore.cluster.contacts.Contacts;
+import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
@@ -17,8 +18,8 @@ import kvstore.cluster.v1.NodeStatus;
  * own group has committed its removal, and has an intact quorum without it. A node may leave the cluster only when that
  * holds for all its replicas.
  *
- * <p>A corrupt replica does not count toward that quorum. There is one exception: if no intact replica is reachable,
- * the group may still remove one that is lost, because it could otherwise never replace a node.
+ * <p>Only a {@linkplain Fitness#FIT fit} replica counts toward that quorum. There is one exception: if all reachable
+ * replicas are corrupt, the group may still remove one that is lost, because it could otherwise never replace a node.
  */
 public final class RemovalRule {
     private final Map<String, NodeStatus> nodes = new HashMap<>();
@@ -40,11 +41,12 @@ public final class RemovalRule {
      * @param available tests whether a voter has the data, or receives it before the removal
      */
     public boolean allowsRemoval(String group, String node, Collection<String> voters, Predicate<String> available) {
-        boolean countsCorrupt =
-                !works(group, node) && nodes.keySet().stream().noneMatch(other -> isIntact(group, other));
+        boolean countsCorrupt = !works(group, node)
+                && nodes.keySet().stream().noneMatch(other -> works(group, other) && !isCorrupt(group, other));
+        Fitness worst = countsCorrupt ? Fitness.IMPAIRED : Fitness.FIT;
         return isMajority(
                 voters,
-                voter -> !voter.equals(node) && available.test(voter) && (countsCorrupt || !isCorrupt(group, voter)));
+                voter -> !voter.equals(node) && available.test(voter) && !worst.isBetterThan(fitness(group, voter)));
     }
 
     /**
@@ -129,13 +131,19 @@ public final class RemovalRule {
                 .isPresent();
     }
 
-    /** Returns whether a node reports corruption in its replica of the group. */
-    public boolean isCorrupt(String group, String node) {
+    private boolean isCorrupt(String group, String node) {
         return replica(group, node).filter(GroupStatus::hasDamage).isPresent();
     }
 
     private boolean isIntact(String group, String node) {
-        return works(group, node) && !isCorrupt(group, node);
+        return works(group, node) && fitness(group, node) == Fitness.FIT;
+    }
+
+    /** A node that has not reported the replica is fit, because it has reported no fault either. */
+    private Fitness fitness(String group, String node) {
+        return Fitness.of(
+                nodes.getOrDefault(node, NodeStatus.getDefaultInstance()),
+                replica(group, node).orElse(GroupStatus.getDefaultInstance()));
     }
 
     private Optional<GroupStatus> replica(String group, String node) {

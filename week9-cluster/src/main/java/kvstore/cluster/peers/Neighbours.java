@@ -148,6 +148,10 @@ public final class Neighbours implements TermProbe, Closeable {
         return circle().neighbours;
     }
 
+    public List<Member> members() {
+        return current().stream().map(Neighbour::member).toList();
+    }
+
     /** Returns the peers that vote. */
     List<Neighbour> voters() {
         return circle().voters;

@@ -1,6 +1,7 @@
 package kvstore.cluster.peers;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
@@ -38,6 +39,17 @@ public final class SnapshotSpace {
     /** Returns the space that a snapshot transfer leaves free on a disk of this size. */
     public static long reserveBytes(long diskSizeBytes) {
         return Math.min(diskSizeBytes / RESERVE_DIVISOR, MAX_RESERVE_BYTES);
+    }
+
+    /** Returns whether only the reserve is free, so that not even the smallest snapshot fits. */
+    public static boolean isExhausted(Path directory, Disk disk) {
+        try {
+            return disk.space(directory)
+                    .filter(space -> space.freeBytes() < reserveBytes(space.sizeBytes()))
+                    .isPresent();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /**

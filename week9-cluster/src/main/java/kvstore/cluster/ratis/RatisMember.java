@@ -19,6 +19,7 @@ import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.RetryDelay;
+import kvstore.consensus.CommittedLog;
 import kvstore.consensus.Configuration;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.Peer;
@@ -335,7 +336,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         retention.look();
     }
 
-    /** Returns the corruption that replication has found in the log, until {@link #shortenLog} has purged it. */
+    @Override
     public Optional<CorruptionException> damage() {
         return retention.damage();
     }
@@ -345,9 +346,14 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         return retention.warnings();
     }
 
-    /** Opens the log for a repair of the store. */
-    public RepairLog openForRepair() throws IOException {
+    @Override
+    public CommittedLog openForRepair() throws IOException {
         return new RepairLog(division.getRaftLog(), machine.replacementPermit());
+    }
+
+    /** Sets the condition under which this member takes no entries from its leader, but still follows it. */
+    public void declineEntriesWhen(BooleanSupplier condition) {
+        Transport.of(division).entries().declineWhen(condition);
     }
 
     /** Sets the condition under which no log entries are retained for other members. */

@@ -2,12 +2,12 @@ package kvstore.cluster.ratis;
 
 import java.io.IOException;
 import java.util.concurrent.Semaphore;
-import kvstore.cluster.group.CommittedLog;
+import kvstore.consensus.CommittedLog;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.raftlog.RaftLog;
 
 /** A running member's log during the repair of its store. Ratis installs no snapshot until this object is closed. */
-public final class RepairLog implements CommittedLog, AutoCloseable {
+final class RepairLog implements CommittedLog {
     private final RaftLog log;
     private final Semaphore permit;
 

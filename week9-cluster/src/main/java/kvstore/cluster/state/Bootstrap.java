@@ -39,6 +39,11 @@ public final class Bootstrap {
         return placement.getGroupsList().stream().anyMatch(group -> of(group) >= placement.getVersion());
     }
 
+    /** Returns whether a shard's store has applied no entry since the split. */
+    public static boolean isInitial(GroupStore shard) {
+        return shard.progress().getIndex() == GroupStore.FIRST;
+    }
+
     /** Returns whether any shard starts at exactly this placement version. */
     static boolean areIn(Placement placement) {
         return placement.getGroupsList().stream().anyMatch(group -> of(group) == placement.getVersion());

@@ -12,7 +12,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import kvstore.CorruptionException;
 import kvstore.KeyValueStore;
+import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
+import kvstore.directory.FileNames;
 import kvstore.io.Disk;
 import kvstore.io.Reasons;
 import kvstore.net.RefusedException;
@@ -38,8 +40,7 @@ public final class StoreIntegrity {
     private volatile BooleanSupplier hasIntactPeer = () -> false;
     private volatile boolean hasUnexplainedFailure;
 
-    /** The last damage that was a transient read error. */
-    private volatile @Nullable CorruptionException cleared;
+    private volatile boolean hasRecovered;
 
     /** Why tables could not be verified, by name. */
     private final Map<String, String> unverified = new ConcurrentHashMap<>();
@@ -52,6 +53,33 @@ public final class StoreIntegrity {
 
     public static StoreIntegrity of(GroupStore store) {
         return store.integrity();
+    }
+
+    /** Like {@link GroupStore#open(Path, StoreOptions)}, but reports a table with an unreadable sector as corrupt. */
+    public static GroupStore open(Path directory, StoreOptions options) throws IOException {
+        try {
+            return GroupStore.open(directory, options);
+        } catch (IOException e) {
+            throw e.getClass() == IOException.class ? blameTable(e, directory, options.disk()) : e;
+        }
+    }
+
+    /** Verifies only a table that the failure names, because a store that cannot be opened is tried again and again. */
+    private static IOException blameTable(IOException failure, Path directory, Disk disk) {
+        try {
+            for (long number : FileNames.numbers(disk.list(directory), FileNames::tableNumber)) {
+                Path table = directory.resolve(FileNames.table(number));
+                if (String.valueOf(failure.getMessage()).contains(table.toString())) {
+                    verifyBlocks(disk, table, bytes -> {});
+                }
+            }
+        } catch (IOException e) {
+            if (e instanceof CorruptionException damage && isReadError(damage)) { // a newer format also looks corrupt
+                return damage;
+            }
+            failure.addSuppressed(e);
+        }
+        return failure;
     }
 
     /** Returns the corruption in the cause chain of a failure. */
@@ -126,20 +154,31 @@ public final class StoreIntegrity {
     /** Returns whether the damage is a table that could not be read, and that now passes a verification. */
     public boolean isReadableAgain() throws IOException {
         CorruptionException unreadable = damage.get();
-        if (unreadable == null || !isReadError(unreadable)) {
+        if (unreadable == null) {
             return false;
         }
         try {
-            verifyBlocks(unreadable.file(), bytes -> {});
-            return true;
-        } catch (CorruptionException stillDamaged) {
-            return false;
+            return isReadableAgain(unreadable, disk);
         } catch (NoSuchFileException deleted) { // a compaction deletes a table only after reading all of it
             return tables().stream().noneMatch(table -> unreadable.file().endsWith(table.name()));
         }
     }
 
-    private static boolean isReadError(CorruptionException damage) {
+    /** As {@link #isReadableAgain()}, for a store that need not be open. */
+    public static boolean isReadableAgain(CorruptionException damage, Disk disk) throws IOException {
+        if (!isReadError(damage)) {
+            return false;
+        }
+        try {
+            verifyBlocks(disk, damage.file(), bytes -> {});
+            return true;
+        } catch (CorruptionException stillDamaged) {
+            return false;
+        }
+    }
+
+    /** Returns whether the damage may pass, because a table could not be read. */
+    public static boolean isReadError(CorruptionException damage) {
         Throwable cause = damage.getCause();
         return cause instanceof CorruptionException ofLink
                 ? isReadError(ofLink)
@@ -148,19 +187,13 @@ public final class StoreIntegrity {
 
     /** Marks the store as intact, once it {@link #isReadableAgain}. */
     public void clearDamage() {
-        cleared = damage.get();
+        hasRecovered = true;
         damage.set(null);
     }
 
     /** Returns whether any damage to this store has ended without a repair. */
     public boolean hasRecovered() {
-        return cleared != null;
-    }
-
-    /** Returns whether this damage has ended without a repair. */
-    @SuppressWarnings("ReferenceEquality") // each finding is one exception
-    public boolean hasRecoveredFrom(CorruptionException earlier) {
-        return earlier == cleared;
+        return hasRecovered;
     }
 
     /**
@@ -198,7 +231,7 @@ public final class StoreIntegrity {
     public void verify(TablePart table, IntConsumer progress) throws IOException {
         try {
             verifySize(table);
-            verifyBlocks(directory.resolve(table.name()), progress);
+            verifyBlocks(disk, directory.resolve(table.name()), progress);
             unverified.remove(table.name());
         } catch (CorruptionException e) {
             throw mark(e);
@@ -216,7 +249,7 @@ public final class StoreIntegrity {
     /** Verifies a checkpoint's hard link to a table, and attributes any corruption to the store's own file. */
     public void verifyLink(Path link) throws IOException {
         try {
-            verifyBlocks(link, bytes -> {});
+            verifyBlocks(disk, link, bytes -> {});
         } catch (CorruptionException e) {
             CorruptionException own =
                     new CorruptionException(directory.resolve(link.getFileName()), e.offset(), e.expected(), e.found());
@@ -226,7 +259,7 @@ public final class StoreIntegrity {
     }
 
     /** The JDK reports a failed read as a plain {@code IOException}, and a failure to open a file as a subclass. */
-    private void verifyBlocks(Path file, IntConsumer progress) throws IOException {
+    private static void verifyBlocks(Disk disk, Path file, IntConsumer progress) throws IOException {
         for (boolean isRetry = false; ; isRetry = true) {
             try {
                 BlockTableVerifier.verifyChecksums(disk, file, progress);

@@ -19,6 +19,7 @@ import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.ReplicaHealth;
+import kvstore.consensus.CommittedLog;
 import kvstore.consensus.NotAppliedException;
 import kvstore.io.Closing;
 import kvstore.io.Disk;
@@ -216,6 +217,9 @@ class StoreRepairTest {
             public boolean awaitsSnapshot() {
                 return false;
             }
+
+            @Override
+            public void close() {}
         };
         new StoreRepair(damaged, entries, TIMING).run(transfer, Member.getDefaultInstance());
     }

@@ -57,6 +57,14 @@ class RemovalRuleTest {
     }
 
     @Test
+    void replicaOnAHungDiskCountsForNeitherARemovalNorADeletion() {
+        follower.setDiskStalled(true);
+
+        assertThat(allowsRemoval()).isFalse();
+        assertThat(obstacle()).contains("no intact quorum");
+    }
+
+    @Test
     void corruptEmptyStoppedAndUnreachableReplicasFormNoQuorum() {
         corrupt(follower);
         assertThat(obstacle()).contains("no intact quorum");

@@ -13,15 +13,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import kvstore.KeyRange;
 import kvstore.cluster.contacts.ClusterTiming;
+import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.hosting.Scrubber;
 import kvstore.cluster.peers.SnapshotTransfer;
 import kvstore.cluster.state.BitFlips;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
+import kvstore.cluster.v1.ReplicaHealth;
+import kvstore.io.ForwardingDisk;
+import kvstore.io.ReadFile;
 import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
 import kvstore.net.Login;
@@ -34,6 +39,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Corrupts the stores of real nodes, and checks that they are repaired without an operator. */
 @Timeout(300)
@@ -163,6 +170,33 @@ class DamagedReplicaIT {
         assertReadable(KEYS);
     }
 
+    @ParameterizedTest
+    @LongTest
+    @CsvSource({"3, 0", "1000, 1"})
+    void tableThatIsUnreadableAtStartupIsReplacedUnlessTheErrorsPass(int errors, int repairs) throws Exception {
+        cluster.stop("n1");
+        Path table = BitFlips.tablesIn(cluster.directoryOf("n1")).get(0);
+        AtomicInteger errorsLeft = new AtomicInteger(errors);
+
+        cluster.start("n1", new ForwardingDisk(RealDisk.instance()) {
+            @Override
+            public ReadFile openRead(Path file) throws IOException {
+                if (file.equals(table) && errorsLeft.getAndDecrement() > 0) {
+                    throw new IOException("cannot read " + file + ": Input/output error");
+                }
+                return super.openRead(file);
+            }
+
+            @Override
+            public void deleteDirectory(Path empty) throws IOException {
+                RealDisk.instance().deleteDirectory(empty);
+            }
+        });
+
+        assertThat(replica("n1").getRepairs()).isEqualTo(repairs);
+        assertThat(replica("n1").hasDamage()).isFalse();
+    }
+
     @Test
     @LongTest
     void repairWaitsForSpaceAndARestartDoesNotForgetTheDamage() throws Exception {
@@ -179,6 +213,29 @@ class DamagedReplicaIT {
         assertThat(replica("n1").hasDamage()).isTrue();
         disk.setFreeMegabytes(60);
 
+        awaitRepair("n1");
+    }
+
+    @Test
+    @LongTest
+    void stalledReplicaOnAFullDiskTakesNoEntriesUntilThereIsSpace() throws Exception {
+        LimitedDisk disk = new LimitedDisk();
+        disk.setFreeMegabytes(40);
+        cluster.stop("n1");
+        cluster.start("n1", disk.disk());
+        flip("c", "n1");
+        byte[] key = "c".getBytes(UTF_8);
+        try (KvClient client = cluster.client()) {
+            var unused = client.update(new Update().ifAbsent(key).put(key, key));
+        }
+        GroupMember stalled = cluster.node("n1").groups().first().member();
+        Eventually.isTrue(() -> stalled.health() == ReplicaHealth.STALLED && !stalled.isRaftLeader());
+        long lastIndex = stalled.lastIndex();
+
+        putMegabytes(8);
+
+        assertThat(stalled.lastIndex()).isEqualTo(lastIndex);
+        disk.setFreeMegabytes(500);
         awaitRepair("n1");
     }
 

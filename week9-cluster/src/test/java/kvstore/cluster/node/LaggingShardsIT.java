@@ -72,13 +72,19 @@ class LaggingShardsIT extends ShardFixture {
         cluster.set(PlacementSettings.REPLICAS, "5");
         HostedGroup replica = replica(outdated, shard);
         GroupMember leader = replica(nodesOf(shard).get(0), shard).member();
-        Eventually.isTrue(
-                () -> leader.members().size() == 4 && !leader.configuration().isChanging());
+        Eventually.isTrue(() -> {
+            // An election can make the partitioned node the coordinator, which cannot reach the only new host.
+            GroupMember metadata = cluster.node(outdated).groups().first().member();
+            if (metadata.leads()) {
+                metadata.handOver(idOf(nodesOf(shard).get(0)));
+            }
+            return leader.members().size() == 4 && !leader.configuration().isChanging();
+        });
 
         Eventually.isTrue(() -> replica.member().members().size() == 4
                 && !replica.member().configuration().isChanging());
         AtomicInteger fewest = new AtomicInteger(4); // the next leader would add the replica again
-        replica.repeat(
+        replica.repeatSlowly(
                 "cannot count",
                 () -> fewest.accumulateAndGet(replica.member().members().size(), Math::min));
 

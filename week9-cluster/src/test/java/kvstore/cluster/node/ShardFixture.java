@@ -88,8 +88,11 @@ abstract class ShardFixture {
     /** Blocks until the periodic tasks of a replica have run several times. */
     static void awaitPeriodicTasks(HostedGroup replica) throws InterruptedException {
         CountDownLatch periods = new CountDownLatch(PERIODS);
+        CountDownLatch moves = new CountDownLatch(PERIODS);
         replica.repeat("cannot count", periods::countDown);
+        replica.repeatSlowly("cannot count", moves::countDown);
         periods.await();
+        moves.await();
     }
 
     static void assertKeysAt(String address) throws Exception {

@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
+import kvstore.cluster.state.GroupStore;
 import kvstore.consensus.Peer;
 import kvstore.history.Change;
 import kvstore.history.Notification;
@@ -100,16 +101,21 @@ public abstract class Group implements Closeable {
     List<List<Notification>> changesAfter(long revision, String prefix) {
         List<List<Notification>> all = new ArrayList<>();
         for (SimulatedNode node : nodes.values()) {
-            node.store().changes().after(revision, Integer.MAX_VALUE).ifPresent(made -> {
-                List<Change> changes = made.stream()
-                        .flatMap(change -> change.events().stream())
-                        .map(Group::change)
-                        .filter(change -> change.key().startsWith(prefix))
-                        .toList();
-                all.add(List.of(new Notification(node.id(), simulation.now(), false, changes, false)));
-            });
+            changesIn(node.store(), node.id(), revision, prefix).ifPresent(all::add);
         }
         return all;
+    }
+
+    /** Returns empty if the store has not seen all changes after the revision. */
+    final Optional<List<Notification>> changesIn(GroupStore store, String name, long revision, String prefix) {
+        return store.changes().after(revision, Integer.MAX_VALUE).map(made -> {
+            List<Change> changes = made.stream()
+                    .flatMap(change -> change.events().stream())
+                    .map(Group::change)
+                    .filter(change -> change.key().startsWith(prefix))
+                    .toList();
+            return List.of(new Notification(name, simulation.now(), false, changes, false));
+        });
     }
 
     private static Change change(Event event) {

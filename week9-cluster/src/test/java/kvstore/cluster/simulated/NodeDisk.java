@@ -6,10 +6,13 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import kvstore.io.AppendFile;
 import kvstore.io.Disk;
+import kvstore.io.ReadFile;
 import kvstore.io.sim.SimulatedDisk;
 import org.jspecify.annotations.Nullable;
 
@@ -20,13 +23,15 @@ final class NodeDisk {
     /** Deleted directories, which the simulated disk would keep. */
     private final Set<Path> removed;
 
+    private final Map<Path, ReadFault> faults;
     private final Disk disk;
 
     NodeDisk() {
-        this(new SimulatedDisk(), Set.of());
+        this(new SimulatedDisk(), Set.of(), new ConcurrentHashMap<>());
     }
 
-    private NodeDisk(SimulatedDisk files, Set<Path> removed) {
+    private NodeDisk(SimulatedDisk files, Set<Path> removed, Map<Path, ReadFault> faults) {
+        this.faults = faults;
         this.files = files;
         this.removed = new HashSet<>(removed);
         this.disk = (Disk) Proxy.newProxyInstance(
@@ -41,7 +46,39 @@ final class NodeDisk {
 
     /** Returns the disk as a process kill would leave it now. */
     NodeDisk killed() {
-        return new NodeDisk(files.killed(), removed);
+        return new NodeDisk(files.killed(), removed, faults);
+    }
+
+    /** Injects a fault, which lasts until the file is deleted. */
+    void inject(Path file, ReadFault fault) {
+        faults.put(file, fault);
+    }
+
+    boolean hasFaults() {
+        return faults.values().stream().anyMatch(fault -> !fault.isOver());
+    }
+
+    private ReadFile withFaults(Path path, ReadFile file) {
+        return new ReadFile() {
+            @Override
+            public void read(long position, byte[] bytes, int offset, int length) throws IOException {
+                file.read(position, bytes, offset, length);
+                ReadFault fault = faults.get(path);
+                if (fault != null) {
+                    fault.strike(path, position, bytes, offset, length);
+                }
+            }
+
+            @Override
+            public long size() throws IOException {
+                return file.size();
+            }
+
+            @Override
+            public void close() throws IOException {
+                file.close();
+            }
+        };
     }
 
     /** Copies the files of a directory from another disk. */
@@ -67,6 +104,10 @@ final class NodeDisk {
                         .filter(name -> !removed.contains(path.resolve(name)))
                         .toList();
             }
+            case "openRead", "openImmutable" -> {
+                return withFaults(path, files.openRead(path));
+            }
+            case "delete" -> faults.remove(path);
             case "createDirectories" -> removed.remove(path);
             case "deleteDirectory" -> {
                 removed.add(path);

@@ -1,18 +1,24 @@
 package kvstore.cluster.simulated;
 
+import static org.assertj.core.api.Assertions.fail;
+
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import kvstore.CorruptionException;
+import kvstore.consensus.CommittedLog;
 import kvstore.consensus.Configuration;
 import kvstore.consensus.Consensus;
-import kvstore.consensus.LogPosition;
+import kvstore.consensus.NotAppliedException;
 import kvstore.consensus.NotProposedException;
 import kvstore.consensus.Peer;
 import kvstore.consensus.StateMachine;
@@ -49,6 +55,10 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
     private boolean idle;
     private boolean cutOff;
     private boolean closed;
+    private boolean isInRepair;
+    private Consumer<IOException> diskFailed = failure -> {
+        throw new UncheckedIOException(failure);
+    };
 
     private record Proposal<R>(long term, ByteString content, CompletableFuture<R> result) {}
 
@@ -75,6 +85,11 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
         cutOff = now;
     }
 
+    /** Sets the reaction to an error that stops this member. By default, the test fails. */
+    void whenDiskFails(Consumer<IOException> reaction) {
+        diskFailed = reaction;
+    }
+
     boolean isCutOff() {
         return cutOff;
     }
@@ -92,12 +107,12 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
             hearWhoLeads();
             sendProposals();
             try {
-                if (isTooFarBehind()) {
-                    takeCopy();
+                if (!isTooFarBehind() || takeCopy()) {
+                    apply(applied + simulation.draw((int) (log.last() - applied) + 1));
                 }
-                apply(applied + simulation.draw((int) (log.last() - applied) + 1));
             } catch (IOException e) {
-                throw new UncheckedIOException(e);
+                diskFailed.accept(e);
+                return;
             }
         }
         idle = true;
@@ -144,15 +159,20 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
         return source != null && source != this && !source.closed && applied + 1 < source.first;
     }
 
-    private void takeCopy() throws IOException {
-        SimulatedMember<?, ?> source = log.member(leader);
-        if (source != null) {
-            machine.fetch(source.self, 0);
-            machine.keepFetched();
-            LogPosition copied = machine.adopt();
-            applied = copied.index();
-            first = applied + 1;
+    /** Returns whether a snapshot from the leader has been installed. */
+    private boolean takeCopy() throws IOException {
+        if (isInRepair) {
+            return false;
         }
+        try {
+            machine.fetch(Objects.requireNonNull(log.member(leader)).self, 0);
+        } catch (CorruptionException ofTheLeader) {
+            return false;
+        }
+        machine.keepFetched();
+        applied = machine.adopt().index();
+        first = applied + 1;
+        return true;
     }
 
     private void apply(long last) throws IOException {
@@ -162,9 +182,11 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
             CompletableFuture<R> proposal = committed.remove(index);
             ByteString content = entry.content();
             if (content != null) {
-                R result = machine.apply(entry.term(), index, machine.decode(content.asReadOnlyByteBuffer()));
-                if (proposal != null) {
-                    proposal.complete(result);
+                CompletableFuture<R> result = proposal == null ? new CompletableFuture<>() : proposal;
+                try {
+                    result.complete(machine.apply(entry.term(), index, machine.decode(content.asReadOnlyByteBuffer())));
+                } catch (NotAppliedException e) {
+                    result.completeExceptionally(e);
                 }
             }
             applied = index;
@@ -279,6 +301,34 @@ final class SimulatedMember<E, R> implements Consensus<E, R> {
     @Override
     public void shortenLog() throws IOException {
         first = machine.durable().index() + 1;
+    }
+
+    @Override
+    public CommittedLog openForRepair() {
+        isInRepair = true;
+        return new CommittedLog() {
+            @Override
+            public void read(long index, Reader reader) throws IOException {
+                if (index < first || index > applied) { // the repair would catch an error, and try again
+                    simulation.after(0, () -> fail("a repair has replayed entry " + index + ", which the log lacks"));
+                }
+                SimulatedLog.Entry entry = log.entry(index);
+                ByteString content = entry.content();
+                if (content != null) {
+                    reader.take(entry.term(), index, content.asReadOnlyByteBuffer());
+                }
+            }
+
+            @Override
+            public boolean awaitsSnapshot() {
+                return isTooFarBehind();
+            }
+
+            @Override
+            public void close() {
+                isInRepair = false;
+            }
+        };
     }
 
     @Override

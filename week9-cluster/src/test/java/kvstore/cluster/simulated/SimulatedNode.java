@@ -13,10 +13,12 @@ import java.util.function.Supplier;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.group.StateSource;
 import kvstore.cluster.group.StoreMachine;
 import kvstore.cluster.group.Timer;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
+import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.PlacedGroup;
@@ -27,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A simulated node with a disk, running the real classes above the Raft log. */
 public final class SimulatedNode implements Closeable {
-    private static final Path DIRECTORY = Path.of("/data");
+    static final Path DIRECTORY = Path.of("/data");
 
     private final Peer self;
     private final Log log;
@@ -90,17 +92,32 @@ public final class SimulatedNode implements Closeable {
     }
 
     public void start() throws IOException {
-        StoreMachine machine = new StoreMachine(
-                new StateDirectories(DIRECTORY, disk.disk()), setup.options.withDisk(disk.disk()), this::copy);
+        StoreMachine machine = newMachine(this::copy);
         Consensus<LogEntry, GroupStore.Applied> inLog = log.start(machine);
         Timer timer = new SimulatedTimer(simulation);
         running = new Running(new GroupMember(setup.group, inLog, machine, new Contacts(), timer), machine, timer);
         setup.started.accept(this);
     }
 
+    StoreMachine newMachine(StateSource snapshots) throws IOException {
+        return new StoreMachine(
+                new StateDirectories(DIRECTORY, disk.disk()), setup.options.withDisk(disk.disk()), snapshots);
+    }
+
+    NodeDisk disk() {
+        return disk;
+    }
+
+    StoreMachine machine() {
+        return running().machine;
+    }
+
     /** Transfers a snapshot from another node. */
-    private void copy(Member from, Path target, CompletableFuture<?> cancelled) throws IOException {
+    void copy(Member from, Path target, CompletableFuture<?> cancelled) throws IOException {
         SimulatedNode source = others.apply(from.getId());
+        if (source.disk.hasFaults()) {
+            StoreIntegrity.of(source.store()).verifyTables(); // as a real source does while it sends them
+        }
         Path copy = Path.of("/copy-" + ++copies + "-for-" + id());
         source.running().machine.store().copyTo(copy);
         disk.take(source.disk, copy, target);

@@ -1,10 +1,10 @@
-package kvstore.cluster.group;
+package kvstore.consensus;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Read access to the committed entries of a running member's log. */
-public interface CommittedLog {
+/** Read access to the committed entries of a running member's log. The member installs no snapshot until it is closed. */
+public interface CommittedLog extends AutoCloseable {
     /** Receives state machine entries, in order. */
     @FunctionalInterface
     interface Reader {
@@ -16,4 +16,7 @@ public interface CommittedLog {
 
     /** Returns whether the log cannot continue before the member has installed a snapshot from the leader. */
     boolean awaitsSnapshot();
+
+    @Override
+    void close();
 }
