@@ -21,6 +21,7 @@ import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.InitialRevision;
 import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.state.RestoredData;
+import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.PlacedGroup;
@@ -120,10 +121,10 @@ public final class ClusterRestore {
                 }
                 return new Result(finish(groups, target) + metadata.extensionKeys, kept);
             } catch (IOException e) {
-                throw new IOException(
-                        "the restore is incomplete: " + e.getMessage() + "; run the same command again to resume it,"
-                                + " or create a new cluster to restore another backup",
-                        e);
+                String remedy = StoreIntegrity.corruptionIn(e).isPresent()
+                        ? "; another backup needs a new cluster"
+                        : "; run the same command again to resume it, or create a new cluster to restore another backup";
+                throw new IOException("the restore is incomplete: " + e.getMessage() + remedy, e);
             }
         }
     }
