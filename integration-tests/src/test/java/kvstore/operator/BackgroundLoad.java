@@ -28,7 +28,7 @@ final class BackgroundLoad implements AutoCloseable {
         this(addresses, new Entries("load"));
     }
 
-    private BackgroundLoad(String addresses, Entries entries) throws IOException {
+    BackgroundLoad(String addresses, Entries entries) throws IOException {
         this.entries = entries;
         client = KvClient.connect(addresses);
         thread.start();

@@ -50,7 +50,7 @@ record Damage(int node, NodeFile kind, FileDamage how, int seed) {
         return VERB + " " + node + " " + word(kind) + " " + word(how) + " " + seed;
     }
 
-    private static String word(Enum<?> constant) {
+    static String word(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

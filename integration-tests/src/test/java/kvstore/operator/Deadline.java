@@ -1,5 +1,6 @@
 package kvstore.operator;
 
+import java.io.IOException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import kvstore.waiting.Overload;
@@ -13,6 +14,11 @@ final class Deadline {
     private final BooleanSupplier isRenewed;
     private long startedNanos = System.nanoTime();
 
+    @FunctionalInterface
+    interface Condition {
+        boolean holds() throws IOException, InterruptedException;
+    }
+
     private Deadline(long millis, BooleanSupplier isRenewed) {
         this.millis = millis;
         this.isRenewed = isRenewed;
@@ -24,7 +30,12 @@ final class Deadline {
 
     /** Returns the limit for an operation that must complete. It is renewed a few times on an overloaded machine. */
     static Deadline ofCommand() {
-        return new Deadline(COMMAND_MILLIS, new Overload()::allowsRetry);
+        return renewable(COMMAND_MILLIS);
+    }
+
+    /** Returns a limit that is renewed a few times on an overloaded machine. */
+    static Deadline renewable(long millis) {
+        return new Deadline(millis, new Overload()::allowsRetry);
     }
 
     long remainingMillis() {
@@ -46,6 +57,16 @@ final class Deadline {
     boolean pause() throws InterruptedException {
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
         return !hasPassed();
+    }
+
+    /** Polls a condition, and returns whether it came to hold in time. */
+    boolean await(Condition condition) throws IOException, InterruptedException {
+        while (!condition.holds()) {
+            if (!pause()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

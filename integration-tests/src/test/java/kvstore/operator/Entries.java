@@ -27,6 +27,7 @@ final class Entries {
     private static final int LARGE = 1_000_000;
 
     private final List<Entry> all = new ArrayList<>();
+    private final int padding;
 
     /** A key with its last sent and last acknowledged value. */
     private static final class Entry {
@@ -44,6 +45,16 @@ final class Entries {
     }
 
     Entries(String prefix) {
+        this(prefix, LARGE);
+    }
+
+    /** Returns entries whose values all stay small, so that they cause no flush or compaction. */
+    static Entries small(String prefix) {
+        return new Entries(prefix, 0);
+    }
+
+    private Entries(String prefix, int padding) {
+        this.padding = padding;
         for (int i = 0; i < COUNT; i++) {
             all.add(new Entry(prefix + i));
         }
@@ -65,9 +76,9 @@ final class Entries {
     }
 
     /** Occasionally returns a large value, which takes longer to reach the disk. */
-    private static byte[] bytes(long value, int entry) {
+    private byte[] bytes(long value, int entry) {
         String text = Long.toString(value);
-        return ((value + entry) % ROUNDS_OF_A_LARGE_ONE == 0 ? text + " ".repeat(LARGE) : text).getBytes(UTF_8);
+        return ((value + entry) % ROUNDS_OF_A_LARGE_ONE == 0 ? text + " ".repeat(padding) : text).getBytes(UTF_8);
     }
 
     /**

@@ -24,15 +24,18 @@ final class Machines {
     private static final int MAX_NODES = 20;
     private static final int PAGE = 4_096;
 
-    // The layout of struct machine: four numbers, and then the files.
+    // The layout of struct machine: five numbers, the files, and the rules.
     private static final int SUSPENDED_SECONDS = 0;
     private static final int FSYNC_MILLIS = 8;
     private static final int FULL = 16;
     private static final int FAILING = 24;
-    private static final int FIRST_FILE = 32;
+    private static final int UNMAPPED = 32;
+    private static final int FIRST_FILE = 40;
     private static final int FILE_BYTES = 512;
     private static final int FILES = 32;
     private static final int PATH = 16;
+    private static final int FIRST_RULE = FIRST_FILE + FILES * FILE_BYTES;
+    private static final int RULES = 4;
 
     private final Path directory;
     private final Path library;
@@ -82,7 +85,7 @@ final class Machines {
         for (int node = 1; node <= MAX_NODES; node++) {
             try (RandomAccessFile file =
                     new RandomAccessFile(machines.file(node).toFile(), "rw")) {
-                file.setLength(FIRST_FILE + FILES * FILE_BYTES);
+                file.setLength(FIRST_RULE + RULES * DiskRule.BYTES);
             }
         }
         return Optional.of(machines);
@@ -110,6 +113,35 @@ final class Machines {
 
     void end(Trouble trouble, int node) throws IOException {
         of(node).putLong(trouble.offset, 0);
+    }
+
+    /** Makes all nodes read the tables that they open from now on with system calls, to which rules apply. */
+    void unmapTables() throws IOException {
+        for (int node = 1; node <= MAX_NODES; node++) {
+            of(node).putLong(UNMAPPED, 1);
+        }
+    }
+
+    /** Applies an effect to a node's calls whose path matches a pattern of {@code fnmatch}. */
+    DiskRule onCalls(int node, DiskRule.Call call, String pattern, DiskRule.Effect effect) throws IOException {
+        return DiskRule.onCalls(unusedRule(node), call, pattern, effect);
+    }
+
+    /** Applies an effect to a node's reads that include a byte. */
+    DiskRule onReads(int node, FileByte place, DiskRule.Effect effect) throws IOException {
+        return DiskRule.onReads(unusedRule(node), place, effect);
+    }
+
+    private ByteBuffer unusedRule(int node) throws IOException {
+        ByteBuffer machine = of(node);
+        for (int i = 0; i < RULES; i++) {
+            ByteBuffer rule = machine.slice(FIRST_RULE + i * DiskRule.BYTES, DiskRule.BYTES)
+                    .order(machine.order());
+            if (DiskRule.isUnused(rule)) {
+                return rule;
+            }
+        }
+        throw new IllegalStateException("all rules of a machine are in use: node=" + node);
     }
 
     /** Simulates a suspend, during which only the wall clock advances. */

@@ -46,6 +46,7 @@ final class Session implements AutoCloseable {
     private final Path directory;
     private final Program program;
     private final Nodes nodes;
+    private final Optional<Machines> machines;
     private final MachineFailures accidents;
     private final DisksModel disks = new DisksModel();
     private final Entries entries = new Entries("entry");
@@ -69,8 +70,8 @@ final class Session implements AutoCloseable {
         this.totals = totals;
         Files.createDirectories(directory);
         Path cluster = directory.toRealPath().resolve("cluster");
-        Optional<Machines> machines = Machines.in(directory.toRealPath().resolve("machines"));
-        program = new Program(directory, machines.map(Machines::variables).orElse(Map.of()));
+        machines = Machines.in(directory.toRealPath().resolve("machines"));
+        program = newProgram();
         nodes = new Nodes(cluster);
         evidence = new FailureDiagnostics(directory.getFileName().toString());
         accidents = new MachineFailures(nodes, machines, random);
@@ -87,6 +88,19 @@ final class Session implements AutoCloseable {
 
     Program program() {
         return program;
+    }
+
+    /** Returns another program, for a command that runs concurrently. The caller closes it. */
+    Program newProgram() throws IOException, InterruptedException {
+        return new Program(directory, machines.map(Machines::variables).orElse(Map.of()));
+    }
+
+    Optional<Machines> machines() {
+        return machines;
+    }
+
+    void keepEvidence() throws IOException, InterruptedException {
+        evidence.keep(nodes, story);
     }
 
     void log(String line) throws IOException {
@@ -113,7 +127,7 @@ final class Session implements AutoCloseable {
         try {
             performAndCheck(step);
         } catch (AssertionError e) {
-            evidence.keep(nodes, story);
+            keepEvidence();
             throw e;
         }
     }
@@ -277,7 +291,7 @@ final class Session implements AutoCloseable {
         boolean unhindered = isUnhindered(step);
         long started = System.nanoTime();
         String options = step.verb().equals("start") && disks.members().isEmpty()
-                ? "--port " + port + " " + Program.SMALL_CACHE
+                ? "--port " + port + (step.line().contains("--cache-size") ? "" : " " + Program.SMALL_CACHE)
                 : "";
         Deadline deadline = unhindered ? Deadline.ofCommand() : ifHindered;
         Program.Ended ended = program.run(step, options, deadline);
@@ -425,7 +439,7 @@ final class Session implements AutoCloseable {
         }
     }
 
-    private String addresses() throws IOException {
+    String addresses() throws IOException {
         return nodes.all().stream().map(LocalNode::address).collect(Collectors.joining(","));
     }
 

@@ -49,17 +49,19 @@ public enum Setting {
     /** The number of clusters on which {@code RandomOperatorIT} runs random steps. */
     OPERATORS("kvstore.operators"),
     /**
-     * For how many minutes {@code RandomOperatorIT} starts further clusters, which overrides {@link #OPERATORS}, or
-     * {@code NetworkFaultsIT} injects random faults into each cluster.
+     * For how many minutes {@code RandomOperatorIT} starts further clusters, which overrides {@link #OPERATORS},
+     * {@code NetworkFaultsIT} injects random faults into each cluster, or {@code DiskFaultSearchIT} starts trials.
      */
     MINUTES("kvstore.minutes"),
     /** Restricts the random steps of {@code RandomOperatorIT} to those that match this regular expression. */
     ONLY_STEPS("kvstore.steps.only"),
+    /** Restricts {@code DiskFaultSearchIT} to the combinations that have these comma-separated values. */
+    COMBINATION("kvstore.combination"),
     /** Restricts the random faults of {@code NetworkFaultsIT} to those that match this regular expression. */
     NETWORK_FAULTS("kvstore.network.faults"),
     /** The nodes' {@code --election-timeout} in {@code NetworkFaultsIT}. */
     ELECTION_TIMEOUT("kvstore.election.timeout"),
-    /** The {@code kv.jar} of another version, for {@code RandomOperatorIT} and {@code NetworkFaultsIT}. */
+    /** The {@code kv.jar} of another version, for {@code NetworkFaultsIT} and the tests in {@code kvstore.operator}. */
     JAR("kvstore.jar"),
     /** Restricts {@code WrongBodiesTest} to a week or an exercise, such as {@code week7} or {@code week7/vote}. */
     EXERCISES("kvstore.learn.only"),
