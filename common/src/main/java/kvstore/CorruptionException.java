@@ -14,6 +14,7 @@ public final class CorruptionException extends IOException {
     private final long offset;
     private final String expected;
     private final String found;
+    private final String remedy;
 
     /**
      * @param offset the file offset at which the corruption starts
@@ -21,7 +22,14 @@ public final class CorruptionException extends IOException {
      * @param found a description of the actual data
      */
     public CorruptionException(Path file, long offset, String expected, String found) {
-        super("damaged file " + file + " at offset " + offset + ": expected " + expected + ", found " + found);
+        this(file, offset, expected, found, "");
+    }
+
+    /** @param remedy the suggested action, which ends the message; empty if none */
+    public CorruptionException(Path file, long offset, String expected, String found, String remedy) {
+        super("damaged file " + file + " at offset " + offset + ": expected " + expected + ", found " + found
+                + (remedy.isEmpty() ? "" : "; " + remedy));
+        this.remedy = remedy;
         this.file = file;
         this.offset = offset;
         this.expected = expected;
@@ -42,5 +50,9 @@ public final class CorruptionException extends IOException {
 
     public String found() {
         return found;
+    }
+
+    public String remedy() {
+        return remedy;
     }
 }

@@ -52,7 +52,7 @@ public final class CheckedText {
         String lines = text.substring(0, Math.max(0, text.lastIndexOf(LABEL)));
         if (!Arrays.equals(content, encodeUtf8(lines))) {
             throw new CorruptionException(
-                    file, lines.length(), "a checksum of the lines before", "something else; " + advice);
+                    file, lines.length(), "a checksum of the lines before", "something else", advice);
         }
         return lines;
     }

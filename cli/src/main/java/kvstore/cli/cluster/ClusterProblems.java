@@ -9,12 +9,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cluster.members.Quorum;
+import kvstore.cluster.members.RemovalRule;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.peers.LinkFaults;
-import kvstore.cluster.peers.QuorumDiagnosis;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
@@ -112,17 +113,17 @@ final class ClusterProblems {
                     ? " is joining the cluster and receiving a snapshot"
                     : " is joining the cluster, but has a broken link";
         }
-        List<Member> namesakes = state.members().stream()
-                .filter(member -> NodeName.of(member.getId()).equals(node.name()))
-                .toList();
-        // 'kv cluster replace' keeps the address. A namesake at another address has replaced this node.
-        if (namesakes.stream().anyMatch(member -> member.getAddress().equals(node.address()))) {
-            return unfinishedReplacement(node);
-        }
+        List<Member> named = ReplacementState.named(node.name(), state.members());
+        return switch (ReplacementState.of(Optional.of(node.self()), named, member -> false)) {
+            case UNFINISHED -> unfinishedReplacement(node);
+            case SUPERSEDED -> removal(node.self().getId());
+            case OUTSIDE, MEMBER, LOST -> removal(node.name());
+        };
+    }
+
+    private static String removal(String node) {
         return " does not belong to the cluster, because it was removed or replaced, or a command was interrupted;"
-                + " 'kv cluster remove "
-                + (namesakes.isEmpty() ? node.name() : node.self().getId())
-                + "' deletes its directory";
+                + " 'kv cluster remove " + node + "' deletes its directory";
     }
 
     private static String unfinishedReplacement(NodeState node) {
@@ -225,9 +226,7 @@ final class ClusterProblems {
         String id = away.self().getId();
         return state.nodes().stream()
                 .flatMap(node -> node.groups().stream().limit(1))
-                .filter(group -> !group.getSparesList().contains(id)
-                        && group.getMembersList().stream()
-                                .anyMatch(member -> member.getId().equals(id)))
+                .filter(group -> !group.getSparesList().contains(id) && RemovalRule.lists(group, id))
                 .flatMap(group -> group.getSparesList().stream())
                 .filter(learner -> state.nodes().stream()
                         .noneMatch(node -> node.self().getId().equals(learner)
@@ -270,7 +269,7 @@ final class ClusterProblems {
 
     /** Returns whether a replica reports an election only because a broken link hides the leader from it. */
     private boolean isCutOffFromLeader(NodeState node, GroupStatus replica) {
-        return replica.getTrouble().startsWith(QuorumDiagnosis.ELECTING)
+        return replica.getElecting()
                 && !state.connectivity().faultsOf(node.self().getId()).isEmpty()
                 && groups().anyMatch(other ->
                         other.getGroup().equals(replica.getGroup()) && other.getRole() == GroupStatus.Role.LEADER);

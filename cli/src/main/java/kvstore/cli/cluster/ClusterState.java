@@ -64,11 +64,15 @@ public final class ClusterState {
         return nodes;
     }
 
-    /** Returns the running node that has the name of an unreachable one, as it does during a replacement. */
+    /** Returns the running node that replaces an unreachable one. After a restart, only its name identifies it. */
     Optional<NodeState> successorOf(NodeState unreachable) {
         return nodes.stream()
-                .filter(node ->
-                        node.name().equals(unreachable.name()) && node.status().isPresent())
+                .filter(node -> node.status()
+                        .filter(status -> node.name().equals(unreachable.name())
+                                || status.getJoin()
+                                        .getReplaces()
+                                        .equals(unreachable.self().getId()))
+                        .isPresent())
                 .findFirst();
     }
 

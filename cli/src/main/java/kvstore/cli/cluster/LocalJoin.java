@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import kvstore.cli.cluster.LocalMembers.CopyProgress;
-import kvstore.cluster.members.JoinDiagnosis;
-import kvstore.cluster.members.RemovalBlockedException;
 import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.peers.NodeStatuses;
+import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.RealDisk;
 
@@ -68,7 +68,8 @@ final class LocalJoin {
         Optional<NodeStatus> status = status();
         long respondedNanos = System.nanoTime();
         while (node.isAwake()
-                && status.map(NodeState::hasNoRole).orElse(System.nanoTime() - respondedNanos < HANG_TIMEOUT_NANOS)) {
+                && status.map(NodeStatuses::isJoining)
+                        .orElse(System.nanoTime() - respondedNanos < HANG_TIMEOUT_NANOS)) {
             status = poll(status, starting);
             if (status.isPresent()) {
                 respondedNanos = System.nanoTime();
@@ -80,10 +81,14 @@ final class LocalJoin {
     /** Reports the progress, and returns the next status. Throws if the join is blocked. */
     private Optional<NodeStatus> poll(Optional<NodeStatus> last, StartingNodes starting)
             throws IOException, InterruptedException {
-        Optional<String> obstacle = last.flatMap(LocalJoin::obstacleIn);
-        if (obstacle.isPresent()) {
+        JoinStatus join = last.orElse(NodeStatus.getDefaultInstance()).getJoin();
+        if (!join.getRemovalBlocked().isEmpty() || !join.getBrokenLinks().isEmpty()) {
             starting.keep();
-            throw new IOException(obstacle.get());
+            throw new IOException(
+                    join.getRemovalBlocked().isEmpty()
+                            ? join.getBrokenLinks() + ". The new node keeps running, and joins when it can"
+                            : join.getRemovalBlocked()
+                                    + ". The new node keeps running, and completes the replacement when it can");
         }
         progress.of(diskBytes(last), diskBytes(preferredSeed.status()));
         TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
@@ -92,15 +97,6 @@ final class LocalJoin {
 
     private static long diskBytes(Optional<NodeStatus> status) {
         return status.map(NodeStatus::getDiskBytes).orElse(0L);
-    }
-
-    private static Optional<String> obstacleIn(NodeStatus status) {
-        return status.getWarningsList().stream()
-                .flatMap(warning -> RemovalBlockedException.reasonIn(warning).stream())
-                .findFirst()
-                .map(reason -> reason + ". The new node keeps running, and completes the replacement when it can")
-                .or(() -> JoinDiagnosis.problemIn(status)
-                        .map(brokenLink -> brokenLink + ". The new node keeps running, and joins when it can"));
     }
 
     private boolean isComplete(Optional<NodeStatus> status) {

@@ -18,6 +18,7 @@ import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.node.SoleVoterRecovery;
+import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.MoveLeaderReply;
@@ -59,8 +60,8 @@ public final class LocalMembers {
         List<LocalNode> nodes = cluster.existingNodes();
         JoinReply members = members(nodes);
         for (LocalNode node : nodes) {
-            // A node with the name of a member is that member, or its replacement.
-            if (named(node.name(), members).isEmpty() && !hasBelonged(node)) {
+            if (stateOf(Optional.of(node), named(node.name(), members)) == ReplacementState.OUTSIDE
+                    && !hasBelonged(node)) {
                 return join(node, "", progress); // an earlier command was interrupted
             }
         }
@@ -73,7 +74,7 @@ public final class LocalMembers {
      */
     static boolean hasBelonged(LocalNode node) throws IOException {
         return ClusterNode.membersOf(node.directory(), RealDisk.instance()).stream()
-                .anyMatch(member -> isNode(node, member));
+                .anyMatch(member -> member.getId().equals(node.self().getId()));
     }
 
     private LocalNode next(List<LocalNode> nodes, JoinReply members) {
@@ -124,17 +125,15 @@ public final class LocalMembers {
     }
 
     private static void requireUniqueName(LocalNode node, JoinReply members) {
-        for (Member namesake : named(node.name(), members)) {
-            if (!isNode(node, namesake)) {
-                throw new IllegalArgumentException("the replacement of " + node.name() + " is unfinished, so two nodes"
-                        + " have this name; see 'kv cluster status', or remove one by its ID: " + namesake.getId()
-                        + ", or " + node.self().getId() + " in " + node.directory());
-            }
-        }
+        ReplacementState.otherThan(node.self(), named(node.name(), members)).ifPresent(other -> {
+            throw new IllegalArgumentException("the replacement of " + node.name() + " is unfinished, so two nodes"
+                    + " have this name; see 'kv cluster status', or remove one by its ID: " + other.getId()
+                    + ", or " + node.self().getId() + " in " + node.directory());
+        });
     }
 
     private static void requireNotJoining(LocalNode node) {
-        if (node.status().filter(NodeState::hasNoRole).isPresent()) {
+        if (node.status().filter(NodeStatuses::isJoining).isPresent()) {
             throw new IllegalArgumentException(node.name() + " is still joining; wait for it, or cancel the join with"
                     + " 'kv cluster kill " + node.name() + "' and 'kv cluster restart " + node.name() + "'");
         }
@@ -155,47 +154,39 @@ public final class LocalMembers {
         JoinReply members = members(nodes);
         Optional<LocalNode> local = local(wanted, nodes, members);
         List<Member> named = named(wanted, members);
-        Optional<Member> begun = named.stream()
-                .filter(member -> local.isEmpty() || !isNode(local.get(), member))
-                .findFirst();
-        if (begun.isPresent() && local.isPresent()) {
-            requireSuccessor(local.get(), begun.get());
-        } else if (begun.isPresent()) {
-            requireUsableAddress(wanted, Address.parse(begun.get().getAddress()));
-        }
-        if (!named.isEmpty() && (local.isEmpty() || !local.get().runs())) {
-            letOtherContinue(named.get(0), nodes);
-        }
-        if (begun.isPresent()) { // resume: the old directory is gone, and the new node's may already exist
-            Member address = local.map(LocalNode::self).orElse(begun.get());
-            return join(
-                    new LocalNode(directory.resolve(wanted), address),
-                    begun.get().getId(),
-                    progress);
-        }
-        if (named.isEmpty() || local.isEmpty()) {
+        ReplacementState state = stateOf(local, named);
+        if (state == ReplacementState.OUTSIDE) {
             String names = members.getMembersList().stream()
                     .map(member -> NodeName.of(member.getId()))
                     .collect(Collectors.joining(", "));
             throw new IllegalArgumentException("there is no node '" + name + "' to replace, only " + names);
         }
-        LocalNode leaving = local.get();
-        requireNotJoining(leaving);
-        QuorumCheck.requireForReplacement(leaving.self().getId(), new LocalNodes(nodes).state());
-        cluster.stop(List.of(leaving));
-        Files.move(
-                leaving.directory(), directory.resolve(REPLACED + leaving.self().getId()));
-        return join(leaving, leaving.self().getId(), progress);
+        LocalNode node = local.orElseGet(() -> new LocalNode(directory.resolve(wanted), named.get(0)));
+        Member old = local.flatMap(found -> ReplacementState.otherThan(found.self(), named))
+                .orElse(node.self());
+        switch (state) {
+            case SUPERSEDED -> // continuing would reverse that replacement
+                throw new IllegalArgumentException("another node named " + node.name() + " has joined at "
+                        + old.getAddress() + ", so the node in " + node.directory()
+                        + " cannot be replaced; see 'kv cluster status'");
+            case LOST -> requireUsableAddress(wanted, Address.parse(old.getAddress()));
+            case MEMBER -> requireNotJoining(node);
+            default -> {} // resume: the old directory is gone, and the new node's exists
+        }
+        if (local.isEmpty() || !node.runs()) {
+            letOtherContinue(named.get(0), nodes);
+        }
+        if (state == ReplacementState.MEMBER) {
+            QuorumCheck.requireForReplacement(old.getId(), new LocalNodes(nodes).state());
+            cluster.stop(List.of(node));
+            Files.move(node.directory(), directory.resolve(REPLACED + old.getId()));
+        }
+        return join(node, old.getId(), progress);
     }
 
-    /** Rejects a local node that another node with its name has replaced, so that the replacement is not reversed. */
-    private void requireSuccessor(LocalNode node, Member namesake) {
-        if (!node.address().equals(namesake.getAddress())
-                && !Files.exists(directory.resolve(REPLACED + namesake.getId()))) {
-            throw new IllegalArgumentException("another node named " + node.name() + " has joined at "
-                    + namesake.getAddress() + ", so the node in " + node.directory()
-                    + " cannot be replaced; see 'kv cluster status'");
-        }
+    private ReplacementState stateOf(Optional<LocalNode> local, List<Member> named) {
+        return ReplacementState.of(
+                local.map(LocalNode::self), named, old -> Files.exists(directory.resolve(REPLACED + old.getId())));
     }
 
     /** Rejects a member without a local directory if a new local node cannot take over its address. */
@@ -239,9 +230,7 @@ public final class LocalMembers {
     }
 
     private static List<Member> named(String name, JoinReply members) {
-        return members.getMembersList().stream()
-                .filter(member -> NodeName.of(member.getId()).equals(name))
-                .toList();
+        return ReplacementState.named(name, members.getMembersList());
     }
 
     /** Returns the local node with that name or ID. If its identity file is corrupt, its id is taken from the member list. */
@@ -253,10 +242,6 @@ public final class LocalMembers {
             }
         }
         return Optional.empty();
-    }
-
-    private static boolean isNode(LocalNode node, Member member) {
-        return node.self().getId().equals(member.getId());
     }
 
     /** Transfers leadership and returns the new leader's name. */

@@ -3,7 +3,9 @@ package kvstore.cli.cluster;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import kvstore.cluster.members.RemovalRule;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -79,20 +81,14 @@ record NodeState(Member self, Place place, OptionalLong pid, Optional<NodeStatus
 
     /** Returns whether the node is reachable, and its join is in progress. */
     boolean isJoining() {
-        return status.filter(NodeState::hasNoRole).isPresent();
-    }
-
-    /** Returns whether a node reports no role in the first group, as it does until its join is complete. */
-    static boolean hasNoRole(NodeStatus status) {
-        return status.getGroupsCount() > 0 && status.getGroups(0).getRole() == GroupStatus.Role.UNKNOWN;
+        return status.filter(NodeStatuses::isJoining).isPresent();
     }
 
     /** Returns whether a node is a cluster member. A joining node is not, even if it already knows the members. */
     static boolean belongs(NodeStatus status) {
-        return status.getGroupsList().stream()
-                .limit(1) // check only the first group, which every node hosts; shard replicas move
-                .allMatch(group -> group.getRole() != GroupStatus.Role.UNKNOWN
-                        && group.getMembersList().stream()
-                                .anyMatch(member -> member.getId().equals(status.getNode())));
+        return !NodeStatuses.isJoining(status)
+                && status.getGroupsList().stream()
+                        .limit(1) // check only the first group, which every node hosts; shard replicas move
+                        .allMatch(group -> RemovalRule.lists(group, status.getNode()));
     }
 }

@@ -36,8 +36,7 @@ final class QuorumCheck {
     static void requireForReplacement(String leaving, ClusterState state) {
         RemovalRule rule = ruleOf(state);
         List<GroupStatus> shared = state.groups().stream()
-                .filter(group -> group.getMembersList().stream()
-                        .anyMatch(member -> member.getId().equals(leaving)))
+                .filter(group -> RemovalRule.lists(group, leaving))
                 .toList();
         if (shared.isEmpty()
                 || !state.knowsVotersOfAllShards()

@@ -5,7 +5,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import kvstore.cluster.members.JoinDiagnosis;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.link.Workers;
 import org.slf4j.Logger;
@@ -32,7 +31,7 @@ final class JoinWatcher implements AutoCloseable {
 
     private void check(StatusSource node, Consumer<String> notes) {
         try {
-            String problem = JoinDiagnosis.problemIn(node.get()).orElse("");
+            String problem = node.get().getJoin().getBrokenLinks();
             if (!problem.isEmpty() && !problem.equals(reported)) {
                 notes.accept("kv: " + problem);
             }

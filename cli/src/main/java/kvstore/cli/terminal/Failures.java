@@ -95,7 +95,7 @@ public final class Failures {
             return inFile.place() + ": " + sentence(unwrapped(inFile.failure()));
         }
         // The corruption of a node's own files comes with its remedy, and 'kv verify' does not read those.
-        if (cause instanceof CorruptionException damage && !damage.found().contains("'kv ")) {
+        if (cause instanceof CorruptionException damage && damage.remedy().isEmpty()) {
             return cause.getMessage() + "; 'kv verify' checks every file of the store";
         }
         if (cause instanceof WrongEngineException wrong) {

@@ -90,6 +90,7 @@ class BrokenLinksTest {
         Objects.requireNonNull(nodes.get(2))
                 .getGroupsBuilder(0)
                 .clearLeader()
+                .setElecting(true)
                 .setTrouble("the nodes are electing a leader; try again in a moment");
 
         assertThat(ClusterReport.of(state()).problems())

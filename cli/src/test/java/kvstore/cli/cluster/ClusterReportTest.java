@@ -11,8 +11,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import kvstore.cluster.members.JoiningNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.GroupStatus.Role;
+import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import org.junit.jupiter.api.Test;
@@ -260,25 +262,36 @@ class ClusterReportTest {
 
     @Test
     void advisesNoCommandWhileAReplacementIsInProgress() {
-        assertThat(problemsWithSuccessor(Role.UNKNOWN))
+        assertThat(problemsWithSuccessor("n2-999999", Role.UNKNOWN, JoiningNode.STARTED))
                 .contains("n2 is being replaced; keep the new node running")
                 .noneMatch(problem -> problem.contains("'kv cluster") || problem.contains("remove"));
     }
 
     @Test
+    void recognizesAReplacementUnderAnotherName() {
+        JoinStatus join =
+                JoiningNode.STARTED.toBuilder().setReplaces(member(2).getId()).build();
+
+        assertThat(problemsWithSuccessor("n7-999999", Role.UNKNOWN, join))
+                .contains("n2 is being replaced; keep the new node running");
+    }
+
+    @Test
     void advisesCompletingAReplacementWhoseNewNodeWasRestarted() {
-        assertThat(problemsWithSuccessor(Role.FOLLOWER))
+        assertThat(problemsWithSuccessor("n2-999999", Role.FOLLOWER, JoinStatus.getDefaultInstance()))
                 .contains("n2 has not replaced the lost node yet; 'kv cluster replace n2' completes the replacement");
     }
 
-    /** Returns the problems of a cluster in which n2 is lost, and a new n2 reports the given role. */
-    private static List<String> problemsWithSuccessor(Role role) {
+    /** Returns the problems of a cluster in which n2 is lost, and a new node reports the given role and join. */
+    private static List<String> problemsWithSuccessor(String id, Role role, JoinStatus join) {
         return problems(
                 answering(1, group("a", Role.LEADER, 1)),
                 new NodeState(member(2), NodeState.Place.GONE, OptionalLong.empty(), Optional.empty()),
                 NodeState.remote(
-                        member(2).toBuilder().setId("n2-999999").build(),
-                        answering(5, group("a", role, 1)).status()));
+                        member(2).toBuilder().setId(id).build(),
+                        answering(5, group("a", role, 1))
+                                .status()
+                                .map(status -> status.toBuilder().setJoin(join).build())));
     }
 
     @Test

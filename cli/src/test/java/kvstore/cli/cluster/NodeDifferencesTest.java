@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kvstore.cluster.v1.GroupStatus;
+import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import org.junit.jupiter.api.Test;
@@ -26,7 +27,7 @@ class NodeDifferencesTest {
     @Test
     void joiningNodeIsNotCompared() {
         n1.setEtcdUrl("http://a:2379");
-        n3.getGroupsBuilder(0).setRole(GroupStatus.Role.UNKNOWN);
+        n3.getJoinBuilder().setPhase(JoinStatus.Phase.JOINING);
 
         assertWarning("n2: ", "--etcd-port");
     }

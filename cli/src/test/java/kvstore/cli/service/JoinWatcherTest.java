@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import kvstore.cluster.v1.GroupStatus;
+import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -17,7 +17,7 @@ class JoinWatcherTest {
     @Test
     void reportsABrokenLinkOnceAfterTheNodeHasStarted() throws Exception {
         NodeStatus blocked = NodeStatus.newBuilder()
-                .addGroups(GroupStatus.newBuilder().setTrouble("this node is joining, but n1 cannot reach it"))
+                .setJoin(JoinStatus.newBuilder().setBrokenLinks("n1 cannot reach it"))
                 .build();
         AtomicInteger queries = new AtomicInteger();
         List<String> notes = new CopyOnWriteArrayList<>();

@@ -4,15 +4,14 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.peers.Connectivity;
+import kvstore.cluster.peers.LegacyStatus;
 import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.peers.NodeStatuses;
-import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.LinkFault;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -22,7 +21,6 @@ import org.slf4j.LoggerFactory;
 /** Finds the broken links of a joining node. Only the members can detect those that lead to the node. */
 public final class JoinDiagnosis {
     private static final Logger LOG = LoggerFactory.getLogger(JoinDiagnosis.class);
-    private static final String PREFIX = "this node is joining, but ";
     private static final Duration INTERVAL = Duration.ofSeconds(4);
 
     private final List<Member> members;
@@ -37,17 +35,17 @@ public final class JoinDiagnosis {
         this.self = self;
     }
 
-    /** Returns a description of the broken links, and logs each new one. Call periodically, on one thread that may block. */
-    public Optional<String> check() {
+    /** Describes the broken links, if any, and logs each new one. Call periodically, on one thread that may block. */
+    public String check() {
         if (System.nanoTime() - checkedNanos >= INTERVAL.toNanos()) {
             List<String> current = LinkFaults.describe(faults());
             current.stream()
                     .filter(problem -> !problems.contains(problem))
-                    .forEach(problem -> LOG.warn("{}{}", PREFIX, problem));
+                    .forEach(problem -> LOG.warn("{}{}", LegacyStatus.BROKEN_LINKS, problem));
             problems = current;
             checkedNanos = System.nanoTime();
         }
-        return problems.isEmpty() ? Optional.empty() : Optional.of(PREFIX + String.join("; ", problems));
+        return String.join("; ", problems);
     }
 
     private List<LinkFault> faults() {
@@ -67,14 +65,5 @@ public final class JoinDiagnosis {
                 .flatMap(node -> node.getHeardList().stream())
                 .anyMatch(heard -> heard.getNode().equals(id)
                         && heard.getMillis() < contacts.timing().recentContact().toMillis());
-    }
-
-    /** Returns the broken links that a joining node describes in its status. */
-    public static Optional<String> problemIn(NodeStatus joining) {
-        return joining.getGroupsList().stream()
-                .map(GroupStatus::getTrouble)
-                .filter(trouble -> trouble.startsWith(PREFIX))
-                .map(trouble -> trouble.substring(PREFIX.length()))
-                .findFirst();
     }
 }

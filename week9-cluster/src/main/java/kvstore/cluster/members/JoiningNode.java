@@ -13,10 +13,18 @@ import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinRequest;
+import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.Member;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The joining side of a membership change: a running node that is not yet a member. */
 public final class JoiningNode {
+    /** The state of a join that has just begun. */
+    public static final JoinStatus STARTED =
+            JoinStatus.newBuilder().setPhase(JoinStatus.Phase.JOINING).build();
+
+    private static final Logger LOG = LoggerFactory.getLogger(JoiningNode.class);
     private static final long PAUSE_MILLIS = 50;
 
     /** Delay between attempts. Electing a new leader takes about a second. */
@@ -36,19 +44,17 @@ public final class JoiningNode {
      * Blocks until this node has caught up and is a member of the cluster.
      *
      * @param replaces the name of the node to replace; empty if none
-     * @param blocked receives each new reason for which the replacement cannot proceed
+     * @param listener receives each new state of the join
      */
-    public void join(PeerClient cluster, String replaces, Consumer<String> blocked) throws IOException {
+    public void join(PeerClient cluster, String replaces, Consumer<JoinStatus> listener) throws IOException {
+        String old = replaces.isEmpty() ? "" : idOf(replaces, cluster.members().getMembersList(), self);
         JoinRequest request = JoinRequest.newBuilder()
                 .setLogVersion(ClusterFeature.newest().logVersion())
                 .setMember(self)
-                .setReplaces(
-                        replaces.isEmpty()
-                                ? ""
-                                : idOf(replaces, cluster.members().getMembersList(), self))
+                .setReplaces(old)
                 .build();
-        boolean learner = enter(cluster, request, blocked).getSparesList().contains(self.getId());
-        while (!knowsItsPlace(learner, request.getReplaces())) { // the new configuration arrives through the log
+        boolean learner = enter(cluster, request, listener).getSparesList().contains(self.getId());
+        while (!knowsItsPlace(learner, old)) { // the new configuration arrives through the log
             RetryDelay.millis(PAUSE_MILLIS, "the node had joined");
         }
     }
@@ -62,21 +68,22 @@ public final class JoiningNode {
      * Sends the request with retries, because the leader may change meanwhile. A blocked replacement is retried without
      * limit, because shards may already depend on this node.
      */
-    private static JoinReply enter(PeerClient cluster, JoinRequest request, Consumer<String> blocked)
+    private static JoinReply enter(PeerClient cluster, JoinRequest request, Consumer<JoinStatus> listener)
             throws IOException {
-        String reported = "";
+        JoinStatus.Builder state = STARTED.toBuilder().setReplaces(request.getReplaces());
+        listener.accept(state.build());
         int failures = 0;
         while (true) {
             try {
                 return cluster.join(request);
             } catch (IOException e) {
-                Optional<String> reason = RemovalBlockedException.reasonIn(String.valueOf(e.getMessage()));
+                Optional<String> reason = RemovalBlockedException.reasonIn(e);
                 if (reason.isEmpty() && ++failures == ATTEMPTS) {
                     throw e;
                 }
-                if (reason.isPresent() && !reason.get().equals(reported)) {
-                    reported = reason.get();
-                    blocked.accept(reported);
+                if (reason.isPresent() && !reason.get().equals(state.getRemovalBlocked())) {
+                    LOG.warn(reason.get());
+                    listener.accept(state.setRemovalBlocked(reason.get()).build());
                 }
                 RetryDelay.millis(ANOTHER_LEADER_MILLIS, "the node had joined");
             }

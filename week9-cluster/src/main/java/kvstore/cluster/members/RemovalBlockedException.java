@@ -1,18 +1,23 @@
 package kvstore.cluster.members;
 
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.protobuf.ProtoUtils;
 import java.io.IOException;
 import java.util.Optional;
 import kvstore.cluster.contacts.NodeIds;
+import kvstore.cluster.peers.LegacyStatus;
+import kvstore.cluster.v1.JoinStatus;
 
 /** Thrown if a node cannot leave the cluster yet, because a group still depends on it. */
 public final class RemovalBlockedException extends IOException {
     private static final long serialVersionUID = 1L;
 
-    private static final String PREFIX = "the cluster still needs ";
+    private static final Metadata.Key<JoinStatus> TRAILER = ProtoUtils.keyForProto(JoinStatus.getDefaultInstance());
 
     /** @param reason the obstacle, with a suggested action */
     public RemovalBlockedException(String node, String reason) {
-        super(PREFIX + NodeIds.nameOf(node) + ": " + reason);
+        super(LegacyStatus.REMOVAL_BLOCKED + NodeIds.nameOf(node) + ": " + reason);
     }
 
     RemovalBlockedException(String node, Exception cause) {
@@ -20,9 +25,24 @@ public final class RemovalBlockedException extends IOException {
         initCause(cause);
     }
 
-    /** Extracts the message of this exception from an error or a warning of another node, which arrives as text. */
-    public static Optional<String> reasonIn(String message) {
-        int start = message.indexOf(PREFIX);
-        return start < 0 ? Optional.empty() : Optional.of(message.substring(start));
+    /** Returns the gRPC trailers that identify a failure as a blocked removal, if it is one. */
+    public static Metadata trailersFor(Throwable failure) {
+        Metadata trailers = new Metadata();
+        reasonIn(failure)
+                .map(reason -> JoinStatus.newBuilder().setRemovalBlocked(reason).build())
+                .ifPresent(blocked -> trailers.put(TRAILER, blocked));
+        return trailers;
+    }
+
+    /** Returns the message of this exception, whether it was thrown here or by the node that was called. */
+    static Optional<String> reasonIn(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        if (failure instanceof RemovalBlockedException) {
+            return Optional.of(message);
+        }
+        return Optional.ofNullable(Status.trailersFromThrowable(failure))
+                .map(trailers -> trailers.get(TRAILER))
+                .map(JoinStatus::getRemovalBlocked)
+                .or(() -> LegacyStatus.removalBlockedIn(message));
     }
 }

@@ -37,6 +37,7 @@ import kvstore.cluster.ratis.RecordedMembers;
 import kvstore.cluster.requests.RedisFrontend;
 import kvstore.cluster.v1.CutOffRequest;
 import kvstore.cluster.v1.JoinReply;
+import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.Disk;
@@ -78,9 +79,6 @@ public final class ClusterNode implements Closeable {
     /** Created on request, at any time before the node is closed. */
     private @Nullable RedisFrontend redis;
 
-    /** Whether the node is still joining the cluster. */
-    private volatile boolean joining;
-
     private boolean closed;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Housekeeping sampler = new Housekeeping(LOG::warn);
@@ -102,7 +100,6 @@ public final class ClusterNode implements Closeable {
             CloneWatch clones,
             boolean joining)
             throws IOException {
-        this.joining = joining;
         this.clones = clones;
         Disk disk = options.store().disk();
         this.options = options;
@@ -129,7 +126,7 @@ public final class ClusterNode implements Closeable {
                 clones.start());
         status.isInZone(options.zone());
         this.control = new NodeControl(groups, status, shared.room(), leadership);
-        status.setJoining(joining);
+        status.setJoin(joining ? JoiningNode.STARTED : JoinStatus.getDefaultInstance());
         NodeRights rights = new NodeRights(first.neighbours()::mayHaveOlderNode);
         this.service = new ClusterService(groups, shared, rights, settings);
         this.endpoint = new NodeEndpoint(
@@ -330,10 +327,8 @@ public final class ClusterNode implements Closeable {
             ClusterNode node = start(directory, options, true);
             try {
                 node.enter(cluster, known.getMembersList(), replaces);
-                node.status.add(report -> {});
                 node.leadership.warmUp();
-                node.joining = false;
-                node.status.setJoining(false);
+                node.status.setJoin(JoinStatus.getDefaultInstance());
                 return node;
             } catch (IOException | RuntimeException | Error e) {
                 try (node) {
@@ -349,16 +344,9 @@ public final class ClusterNode implements Closeable {
         Closeable probing = first.neighbours().linkMonitor().include(members);
         try (probing;
                 Housekeeping diagnosing = new Housekeeping(LOG::warn)) {
-            diagnosing.repeat(
-                    "cannot check the links of this node",
-                    () -> status.setJoinProblem(diagnosis.check().orElse("")));
-            new JoiningNode(identity.self(), first.member()).join(cluster, replaces, this::reportBlockedJoin);
+            diagnosing.repeat("cannot check the links of this node", () -> status.setBrokenLinks(diagnosis.check()));
+            new JoiningNode(identity.self(), first.member()).join(cluster, replaces, status::setJoin);
         }
-    }
-
-    private void reportBlockedJoin(String warning) {
-        LOG.warn(warning);
-        status.add(report -> report.addWarnings(warning));
     }
 
     /** Returns the ID of the process that runs the node in a directory, if there is one. */
@@ -373,7 +361,7 @@ public final class ClusterNode implements Closeable {
 
     private void endIfUseless() throws IOException {
         String name = "node " + NodeName.of(identity.self().getId());
-        Optional<String> departed = joining ? Optional.empty() : departure.reasonToStop();
+        Optional<String> departed = status.isJoining() ? Optional.empty() : departure.reasonToStop();
         String cloned = clones.found();
         if (!cloned.isEmpty()) {
             ended.completeExceptionally(new IOException(cloned));

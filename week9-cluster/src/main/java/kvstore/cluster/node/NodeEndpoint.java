@@ -24,6 +24,7 @@ import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.hosting.ForeignKeys;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
+import kvstore.cluster.members.RemovalBlockedException;
 import kvstore.cluster.peers.LeaderOnly;
 import kvstore.cluster.peers.NodeRights;
 import kvstore.cluster.peers.PacedReceiver;
@@ -409,6 +410,6 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
         return Status.UNAVAILABLE
                 .withDescription(cause.getMessage())
                 .withCause(cause)
-                .asRuntimeException();
+                .asRuntimeException(RemovalBlockedException.trailersFor(cause));
     }
 }

@@ -18,12 +18,14 @@ import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.hosting.Stalls;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.DiskFullState;
+import kvstore.cluster.peers.LegacyStatus;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.IndexMemory;
 import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.placement.PlacementSettings;
 import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.GroupStatus;
+import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.cluster.v1.PlacedGroup;
@@ -55,8 +57,8 @@ final class StatusReport implements Supplier<NodeStatus> {
     private final Instant started = Instant.now();
     private volatile String redisAddress = "";
     private volatile String etcdUrl = "";
-    private volatile boolean joining;
-    private volatile String joinProblem = "";
+    private volatile JoinStatus join = JoinStatus.getDefaultInstance();
+    private volatile String brokenLinks = "";
     private volatile String zone = "";
     private volatile Consumer<NodeStatus.Builder> more = status -> {};
 
@@ -84,14 +86,17 @@ final class StatusReport implements Supplier<NodeStatus> {
         this.start = start;
     }
 
-    /** Sets whether the node is still joining the cluster, in which case it reports no role. */
-    void setJoining(boolean joining) {
-        this.joining = joining;
+    void setJoin(JoinStatus join) {
+        this.join = join;
     }
 
-    /** Sets the problem to report while the node is joining; empty for none. */
-    void setJoinProblem(String problem) {
-        joinProblem = problem;
+    boolean isJoining() {
+        return join.getPhase() == JoinStatus.Phase.JOINING;
+    }
+
+    /** Sets the broken links to report while the node is joining; empty for none. */
+    void setBrokenLinks(String description) {
+        brokenLinks = description;
     }
 
     void servesRedisAt(String address) {
@@ -120,7 +125,14 @@ final class StatusReport implements Supplier<NodeStatus> {
 
     @Override
     public NodeStatus get() {
-        NodeStatus.Builder status = NodeStatus.newBuilder();
+        NodeStatus.Builder status = NodeStatus.newBuilder().setJoin(join);
+        boolean joining = status.getJoin().getPhase() == JoinStatus.Phase.JOINING; // read once, to match the role
+        if (joining) {
+            status.getJoinBuilder().setBrokenLinks(brokenLinks);
+        }
+        if (!status.getJoin().getRemovalBlocked().isEmpty()) {
+            status.addWarnings(status.getJoin().getRemovalBlocked());
+        }
         more.accept(status);
         balancer.warning().ifPresent(status::addWarnings);
         boolean reclaimsSpace = groups.reclaimsSpace(); // read first, so that false implies up-to-date sizes
@@ -160,27 +172,27 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .addAllLinkFaults(groups.first().neighbours().linkMonitor().faults())
                 .setResponsiveMillis(groups.first().neighbours().linkMonitor().responsiveMillis())
                 .addAllCutOff(experiments.cutOff())
-                .addAllGroups(replicas(usage))
+                .addAllGroups(replicas(usage, joining))
                 .build();
     }
 
     /** Lists each replica once, even if it is just starting after a failure. */
-    private Collection<GroupStatus> replicas(DiskUse.Usage usage) {
+    private Collection<GroupStatus> replicas(DiskUse.Usage usage, boolean joining) {
         List<GroupStatus> unstarted = groups.unstarted().statuses();
         Map<String, GroupStatus> replicas = new LinkedHashMap<>();
-        groups.all().forEach(group -> replicas.put(group.id(), group(group, usage)));
+        groups.all().forEach(group -> replicas.put(group.id(), group(group, usage, joining)));
         unstarted.forEach(replica -> replicas.putIfAbsent(replica.getGroup(), replica));
         return replicas.values();
     }
 
-    private GroupStatus group(HostedGroup group, DiskUse.Usage usage) {
+    private GroupStatus group(HostedGroup group, DiskUse.Usage usage, boolean joining) {
         GroupMember member = group.member();
         boolean changing = member.configuration().isChanging(); // checked before and after reading the members
         Members members = member.configuration().members();
         Stalls.Sample stalls = group.stalls().last();
         GroupStatus.Builder status = GroupStatus.newBuilder()
                 .setGroup(group.id())
-                .setRole(role(group, members))
+                .setRole(joining && group == groups.first() ? GroupStatus.Role.UNKNOWN : role(member, members))
                 .setTerm(member.term())
                 .setCommitted(Math.max(0, member.committed()))
                 .setApplied(Math.max(0, member.applied()))
@@ -195,17 +207,13 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setDiskBytes(usage.byName().getOrDefault(group.id(), 0L))
                 .setRunningChecksum(member.runningChecksum()) // read first: it is cleared after the result is set
                 .setChecksum(member.checksum())
-                .setFailedChecksum(member.failedChecksum())
-                .setTrouble(trouble(group));
+                .setFailedChecksum(member.failedChecksum());
         group.repair().damage().ifPresent(status::setDamage);
         if (member.restoreState().hasPlan()) {
             status.setRestore(member.restoreState().toBuilder().clearPositions());
         }
         status.setRepairs(group.repair().history().repairs());
-        member.leader()
-                .ifPresentOrElse(
-                        leader -> status.setLeader(leader.getId()),
-                        () -> status.setTrouble(group.quorum().describe()));
+        member.leader().ifPresent(leader -> status.setLeader(leader.getId()));
         if (stalls.isDiskStalled(MAX_STALL)) {
             String stage = stalls.fsync().compareTo(MAX_STALL) > 0
                     ? "an fsync has not completed"
@@ -215,9 +223,9 @@ final class StatusReport implements Supplier<NodeStatus> {
                             + " s; check this node's disk, and replace the node if the disk does not recover");
         }
         if (group == groups.first()) { // even without a known leader, as on a joining node
-            String problem = joinProblem;
+            String problem = brokenLinks;
             if (joining && !problem.isEmpty()) {
-                status.setTrouble(problem);
+                status.setTrouble(LegacyStatus.BROKEN_LINKS + problem);
             } else if (joining && members.voters().isEmpty() && member.leader().isEmpty()) {
                 status.setTrouble("this node is joining the cluster, and is waiting for the leader to connect");
             }
@@ -226,6 +234,12 @@ final class StatusReport implements Supplier<NodeStatus> {
                     .filter(shortage -> !shortage.isEmpty())
                     .findFirst()
                     .ifPresent(status::setTrouble);
+        }
+        if (status.getTrouble().isEmpty() && status.getLeader().isEmpty()) {
+            status.setTrouble(group.quorum().describe())
+                    .setElecting(group.quorum().reachesQuorum());
+        } else if (status.getTrouble().isEmpty()) {
+            status.setTrouble(trouble(group));
         }
         return status.build();
     }
@@ -257,11 +271,7 @@ final class StatusReport implements Supplier<NodeStatus> {
         return room.isFull() ? room.lack() : OpenFiles.trouble();
     }
 
-    private GroupStatus.Role role(HostedGroup group, Members members) {
-        GroupMember member = group.member();
-        if (joining && group == groups.first()) {
-            return GroupStatus.Role.UNKNOWN;
-        }
+    private GroupStatus.Role role(GroupMember member, Members members) {
         if (!member.isAlive()) {
             return GroupStatus.Role.STOPPED;
         }

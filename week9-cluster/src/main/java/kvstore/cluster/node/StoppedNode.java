@@ -220,7 +220,8 @@ public final class StoppedNode {
         } catch (CorruptionException e) {
             Path file =
                     disk.isDirectory(e.file()) ? state : state.resolve(e.file().getFileName());
-            CorruptionException original = new CorruptionException(file, e.offset(), e.expected(), e.found());
+            CorruptionException original =
+                    new CorruptionException(file, e.offset(), e.expected(), e.found(), e.remedy());
             original.initCause(e);
             throw original;
         }

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.v1.GroupStatus;
+import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.BackgroundThreads;
@@ -66,6 +67,11 @@ public final class NodeStatuses {
         } catch (IOException silent) {
             return Optional.empty();
         }
+    }
+
+    /** Returns whether a node's join is in progress. */
+    public static boolean isJoining(NodeStatus status) {
+        return status.getJoin().getPhase() == JoinStatus.Phase.JOINING;
     }
 
     /**

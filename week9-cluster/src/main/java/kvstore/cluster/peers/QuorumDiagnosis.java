@@ -12,9 +12,6 @@ import kvstore.cluster.group.Members;
 
 /** Explains why a group is unavailable: which nodes are unreachable since when, and which links are broken. */
 public final class QuorumDiagnosis {
-    /** The start of the description, in every release, on a node that reaches a quorum but knows no leader. */
-    public static final String ELECTING = "the nodes are electing a leader";
-
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss");
 
     private final GroupMember member;
@@ -36,21 +33,19 @@ public final class QuorumDiagnosis {
                     ? "this node has not joined the cluster yet; start it with --join ADDRESS, the address of any other node"
                     : "this node is waiting for its replica of a shard, which the leader of that shard sends";
         }
-        Map<String, Instant> silent =
-                neighbours.silentFor(member.timing().unreachableTimeout().toMillis());
-        silent.keySet().removeIf(id -> !members.isVoter(id));
+        Map<String, Instant> silent = unreachableVoters(members);
         int nodes = members.voters().size();
         int needed = nodes / 2 + 1;
         List<String> brokenLinks = LinkFaults.describe(neighbours.linkMonitor().faults().stream()
                 .filter(fault -> members.isVoter(fault.getTarget()))
                 .filter(fault -> !silent.containsKey(fault.getTarget()) || LinkFaults.suggestsNetwork(fault))
                 .toList());
-        if (nodes - silent.size() >= needed) {
+        if (reachesQuorum(members, silent)) {
             if (!brokenLinks.isEmpty()) {
-                return ELECTING + ", but " + String.join("; ", brokenLinks);
+                return LegacyStatus.ELECTING + ", but " + String.join("; ", brokenLinks);
             }
             // A reachable voter of a shard cannot vote before it has the data.
-            return ELECTING + "; try again in a moment"
+            return LegacyStatus.ELECTING + "; try again in a moment"
                     + (first || silent.isEmpty()
                             ? ""
                             : ", and if that persists, start "
@@ -65,6 +60,23 @@ public final class QuorumDiagnosis {
                 + (silent.size() == 1 ? " of them does not answer: " : " of them do not answer: ") + who
                 + "; restart them to restore the quorum"
                 + (brokenLinks.isEmpty() ? "" : ", or repair the network: " + String.join("; ", brokenLinks));
+    }
+
+    /** Returns whether a quorum is reachable, so that a group without a leader is electing one. */
+    public boolean reachesQuorum() {
+        Members members = member.configuration().members();
+        return reachesQuorum(members, unreachableVoters(members));
+    }
+
+    private static boolean reachesQuorum(Members members, Map<String, Instant> unreachable) {
+        return 2 * unreachable.size() < members.voters().size();
+    }
+
+    private Map<String, Instant> unreachableVoters(Members members) {
+        Map<String, Instant> silent =
+                neighbours.silentFor(member.timing().unreachableTimeout().toMillis());
+        silent.keySet().removeIf(id -> !members.isVoter(id));
+        return silent;
     }
 
     private static String since(Instant heard) {

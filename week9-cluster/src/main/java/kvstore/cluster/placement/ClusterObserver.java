@@ -16,6 +16,7 @@ import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.peers.Neighbours;
+import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -139,7 +140,7 @@ final class ClusterObserver {
     List<String> withoutJoining(Collection<String> nodes) {
         return nodes.stream()
                 .filter(node -> first.placement().getVersion() == 0
-                        || !ShardMap.isJoining(known.getOrDefault(node, NodeStatus.getDefaultInstance())))
+                        || !NodeStatuses.isJoining(known.getOrDefault(node, NodeStatus.getDefaultInstance())))
                 .toList();
     }
 

@@ -117,9 +117,9 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, NodeStatus> nodes) 
         return (bytes + MEGABYTE - 1) / MEGABYTE;
     }
 
-    /** Returns whether a node has not finished joining, in which case it reports no role. */
+    /** Returns whether a node has not finished joining. */
     boolean hasJoiningNode() {
-        return nodes.values().stream().anyMatch(ShardMap::isJoining);
+        return nodes.values().stream().anyMatch(NodeStatuses::isJoining);
     }
 
     /**
@@ -133,13 +133,10 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, NodeStatus> nodes) 
                 .map(NodeIds::nameOf)
                 .collect(Collectors.toSet());
         return nodes.values().stream()
-                .filter(node -> isJoining(node) || unreachableNames.contains(NodeIds.nameOf(node.getNode())))
+                .filter(node ->
+                        NodeStatuses.isJoining(node) || unreachableNames.contains(NodeIds.nameOf(node.getNode())))
                 .map(NodeStatus::getNode)
                 .collect(Collectors.toSet());
-    }
-
-    static boolean isJoining(NodeStatus node) {
-        return node.getGroupsCount() > 0 && node.getGroups(0).getRole() == GroupStatus.Role.UNKNOWN;
     }
 
     /** Returns whether a lack of space may be temporary. */

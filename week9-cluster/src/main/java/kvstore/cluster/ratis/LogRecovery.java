@@ -79,7 +79,7 @@ final class LogRecovery {
             last = recover(segment);
         }
         if (last < needed()) {
-            throw new CorruptionException(directory, 0, "entry " + committed + " of the log", "none; " + REPLACE);
+            throw new CorruptionException(directory, 0, "entry " + committed + " of the log", "none", REPLACE);
         }
         if (last < stored || isOverruled) { // the next entry would not follow the last one
             for (int i = segments.size() - 1; i >= 0; i--) { // newest first, so recovery after a crash deletes the rest
@@ -173,6 +173,6 @@ final class LogRecovery {
 
     private static CorruptionException damaged(LogSegment segment, int offset, long entry) {
         return new CorruptionException(
-                segment.path(), offset, "entry " + entry + " of the log", "something else; " + REPLACE);
+                segment.path(), offset, "entry " + entry + " of the log", "something else", REPLACE);
     }
 }

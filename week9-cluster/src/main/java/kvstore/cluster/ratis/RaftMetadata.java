@@ -214,7 +214,8 @@ public final class RaftMetadata {
                     directory.resolve(VOTE),
                     0,
                     "a term and a vote",
-                    "that the node has no intact copy, so it does not know its vote; replace the node, for instance with 'kv cluster replace'");
+                    "that the node has no intact copy, so it does not know its vote",
+                    "replace the node, for instance with 'kv cluster replace'");
         }
         return vote;
     }
@@ -259,7 +260,7 @@ public final class RaftMetadata {
 
     CorruptionException missingMembers() {
         return new CorruptionException(
-                directory.resolve(MEMBERS + COPY), 0, "the members of the group", "none; " + LogRecovery.REPLACE);
+                directory.resolve(MEMBERS + COPY), 0, "the members of the group", "none", LogRecovery.REPLACE);
     }
 
     private MirroredFile<LogEntryProto> keptMembers() {

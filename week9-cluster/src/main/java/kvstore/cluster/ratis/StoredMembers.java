@@ -32,7 +32,7 @@ final class StoredMembers {
     static LogEntryProto decode(Path file, byte[] content) throws CorruptionException {
         return parse(content)
                 .orElseThrow(() -> new CorruptionException(
-                        file, 0, "the members of the group", "something else; " + LogRecovery.REPLACE));
+                        file, 0, "the members of the group", "something else", LogRecovery.REPLACE));
     }
 
     /** Returns empty if the content is corrupt. Without a checksum, it must be exactly a configuration entry. */

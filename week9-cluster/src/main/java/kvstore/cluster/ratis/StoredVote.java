@@ -41,7 +41,8 @@ record StoredVote(long term, String votedFor) {
                             : CheckedText.decodeUtf8(file, content, LogRecovery.REPLACE)));
             return new StoredVote(Long.parseLong(vote.getProperty("term", "")), vote.getProperty("votedFor", ""));
         } catch (IllegalArgumentException e) {
-            throw new CorruptionException(file, 0, "a term and a vote", e.getMessage() + "; " + LogRecovery.REPLACE);
+            throw new CorruptionException(
+                    file, 0, "a term and a vote", String.valueOf(e.getMessage()), LogRecovery.REPLACE);
         }
     }
 }

@@ -60,7 +60,7 @@ final class Watermark {
             throw new UnsupportedFormatException(file.path(), "watermark format", Integer.parseInt(lines.group(1)), 1);
         }
         if (!isWatermark || lines.group(2) == null) {
-            throw new CorruptionException(file.path(), 0, "a watermark", "something else; " + LogRecovery.REPLACE);
+            throw new CorruptionException(file.path(), 0, "a watermark", "something else", LogRecovery.REPLACE);
         }
         return Long.parseLong(lines.group(2));
     }
@@ -95,8 +95,8 @@ final class Watermark {
                 path,
                 0,
                 "a directory",
-                "that it is missing: files of this node were deleted, so it no longer knows its votes and acknowledged entries; "
-                        + LogRecovery.REPLACE);
+                "that it is missing: files of this node were deleted, so it no longer knows its votes and acknowledged entries",
+                LogRecovery.REPLACE);
     }
 
     /** Checks that the directory of every member with a watermark still exists in a node's directory. */

@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.members.BindAddress;
-import kvstore.cluster.members.JoinDiagnosis;
 import kvstore.cluster.peers.Connectivity;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.Member;
@@ -39,10 +38,14 @@ class BrokenLinksIT {
                     () -> ClusterNode.join(directory.resolve("n2"), joining, cluster.address("n1"), "", options)));
             join.start();
             try {
-                String problem = Eventually.present(() -> NodeStatuses.at(List.of(address), new Contacts()).stream()
-                        .findFirst()
-                        .flatMap(JoinDiagnosis::problemIn));
+                NodeStatus status = Eventually.present(() -> NodeStatuses.at(List.of(address), new Contacts()).stream()
+                        .filter(reported -> !reported.getJoin().getBrokenLinks().isEmpty())
+                        .findFirst());
+                String problem = status.getJoin().getBrokenLinks();
 
+                assertThat(status.getGroups(0).getTrouble())
+                        .as("the sentence that release 0.6.0 parses")
+                        .startsWith("this node is joining, but n1 cannot reach");
                 assertThat(problem)
                         .startsWith("n1 cannot reach the Raft port of n2 at " + joining.getLogAddress()
                                 + ": the connection is refused")

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.stream.Stream;
+import kvstore.cluster.members.JoiningNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -43,13 +44,13 @@ class ShardMapTest {
     }
 
     @Test
-    void nodeIsJoiningWhileItHasNoRoleOrTheNameOfAnUnreachableMember() {
+    void nodeIsJoiningIfItReportsThatOrHasTheNameOfAnUnreachableMember() {
         GroupStatus follower =
                 COPY.toBuilder().setRole(GroupStatus.Role.FOLLOWER).build();
         ShardMap map = ShardMap.of(List.of(
                 node("n1-new").addGroups(follower).build(),
                 node("n2-b").addGroups(follower).build(),
-                node("n3-c").addGroups(COPY).build()));
+                node("n3-c").addGroups(COPY).setJoin(JoiningNode.STARTED).build()));
 
         assertThat(map.joining(COPY.getMembersList())).containsExactlyInAnyOrder("n1-new", "n3-c");
     }
