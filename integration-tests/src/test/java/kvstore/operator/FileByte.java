@@ -58,7 +58,7 @@ final class FileByte implements Closeable {
                     return Optional.of(new FileByte(file, offset));
                 }
             } catch (NoSuchFileException deletedByTheNode) {
-                continue;
+                // The marker is then in a newer file.
             }
         }
         return Optional.empty();
@@ -92,7 +92,7 @@ final class FileByte implements Closeable {
                         return true;
                     }
                 } catch (NoSuchFileException deletedByTheNode) {
-                    continue;
+                    // A deleted name no longer counts.
                 }
             }
         }
