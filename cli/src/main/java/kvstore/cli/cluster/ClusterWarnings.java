@@ -55,7 +55,7 @@ final class ClusterWarnings {
 
     /** Returns the warnings that a node reports, and those for its differences from the other nodes. */
     static List<String> ofNode(NodeStatus node, ClusterState state) {
-        return Stream.concat(node.getWarningsList().stream(), NodeDifferences.of(node, state).stream())
+        return Stream.concat(node.getWarningsList().stream().distinct(), NodeDifferences.of(node, state).stream())
                 .toList();
     }
 

@@ -86,7 +86,7 @@ public final class UnstartedReplicas implements Closeable {
         } else { // the exception's own advice is for a node that cannot start
             damaged(
                     group,
-                    new CorruptionException(found.file(), found.offset(), found.expected(), "something else"),
+                    new CorruptionException(found.file(), found.offset(), found.expected(), found.found()),
                     true,
                     cancelled -> deleteIfRemoved(group));
         }
