@@ -17,6 +17,7 @@ import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.hosting.Discovery;
+import kvstore.cluster.hosting.DiskWatch;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.hosting.StartupRepair;
@@ -93,6 +94,7 @@ public final class ClusterNode implements Closeable {
     private ClusterNode(
             Path directory,
             NodeOptions options,
+            DiskWatch diskWatch,
             Closeable lock,
             NodeIdentity identity,
             NodeResources shared,
@@ -101,12 +103,12 @@ public final class ClusterNode implements Closeable {
             boolean joining)
             throws IOException {
         this.clones = clones;
-        Disk disk = options.store().disk();
+        Disk disk = diskWatch.over(options.store().disk());
         this.options = options;
         this.lock = lock;
         this.identity = identity;
         this.shared = shared;
-        this.groups = new HostedGroups(directory, identity, options.store(), shared, first);
+        this.groups = new HostedGroups(directory, identity, options.store().withDisk(disk), shared, first);
         this.departure = new Departure(identity.self(), directory, disk, groups, clones);
         this.experiments = new FaultInjection(first, shared);
         this.leadership = new LeadershipTransfer(groups);
@@ -116,6 +118,7 @@ public final class ClusterNode implements Closeable {
         this.status = new StatusReport(
                 directory,
                 disk,
+                diskWatch,
                 identity,
                 groups,
                 leadership,
@@ -154,6 +157,7 @@ public final class ClusterNode implements Closeable {
         first.keepHouse();
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         sampler.repeat("cannot measure the progress of the logs", () -> {
+            diskWatch.sample();
             for (HostedGroup group : groups.all()) {
                 group.stalls().sample();
             }
@@ -193,9 +197,12 @@ public final class ClusterNode implements Closeable {
                     shared.receiver().votingRight(),
                     addresses -> NodeStatuses.at(addresses, shared.receiver().contacts()),
                     System::nanoTime);
-            HostedGroup first = new StartupRepair(files, identity, options.store(), shared).openFirst();
+            DiskWatch diskWatch = new DiskWatch(System::nanoTime);
+            StoreOptions store =
+                    options.store().withDisk(diskWatch.over(options.store().disk()));
+            HostedGroup first = new StartupRepair(files, identity, store, shared).openFirst();
             try {
-                return new ClusterNode(directory, options, lock, identity, shared, first, clones, joining);
+                return new ClusterNode(directory, options, diskWatch, lock, identity, shared, first, clones, joining);
             } catch (IOException | RuntimeException | Error e) {
                 try (first) {
                     throw e;

@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
+import kvstore.cluster.hosting.DiskWatch;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.hosting.Stalls;
@@ -45,6 +46,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     private static final Duration MAX_STALL = Duration.ofSeconds(10);
 
     private final DiskUse diskUse;
+    private final DiskWatch diskWatch;
     private final NodeIdentity identity;
     private final HostedGroups groups;
     private final LeadershipTransfer leadership;
@@ -65,6 +67,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     StatusReport(
             Path directory,
             Disk disk,
+            DiskWatch diskWatch,
             NodeIdentity identity,
             HostedGroups groups,
             LeadershipTransfer leadership,
@@ -75,6 +78,7 @@ final class StatusReport implements Supplier<NodeStatus> {
             long start)
             throws IOException {
         this.room = room;
+        this.diskWatch = diskWatch;
         this.lastBackup = new LastBackup(directory, disk);
         this.diskUse = new DiskUse(directory, disk);
         this.identity = identity;
@@ -214,14 +218,10 @@ final class StatusReport implements Supplier<NodeStatus> {
         }
         status.setRepairs(group.repair().history().repairs());
         member.leader().ifPresent(leader -> status.setLeader(leader.getId()));
-        if (stalls.isDiskStalled(MAX_STALL)) {
-            String stage = stalls.fsync().compareTo(MAX_STALL) > 0
-                    ? "an fsync has not completed"
-                    : "a committed log entry has not been applied";
-            status.setDiskStalled(true)
-                    .setTrouble(stage + " for over " + MAX_STALL.toSeconds()
-                            + " s; check this node's disk, and replace the node if the disk does not recover");
-        }
+        overdueStage(stalls)
+                .ifPresent(stage -> status.setDiskStalled(true)
+                        .setTrouble(stage + " for over " + MAX_STALL.toSeconds()
+                                + " s; check this node's disk, and replace the node if the disk does not recover"));
         if (group == groups.first()) { // even without a known leader, as on a joining node
             String problem = brokenLinks;
             if (joining && !problem.isEmpty()) {
@@ -242,6 +242,18 @@ final class StatusReport implements Supplier<NodeStatus> {
             status.setTrouble(trouble(group));
         }
         return status.build();
+    }
+
+    private Optional<String> overdueStage(Stalls.Sample stalls) {
+        if (stalls.fsync().compareTo(MAX_STALL) > 0) {
+            return Optional.of("an fsync has not completed");
+        }
+        if (stalls.apply().compareTo(MAX_STALL) > 0) {
+            return Optional.of("a committed log entry has not been applied");
+        }
+        return diskWatch.longestCall().compareTo(MAX_STALL) > 0
+                ? Optional.of("a disk operation has not completed")
+                : Optional.empty();
     }
 
     private Optional<String> lockWarning() {

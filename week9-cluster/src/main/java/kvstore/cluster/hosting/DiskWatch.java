@@ -1,0 +1,92 @@
+package kvstore.cluster.hosting;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import kvstore.cluster.ratis.StallClock;
+import kvstore.io.AppendFile;
+import kvstore.io.Disk;
+import kvstore.io.ReadFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures how long a call to the node's disk has been in progress. It finds the hangs that {@link Stalls} does not,
+ * because no log entry waits for them, as in a flush, a scrub or a snapshot transfer.
+ *
+ * <p><b>Threads.</b> Thread-safe. A call only counts in its own thread's slot, and {@link #sample} reads the slots.
+ */
+public final class DiskWatch {
+    private final Map<Thread, Slot> slots = new ConcurrentHashMap<>();
+    private final ThreadLocal<Slot> own;
+    private volatile Duration longest = Duration.ZERO;
+
+    /** @param steps is odd during a call */
+    private record Slot(AtomicLong steps, StallClock clock) {
+        void step() {
+            steps.setOpaque(steps.getPlain() + 1);
+        }
+
+        Duration observe() {
+            long now = steps.getOpaque();
+            return clock.observe(now, now % 2 == 1);
+        }
+    }
+
+    public DiskWatch(LongSupplier nanoTime) {
+        own = ThreadLocal.withInitial(() -> slots.computeIfAbsent(
+                Thread.currentThread(), thread -> new Slot(new AtomicLong(), new StallClock(nanoTime))));
+    }
+
+    /** Returns a disk whose calls are measured, as are those of its files. */
+    public Disk over(Disk disk) {
+        return watched(disk, Disk.class);
+    }
+
+    private <T> T watched(T real, Class<T> type) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(),
+                new Class<?>[] {type},
+                (proxy, method, arguments) -> call(real, method, arguments)));
+    }
+
+    private @Nullable Object call(Object real, Method method, Object @Nullable [] arguments) throws Throwable {
+        Slot slot = own.get();
+        boolean isMeasured = !method.getName().equals("copy"); // its duration depends on the size of the file
+        if (isMeasured) {
+            slot.step();
+        }
+        try {
+            Object result = method.invoke(real, arguments);
+            if (result instanceof ReadFile file) {
+                return watched(file, ReadFile.class);
+            }
+            return result instanceof AppendFile file ? watched(file, AppendFile.class) : result;
+        } catch (InvocationTargetException e) {
+            throw e.getTargetException();
+        } finally {
+            if (isMeasured) {
+                slot.step();
+            }
+        }
+    }
+
+    /** Call periodically. Does not wait for the disk. */
+    public void sample() {
+        slots.keySet().removeIf(thread -> !thread.isAlive());
+        longest = slots.values().stream()
+                .map(Slot::observe)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
+    }
+
+    /** Returns the age of the oldest call in progress, as of the last {@link #sample}. */
+    public Duration longestCall() {
+        return longest;
+    }
+}

@@ -1,0 +1,75 @@
+package kvstore.cluster.hosting;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import kvstore.io.Disk;
+import kvstore.io.ForwardingDisk;
+import kvstore.io.ReadFile;
+import kvstore.io.sim.SimulatedDisk;
+import org.junit.jupiter.api.Test;
+
+class DiskWatchTest {
+    private static final Path FILE = Path.of("/table");
+
+    private final List<Long> sampledSeconds = new ArrayList<>();
+    private long nanos;
+    private final DiskWatch watch = new DiskWatch(() -> nanos);
+
+    @Test
+    void ageOfACallCountsFromItsOwnStart() throws IOException {
+        try (ReadFile file = watch.over(diskWithSlowReads()).openImmutable(FILE)) {
+            file.read(0, new byte[1], 0, 1);
+            file.read(0, new byte[1], 0, 1);
+            sampleAndWait();
+        }
+
+        assertThat(sampledSeconds).containsExactly(0L, 5L, 0L, 5L, 0L);
+    }
+
+    @Test
+    void failedCallKeepsItsExceptionAndIsNoLongerMeasured() {
+        Disk disk = watch.over(new SimulatedDisk());
+
+        assertThatThrownBy(() -> disk.openRead(FILE)).isInstanceOf(NoSuchFileException.class);
+        sampleAndWait();
+        sampleAndWait();
+
+        assertThat(sampledSeconds).containsOnly(0L);
+    }
+
+    private void sampleAndWait() {
+        watch.sample();
+        sampledSeconds.add(watch.longestCall().toSeconds());
+        nanos += Duration.ofSeconds(5).toNanos();
+    }
+
+    private Disk diskWithSlowReads() {
+        return new ForwardingDisk(new SimulatedDisk()) {
+            @Override
+            public ReadFile openImmutable(Path file) {
+                return new ReadFile() {
+                    @Override
+                    public void read(long position, byte[] bytes, int offset, int length) {
+                        sampleAndWait();
+                        sampleAndWait();
+                    }
+
+                    @Override
+                    public long size() {
+                        return 1;
+                    }
+
+                    @Override
+                    public void close() {}
+                };
+            }
+        };
+    }
+}
