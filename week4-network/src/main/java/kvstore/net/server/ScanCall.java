@@ -76,6 +76,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private @Nullable Cursor cursor;
     private ReaderBudget.@Nullable Reader reader;
     private long readBytes;
+    private int largestValueBytes;
     private int shards;
     private boolean evicted;
     private boolean closed;
@@ -193,9 +194,10 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         reader = service.snapshots().openReader(bufferBytes(), this::evict);
     }
 
-    /** A scan across shards has a cursor for each. */
+    /** A scan across shards has a cursor for each, which holds at least one entry, and reads ahead of its share. */
     private synchronized long bufferBytes() {
-        return shards * (CURSOR_BYTES + Math.min(readBytes, MAX_READAHEAD_BYTES));
+        long aheadBytes = Math.max(largestValueBytes, readBytes / Math.max(1, shards / 4));
+        return shards * (CURSOR_BYTES + Math.min(aheadBytes, MAX_READAHEAD_BYTES));
     }
 
     private synchronized void evict() {
@@ -237,6 +239,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
                 cursor.timeToLive().ifPresent(left -> entry.setTtlMillis(left.toMillis()));
                 cursor.expiry().ifPresent(expiry -> entry.setDeadlineMillis(expiry.toEpochMilli()));
                 page.addEntries(entry);
+                largestValueBytes = Math.max(largestValueBytes, value.size());
                 bytes += key.size() + value.size() + MessageSizes.CHANGE_OVERHEAD_BYTES;
             }
             return page.build();

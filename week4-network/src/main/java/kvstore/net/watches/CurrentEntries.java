@@ -42,15 +42,24 @@ final class CurrentEntries {
     }
 
     /** Sends pages while the client is ready. */
-    synchronized void proceed() {
+    void proceed() {
         try {
-            while (!over && client.isReady()) {
-                sendPage();
+            for (boolean isReady = true; isReady; ) {
+                isReady = sendPageIfReady();
             }
         } catch (IOException | RuntimeException e) {
             close();
             client.fail(Failures.of(Reason.UNAVAILABLE, "the entries could not be read here: " + e.getMessage()));
         }
+    }
+
+    /** Holds the lock for one page only, so that a fast client does not delay an eviction. */
+    private synchronized boolean sendPageIfReady() throws IOException {
+        boolean isReady = !over && client.isReady();
+        if (isReady) {
+            sendPage();
+        }
+        return isReady;
     }
 
     private void sendPage() throws IOException {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.ClusterTiming;
@@ -229,11 +230,10 @@ final class LogRetention {
         }
     }
 
-    /** Returns a warning for each member that may not catch up from its snapshot. Any thread may call this. */
+    /** Returns the warnings for the members that may not catch up from its snapshot. Any thread may call this. */
     List<String> warnings() {
-        Map<LogSender, String> warnings = new HashMap<>(farBehind);
-        warnings.putAll(outpaced);
-        return List.copyOf(warnings.values());
+        return Stream.concat(outpaced.values().stream(), farBehind.values().stream())
+                .toList();
     }
 
     /**
