@@ -162,7 +162,7 @@ class NodeOptionsIT {
 
         assertThat(start().lines())
                 .contains("options: --address " + address(0) + " --log-address " + address(1)
-                        + " --election-timeout 700ms --memtable-size 64KB --cache-size 32MB --compression lz4"
+                        + " --election-timeout 700ms --memtable-size 64KiB --cache-size 32MiB --compression lz4"
                         + " --compaction leveled");
         assertThat(PersistentOption.MEMTABLE_SIZE.read(data()))
                 .as("a value from the environment")
