@@ -123,7 +123,7 @@ public interface Consensus<E, R> extends Closeable {
     void shortenLog() throws IOException;
 
     /** Returns the corruption that replication has found in the log, until {@link #shortenLog} has discarded it. */
-    default Optional<CorruptionException> damage() {
+    default Optional<? extends IOException> damage() {
         return Optional.empty();
     }
 

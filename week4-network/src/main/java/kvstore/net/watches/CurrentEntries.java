@@ -22,6 +22,7 @@ final class CurrentEntries {
     private static final Logger LOG = LoggerFactory.getLogger(CurrentEntries.class);
     private static final int PAGE_BYTES = 64 << 10;
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int MAX_PAUSE_DOUBLINGS = 5;
 
     private final WatchedEntries entries;
     private final WatchedKeys keys;
@@ -31,6 +32,8 @@ final class CurrentEntries {
     private @Nullable VersionedEntries open;
     private Runnable endHold = () -> {};
     private boolean over;
+    private int evictions;
+    private long resumeNanos = System.nanoTime();
     private volatile long lastPageNanos = System.nanoTime();
 
     /** @param onEnd receives the snapshot's revision once all entries have been sent */
@@ -55,7 +58,7 @@ final class CurrentEntries {
 
     /** Holds the lock for one page only, so that a fast client does not delay an eviction. */
     private synchronized boolean sendPageIfReady() throws IOException {
-        boolean isReady = !over && client.isReady();
+        boolean isReady = !over && client.isReady() && System.nanoTime() - resumeNanos >= 0;
         if (isReady) {
             sendPage();
         }
@@ -68,7 +71,7 @@ final class CurrentEntries {
         if (current == null) {
             current = entries.read(keys.range());
             open = current;
-            endHold = client.holdSnapshot(this::closeView);
+            endHold = client.holdSnapshot(this::evict);
             page.setReset(true);
         }
         int bytes = 0;
@@ -94,11 +97,18 @@ final class CurrentEntries {
         onEnd.accept(revision);
     }
 
+    /** Backs off, because many watches that restarted at once would keep evicting each other. */
+    private synchronized void evict() {
+        closeView();
+        resumeNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(1L << Math.min(evictions++, MAX_PAUSE_DOUBLINGS));
+    }
+
     /**
-     * Releases the snapshot if the client has been idle for too long. The transfer restarts when the client reads
-     * again.
+     * Resumes after an eviction, and releases the snapshot if the client has been idle for too long. The transfer then
+     * restarts when the client reads again. Call periodically.
      */
-    void closeIfIdle() {
+    void keepHouse() {
+        proceed();
         if (System.nanoTime() - lastPageNanos > TIMEOUT_NANOS) {
             closeView();
         }

@@ -285,7 +285,7 @@ public final class Watches implements Closeable {
         for (Watcher watcher : watchers.all()) {
             CurrentEntries current = watcher.entries();
             if (current != null) {
-                readers.execute(current::closeIfIdle);
+                readers.execute(current::keepHouse);
             } else if (knowsWhatNeverWas(watcher)) {
                 restart(watcher);
             } else if (watcher.isLive()

@@ -1,5 +1,6 @@
 package kvstore.cluster.hosting;
 
+import kvstore.cluster.state.StoreIntegrity;
 import static kvstore.cluster.contacts.TimingOption.CLEANUP_DELAY;
 
 import java.io.Closeable;
@@ -184,7 +185,7 @@ public final class HostedGroups implements Closeable {
         try {
             data.make(shard);
         } catch (CorruptionException e) {
-            unstarted.damaged(shard.getGroup(), e, false, cancelled -> data.makeFromPeers(shard, cancelled));
+            unstarted.damaged(shard.getGroup(), e, false, cancelled -> !StoreIntegrity.isReadableAgain(e, options.disk()) && data.makeFromPeers(shard, cancelled));
             return;
         }
         startIfNeeded(shard);

@@ -17,7 +17,7 @@ import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.hosting.Discovery;
-import kvstore.cluster.hosting.DiskWatch;
+import kvstore.cluster.hosting.DiskCalls;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.hosting.StartupRepair;
@@ -94,7 +94,7 @@ public final class ClusterNode implements Closeable {
     private ClusterNode(
             Path directory,
             NodeOptions options,
-            DiskWatch diskWatch,
+            DiskCalls diskCalls,
             Closeable lock,
             NodeIdentity identity,
             NodeResources shared,
@@ -103,7 +103,7 @@ public final class ClusterNode implements Closeable {
             boolean joining)
             throws IOException {
         this.clones = clones;
-        Disk disk = diskWatch.over(options.store().disk());
+        Disk disk = diskCalls.over(options.store().disk());
         this.options = options;
         this.lock = lock;
         this.identity = identity;
@@ -118,7 +118,7 @@ public final class ClusterNode implements Closeable {
         this.status = new StatusReport(
                 directory,
                 disk,
-                diskWatch,
+                diskCalls,
                 identity,
                 groups,
                 leadership,
@@ -157,7 +157,7 @@ public final class ClusterNode implements Closeable {
         first.keepHouse();
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         sampler.repeat("cannot measure the progress of the logs", () -> {
-            diskWatch.sample();
+            diskCalls.sample();
             for (HostedGroup group : groups.all()) {
                 group.stalls().sample();
             }
@@ -197,12 +197,12 @@ public final class ClusterNode implements Closeable {
                     shared.receiver().votingRight(),
                     addresses -> NodeStatuses.at(addresses, shared.receiver().contacts()),
                     System::nanoTime);
-            DiskWatch diskWatch = new DiskWatch(System::nanoTime);
+            DiskCalls diskCalls = new DiskCalls(System::nanoTime);
             StoreOptions store =
-                    options.store().withDisk(diskWatch.over(options.store().disk()));
+                    options.store().withDisk(diskCalls.over(options.store().disk()));
             HostedGroup first = new StartupRepair(files, identity, store, shared).openFirst();
             try {
-                return new ClusterNode(directory, options, diskWatch, lock, identity, shared, first, clones, joining);
+                return new ClusterNode(directory, options, diskCalls, lock, identity, shared, first, clones, joining);
             } catch (IOException | RuntimeException | Error e) {
                 try (first) {
                     throw e;

@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
-import kvstore.cluster.hosting.DiskWatch;
+import kvstore.cluster.hosting.DiskCalls;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.hosting.Stalls;
@@ -46,7 +46,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     private static final Duration MAX_STALL = Duration.ofSeconds(10);
 
     private final DiskUse diskUse;
-    private final DiskWatch diskWatch;
+    private final DiskCalls diskCalls;
     private final NodeIdentity identity;
     private final HostedGroups groups;
     private final LeadershipTransfer leadership;
@@ -67,7 +67,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     StatusReport(
             Path directory,
             Disk disk,
-            DiskWatch diskWatch,
+            DiskCalls diskCalls,
             NodeIdentity identity,
             HostedGroups groups,
             LeadershipTransfer leadership,
@@ -78,7 +78,7 @@ final class StatusReport implements Supplier<NodeStatus> {
             long start)
             throws IOException {
         this.room = room;
-        this.diskWatch = diskWatch;
+        this.diskCalls = diskCalls;
         this.lastBackup = new LastBackup(directory, disk);
         this.diskUse = new DiskUse(directory, disk);
         this.identity = identity;
@@ -251,7 +251,7 @@ final class StatusReport implements Supplier<NodeStatus> {
         if (stalls.apply().compareTo(MAX_STALL) > 0) {
             return Optional.of("a committed log entry has not been applied");
         }
-        return diskWatch.longestCall().compareTo(MAX_STALL) > 0
+        return diskCalls.longestCall().compareTo(MAX_STALL) > 0
                 ? Optional.of("a disk operation has not completed")
                 : Optional.empty();
     }

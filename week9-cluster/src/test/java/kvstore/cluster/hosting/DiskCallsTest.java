@@ -15,16 +15,16 @@ import kvstore.io.ReadFile;
 import kvstore.io.sim.SimulatedDisk;
 import org.junit.jupiter.api.Test;
 
-class DiskWatchTest {
+class DiskCallsTest {
     private static final Path FILE = Path.of("/table");
 
     private final List<Long> sampledSeconds = new ArrayList<>();
     private long nanos;
-    private final DiskWatch watch = new DiskWatch(() -> nanos);
+    private final DiskCalls calls = new DiskCalls(() -> nanos);
 
     @Test
     void ageOfACallCountsFromItsOwnStart() throws IOException {
-        try (ReadFile file = watch.over(diskWithSlowReads()).openImmutable(FILE)) {
+        try (ReadFile file = calls.over(diskWithSlowReads()).openImmutable(FILE)) {
             file.read(0, new byte[1], 0, 1);
             file.read(0, new byte[1], 0, 1);
             sampleAndWait();
@@ -35,7 +35,7 @@ class DiskWatchTest {
 
     @Test
     void failedCallKeepsItsExceptionAndIsNoLongerMeasured() {
-        Disk disk = watch.over(new SimulatedDisk());
+        Disk disk = calls.over(new SimulatedDisk());
 
         assertThatThrownBy(() -> disk.openRead(FILE)).isInstanceOf(NoSuchFileException.class);
         sampleAndWait();
@@ -45,8 +45,8 @@ class DiskWatchTest {
     }
 
     private void sampleAndWait() {
-        watch.sample();
-        sampledSeconds.add(watch.longestCall().toSeconds());
+        calls.sample();
+        sampledSeconds.add(calls.longestCall().toSeconds());
         nanos += Duration.ofSeconds(5).toNanos();
     }
 

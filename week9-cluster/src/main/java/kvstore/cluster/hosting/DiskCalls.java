@@ -1,5 +1,6 @@
 package kvstore.cluster.hosting;
 
+import java.util.Set;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -21,7 +22,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. A call only counts in its own thread's slot, and {@link #sample} reads the slots.
  */
-public final class DiskWatch {
+public final class DiskCalls {
+    /** The methods that may copy a whole file, which takes long on a healthy disk too. */
+    private static final Set<String> COPYING = Set.of("copy", "link", "pointTo");
+
     private final Map<Thread, Slot> slots = new ConcurrentHashMap<>();
     private final ThreadLocal<Slot> own;
     private volatile Duration longest = Duration.ZERO;
@@ -38,7 +42,7 @@ public final class DiskWatch {
         }
     }
 
-    public DiskWatch(LongSupplier nanoTime) {
+    public DiskCalls(LongSupplier nanoTime) {
         own = ThreadLocal.withInitial(() -> slots.computeIfAbsent(
                 Thread.currentThread(), thread -> new Slot(new AtomicLong(), new StallClock(nanoTime))));
     }
@@ -57,16 +61,16 @@ public final class DiskWatch {
 
     private @Nullable Object call(Object real, Method method, Object @Nullable [] arguments) throws Throwable {
         Slot slot = own.get();
-        boolean isMeasured = !method.getName().equals("copy"); // its duration depends on the size of the file
+        boolean isMeasured = !COPYING.contains(method.getName());
         if (isMeasured) {
             slot.step();
         }
         try {
             Object result = method.invoke(real, arguments);
-            if (result instanceof ReadFile file) {
-                return watched(file, ReadFile.class);
+            if (method.getReturnType() == ReadFile.class) {
+                return watched((ReadFile) result, ReadFile.class);
             }
-            return result instanceof AppendFile file ? watched(file, AppendFile.class) : result;
+            return method.getReturnType() == AppendFile.class ? watched((AppendFile) result, AppendFile.class) : result;
         } catch (InvocationTargetException e) {
             throw e.getTargetException();
         } finally {
