@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import kvstore.CorruptionException;
 
 /**
  * One member's interface to a replicated log. Every implementation provides the guarantees of Raft:

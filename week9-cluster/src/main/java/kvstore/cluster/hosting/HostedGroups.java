@@ -1,6 +1,5 @@
 package kvstore.cluster.hosting;
 
-import kvstore.cluster.state.StoreIntegrity;
 import static kvstore.cluster.contacts.TimingOption.CLEANUP_DELAY;
 
 import java.io.Closeable;
@@ -31,6 +30,7 @@ import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.ratis.RatisMember;
 import kvstore.cluster.state.Bootstrap;
 import kvstore.cluster.state.Directories;
+import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.directory.DataDirectory;
@@ -185,7 +185,12 @@ public final class HostedGroups implements Closeable {
         try {
             data.make(shard);
         } catch (CorruptionException e) {
-            unstarted.damaged(shard.getGroup(), e, false, cancelled -> !StoreIntegrity.isReadableAgain(e, options.disk()) && data.makeFromPeers(shard, cancelled));
+            unstarted.damaged(
+                    shard.getGroup(),
+                    e,
+                    false,
+                    cancelled ->
+                            !StoreIntegrity.isReadableAgain(e, options.disk()) && data.makeFromPeers(shard, cancelled));
             return;
         }
         startIfNeeded(shard);

@@ -109,7 +109,10 @@ public final class ReplicaRepair {
         if (driver.isAttempting()) {
             return;
         }
-        CorruptionException damage = integrity().damage().or(() -> log.damage().flatMap(StoreIntegrity::corruptionIn)).orElse(null);
+        CorruptionException damage = integrity()
+                .damage()
+                .or(() -> log.damage().flatMap(StoreIntegrity::corruptionIn))
+                .orElse(null);
         if (damage != known) {
             driver.end(true); // unless the remedy has ended it, a snapshot from the leader or log compaction has
             known = damage;
