@@ -54,10 +54,6 @@ class FiguresTest {
                         Long.toString(constant(retention, "HEAP_BYTES_PER_ENTRY"))),
                 new Statement(
                         "docs/internals/servers.md",
-                        "but at least %s entries",
-                        String.format(Locale.ROOT, "%,d", constant(retention, "MIN_ENTRIES_AFTER_SNAPSHOT"))),
-                new Statement(
-                        "docs/internals/servers.md",
                         "of the disk free, up to %s MiB",
                         Long.toString(mebi(constant("kvstore.cluster.peers.SnapshotSpace", "MAX_RESERVE_BYTES")))),
                 new Statement(

@@ -156,7 +156,7 @@ public final class StoredBackup {
                     .map(file -> describe(file) + " is damaged at offset " + e.offset() + " (expected " + e.expected()
                             + ", found " + e.found() + ")")
                     .findFirst()
-                    .orElse(e.getMessage());
+                    .orElse(String.valueOf(e.getMessage()));
             throw notWhole(why, e);
         }
     }
