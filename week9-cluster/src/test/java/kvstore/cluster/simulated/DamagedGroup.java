@@ -333,7 +333,7 @@ final class DamagedGroup extends Group {
         return NodeStatus.newBuilder().addGroups(replica).build();
     }
 
-    /** The simulation continues while the snapshot is under way, so that the repair has entries to replay. */
+    /** The simulation continues during the transfer, so that the repair has entries to replay. */
     private void transfer(SimulatedNode node, Member from, Path target, CompletableFuture<?> cancelled)
             throws IOException {
         if (!log.isConnected(from.getId())) {
