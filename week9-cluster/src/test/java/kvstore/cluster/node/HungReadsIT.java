@@ -7,15 +7,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import kvstore.WriteBatch;
+import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.io.Disk;
-import kvstore.io.ForwardingDisk;
-import kvstore.io.ReadFile;
-import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -31,9 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 class HungReadsIT {
     private static final List<String> NODES = List.of("n1", "n2", "n3");
     private static final byte[] KEY = "key".getBytes(UTF_8);
+    private static final CompletableFuture<Boolean> HEALTHY = CompletableFuture.completedFuture(true);
 
-    private final Set<String> hung = ConcurrentHashMap.newKeySet();
-    private final CompletableFuture<Boolean> recovered = new CompletableFuture<>();
+    /** The nodes whose reads hang, each until its future completes. */
+    private final Map<String, CompletableFuture<Boolean>> hung = new ConcurrentHashMap<>();
 
     @SuppressWarnings("NullAway.Init")
     private TestCluster cluster;
@@ -59,7 +58,7 @@ class HungReadsIT {
 
     @AfterEach
     void stop() throws IOException {
-        recovered.complete(true);
+        NODES.forEach(this::recover);
         client.close();
         cluster.close();
     }
@@ -90,10 +89,35 @@ class HungReadsIT {
         assertThat(replica(leader).getTerm()).isEqualTo(term);
     }
 
+    @Test
+    void leaderStaysIfItFinishesASlowEntryShortlyAfterItsFollowers() throws Exception {
+        String leader = cluster.leader();
+        long term = replica(leader).getTerm();
+        HostedGroup group = cluster.node(leader).groups().first();
+        Duration delay = TestCluster.FAST.unreachableTimeout().multipliedBy(2);
+        hangInAWrite(NODES);
+        awaitStall(group, delay);
+
+        NODES.stream().filter(node -> !node.equals(leader)).forEach(this::recover);
+        Eventually.isTrue(group.leadership()::isOvertakenByAQuorum);
+        awaitStall(group, group.stalls().last().apply().plus(delay.dividedBy(3))); // long enough for an election
+        recover(leader);
+
+        assertThat(NODES).allMatch(node -> replica(node).getTerm() == term);
+    }
+
+    private static void awaitStall(HostedGroup group, Duration length) throws Exception {
+        Eventually.isTrue(() -> group.stalls().last().apply().compareTo(length) > 0);
+    }
+
     /** A put with a TTL reads the key's previous deadline while it is applied. */
     private void hangInAWrite(List<String> nodes) {
-        hung.addAll(nodes);
+        nodes.forEach(node -> hung.put(node, new CompletableFuture<>()));
         var unused = client.writeAsync(new WriteBatch().put(KEY, KEY, Duration.ofHours(1)));
+    }
+
+    private void recover(String node) {
+        hung.getOrDefault(node, HEALTHY).complete(true);
     }
 
     private GroupStatus replica(String node) {
@@ -101,30 +125,6 @@ class HungReadsIT {
     }
 
     private Disk diskOf(String node) {
-        return new ForwardingDisk(RealDisk.instance()) {
-            @Override
-            public ReadFile openImmutable(Path file) throws IOException {
-                ReadFile table = super.openImmutable(file);
-                return new ReadFile() {
-                    @Override
-                    public void read(long position, byte[] bytes, int offset, int length) throws IOException {
-                        if (hung.contains(node)) {
-                            recovered.join();
-                        }
-                        table.read(position, bytes, offset, length);
-                    }
-
-                    @Override
-                    public long size() throws IOException {
-                        return table.size();
-                    }
-
-                    @Override
-                    public void close() throws IOException {
-                        table.close();
-                    }
-                };
-            }
-        };
+        return new InterceptedReads(() -> hung.getOrDefault(node, HEALTHY).join());
     }
 }
