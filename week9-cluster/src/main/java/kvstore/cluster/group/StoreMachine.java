@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Log entries are no longer needed once the store has flushed them to SSTables.
  *
- * <p><b>Corruption.</b> If an entry needs a corrupt file, the state machine stalls: it applies neither that entry nor
+ * <p><b>Corruption.</b> If an entry needs a corrupt file, or one of its reads fails, the state machine stalls: it applies neither that entry nor
  * any later one, so the log retains them. A {@link StoreRepair} or an installed snapshot ends the stall.
  */
 public final class StoreMachine implements StateMachine<LogEntry, GroupStore.Applied> {
@@ -140,23 +140,6 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     /** Returns whether a committed entry is being applied. Does not block, even if that entry hangs. */
     public boolean isApplying() {
         return !isStalled() && delivered > applied.get();
-    }
-
-    /**
-     * Marks the store as intact if its only damage was a transient read error, and returns whether it was. A stall needs
-     * a repair regardless, because the failed entry has changed the store's state in memory.
-     */
-    public boolean clearReadError() throws IOException {
-        StoreIntegrity integrity = StoreIntegrity.of(store());
-        if (isStalled() || !integrity.isReadableAgain()) {
-            return false;
-        }
-        synchronized (applying) { // a stalled store must stay marked, or it would never be repaired
-            if (!isStalled()) {
-                integrity.clearDamage();
-            }
-            return !isStalled();
-        }
     }
 
     FetchedSnapshot fetched() {
@@ -274,7 +257,7 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
         return result;
     }
 
-    /** Returns the exception that stalls the state machine after corruption, and otherwise stops the member. */
+    /** Returns the exception that stalls the state machine if the store is damaged, and otherwise stops the member. */
     private IOException stopApplying(IOException failure) {
         IOException reason = failure;
         if (StoreIntegrity.of(store()).explains(failure)) {

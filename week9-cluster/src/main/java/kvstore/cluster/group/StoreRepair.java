@@ -67,6 +67,11 @@ public final class StoreRepair {
         });
     }
 
+    /** Like {@link #run}, with a checkpoint of the store itself as the snapshot. For the store, this equals a restart. */
+    public void reopen() throws IOException {
+        run((self, target, cancelled) -> machine.store().copyTo(target), Member.getDefaultInstance());
+    }
+
     private void awaitDelivery(long index) throws IOException {
         long started = System.nanoTime();
         while (machine.delivered() < index) {

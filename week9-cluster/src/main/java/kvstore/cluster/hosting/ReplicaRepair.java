@@ -38,6 +38,9 @@ public final class ReplicaRepair {
     /** The corruption that the last check saw. */
     private @Nullable CorruptionException known;
 
+    /** Whether the store's present files have had a read error before. */
+    private volatile boolean hasReopened;
+
     /** @param directory the group's directory on this node */
     public ReplicaRepair(
             Path directory,
@@ -130,26 +133,37 @@ public final class ReplicaRepair {
 
     private boolean repair() throws IOException {
         // A second read error suggests a failing sector, so then the store is replaced if there is a source.
-        if (!integrity().hasRecovered() && clearReadError()) {
+        if (!hasReopened && reopen()) {
             return false;
         }
         try {
             sources.tryEach(this::repairFrom);
+            hasReopened = false;
             return true;
         } catch (IOException e) {
-            if (clearReadError()) {
+            if (reopen()) {
                 return false;
             }
             throw e;
         }
     }
 
-    private boolean clearReadError() throws IOException {
-        boolean cleared = machine.clearReadError();
-        if (cleared) {
-            LOG.warn("the replica of group {} is readable again; check its disk", sources.group());
+    /** Continues with the store's own files if a read error has passed, and returns whether they are intact. */
+    private boolean reopen() throws IOException {
+        if (!integrity().isReadableAgain()) {
+            return false;
         }
-        return cleared;
+        hasReopened = true;
+        try (CommittedLog entries = log.openForRepair()) {
+            new StoreRepair(machine, entries, driver.timing()).reopen();
+        } catch (IOException e) {
+            if (StoreIntegrity.corruptionIn(e).isEmpty()) {
+                throw e;
+            }
+            return false;
+        }
+        LOG.warn("the replica of group {} is readable again; check its disk", sources.group());
+        return true;
     }
 
     private void repairFrom(Member source) throws IOException {

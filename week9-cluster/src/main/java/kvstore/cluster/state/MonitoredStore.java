@@ -80,7 +80,7 @@ final class MonitoredStore extends ForwardingStore {
         try {
             return reader.get(key);
         } catch (IOException e) {
-            throw integrity.record(e);
+            throw integrity.recordRead(e);
         }
     }
 
@@ -125,7 +125,7 @@ final class MonitoredStore extends ForwardingStore {
             try {
                 return cursor.next();
             } catch (IOException e) {
-                throw integrity.record(e);
+                throw integrity.recordRead(e);
             }
         }
 

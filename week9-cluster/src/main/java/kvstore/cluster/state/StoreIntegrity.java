@@ -5,11 +5,13 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
+import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Detects and records corruption in one open store. The first finding marks the store as damaged, until a repair
- * replaces the whole store, or until a table that was unreadable passes a verification.
+ * replaces the whole store.
  *
  * <p>A table that fails a checksum, is missing, has the wrong size or has an unreadable sector is corrupt. Other
  * errors, such as missing rights or a newer format, are not corruption, because replacing the files would not help.
@@ -40,8 +42,6 @@ public final class StoreIntegrity {
     private volatile BooleanSupplier hasIntactPeer = () -> false;
     private volatile boolean hasUnexplainedFailure;
 
-    private volatile boolean hasRecovered;
-
     /** Why tables could not be verified, by name. */
     private final Map<String, String> unverified = new ConcurrentHashMap<>();
 
@@ -49,6 +49,15 @@ public final class StoreIntegrity {
         this.store = store;
         this.directory = directory;
         this.disk = disk;
+    }
+
+    /** An I/O error in a read. Unlike a failed write, it leaves the files as they were. */
+    private static final class ReadException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        ReadException(IOException cause) {
+            super(cause.getMessage(), cause);
+        }
     }
 
     public static StoreIntegrity of(GroupStore store) {
@@ -60,7 +69,7 @@ public final class StoreIntegrity {
         try {
             return GroupStore.open(directory, options);
         } catch (IOException e) {
-            throw e.getClass() == IOException.class ? blameTable(e, directory, options.disk()) : e;
+            throw isPlain(e) ? blameTable(e, directory, options.disk()) : e;
         }
     }
 
@@ -84,12 +93,14 @@ public final class StoreIntegrity {
 
     /** Returns the corruption in the cause chain of a failure. */
     public static Optional<CorruptionException> corruptionIn(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof CorruptionException corruption) {
-                return Optional.of(corruption);
-            }
-        }
-        return Optional.empty();
+        return causeIn(failure, CorruptionException.class);
+    }
+
+    private static <T> Optional<T> causeIn(Throwable failure, Class<T> type) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst();
     }
 
     /** Returns the first corruption that was found. */
@@ -100,6 +111,11 @@ public final class StoreIntegrity {
     /** Sets the condition under which a read of corrupt data fails as {@code UNAVAILABLE}, so that clients retry it. */
     public void retryReadsWhile(BooleanSupplier hasIntactPeer) {
         this.hasIntactPeer = hasIntactPeer;
+    }
+
+    /** Like {@link #record}, for an operation that only reads. */
+    IOException recordRead(IOException failure) {
+        return record(isPlain(failure) ? new ReadException(failure) : failure);
     }
 
     /** Records the corruption that caused an operation to fail, if any, and returns the exception for its caller. */
@@ -133,8 +149,9 @@ public final class StoreIntegrity {
     }
 
     /**
-     * Returns whether damage to this store has caused a failure. After a plain I/O error, this verifies all tables,
-     * because it may be a bad sector.
+     * Returns whether this store has caused the failure of a log entry, and then marks it as damaged. After a plain I/O
+     * error, this verifies all tables, because it may be a bad sector. A failed read counts even if they pass, because the
+     * entry cannot be retried on this instance.
      */
     public boolean explains(IOException failure) {
         if (corruptionIn(failure).isPresent()) {
@@ -144,24 +161,23 @@ public final class StoreIntegrity {
             if (hasUnexplainedFailure) {
                 verifyTables();
             }
-            return false;
         } catch (IOException e) {
             failure.addSuppressed(e);
             return e instanceof CorruptionException;
         }
+        return causeIn(failure, ReadException.class)
+                .map(error -> mark(unreadable(directory, error)))
+                .isPresent();
     }
 
-    /** Returns whether the damage is a table that could not be read, and that now passes a verification. */
+    /** Returns whether the damage is a read error that no longer occurs in a live table. */
     public boolean isReadableAgain() throws IOException {
-        CorruptionException unreadable = damage.get();
-        if (unreadable == null) {
+        CorruptionException found = damage.get();
+        if (found == null || !isReadError(found)) {
             return false;
         }
-        try {
-            return isReadableAgain(unreadable, disk);
-        } catch (NoSuchFileException deleted) { // a compaction deletes a table only after reading all of it
-            return tables().stream().noneMatch(table -> unreadable.file().endsWith(table.name()));
-        }
+        return tables().stream().noneMatch(table -> found.file().endsWith(table.name()))
+                || isReadableAgain(found, disk);
     }
 
     /** As {@link #isReadableAgain()}, for a store that need not be open. */
@@ -180,20 +196,12 @@ public final class StoreIntegrity {
     /** Returns whether the damage may pass, because a table could not be read. */
     public static boolean isReadError(CorruptionException damage) {
         Throwable cause = damage.getCause();
-        return cause instanceof CorruptionException ofLink
-                ? isReadError(ofLink)
-                : cause != null && cause.getClass() == IOException.class;
+        return cause instanceof CorruptionException ofLink ? isReadError(ofLink) : cause != null && isPlain(cause);
     }
 
-    /** Marks the store as intact, once it {@link #isReadableAgain}. */
-    public void clearDamage() {
-        hasRecovered = true;
-        damage.set(null);
-    }
-
-    /** Returns whether any damage to this store has ended without a repair. */
-    public boolean hasRecovered() {
-        return hasRecovered;
+    /** The JDK reports a failed read as a plain {@code IOException}, and a failure to open a file as a subclass. */
+    private static boolean isPlain(Throwable failure) {
+        return failure.getClass() == IOException.class || failure instanceof ReadException;
     }
 
     /**
@@ -258,24 +266,27 @@ public final class StoreIntegrity {
         }
     }
 
-    /** The JDK reports a failed read as a plain {@code IOException}, and a failure to open a file as a subclass. */
     private static void verifyBlocks(Disk disk, Path file, IntConsumer progress) throws IOException {
         for (boolean isRetry = false; ; isRetry = true) {
             try {
                 BlockTableVerifier.verifyChecksums(disk, file, progress);
                 return;
             } catch (IOException e) {
-                if (e.getClass() != IOException.class) {
+                if (!isPlain(e)) {
                     throw e;
                 }
                 if (isRetry) {
-                    CorruptionException unreadable =
-                            new CorruptionException(file, 0, "a readable table", "the error '" + e.getMessage() + "'");
-                    unreadable.initCause(e);
-                    throw unreadable;
+                    throw unreadable(file, e);
                 }
             }
         }
+    }
+
+    private static CorruptionException unreadable(Path file, IOException error) {
+        CorruptionException damage =
+                new CorruptionException(file, 0, "a readable table", "the error '" + error.getMessage() + "'");
+        damage.initCause(error);
+        return damage;
     }
 
     /** Checks that every table exists and has its size. Reads no table. */

@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Three simulated nodes, on one of which a table goes bad. The real classes detect and repair the damage. An operator
- * restarts the nodes that exit.
+ * restarts the nodes that are killed, or that fail to start.
  */
 final class DamagedGroup extends Group {
     private static final String GROUP = SimulatedNode.Setup.UNSHARDED.group();
@@ -88,7 +88,6 @@ final class DamagedGroup extends Group {
 
     enum Reaction {
         STALL,
-        EXIT,
         REPAIR_WHILE_RUNNING,
         REPAIR_AT_STARTUP,
         RECOVERY_WITHOUT_REPAIR
@@ -121,7 +120,8 @@ final class DamagedGroup extends Group {
                     peer,
                     machine -> {
                         var member = new SimulatedMember<>(peer, log, simulation, machine);
-                        member.whenDiskFails(failure -> simulation.soon(() -> run(() -> exit(node(peer.id())))));
+                        member.whenDiskFails(
+                                failure -> simulation.soon(() -> fail("a failed read stops the node", failure)));
                         member.start();
                         return member;
                     },
@@ -270,11 +270,6 @@ final class DamagedGroup extends Group {
             log.elect(simulation.oneOf(
                     nodes.keySet().stream().filter(log::isConnected).toList()));
         }
-    }
-
-    private void exit(SimulatedNode node) throws IOException {
-        reactions.add(Reaction.EXIT);
-        kill(node);
     }
 
     private void kill(SimulatedNode node) throws IOException {

@@ -167,6 +167,22 @@ class StoreIntegrityTest {
     }
 
     @Test
+    void failedReadOfAnEntryMarksTheStoreEvenIfAllTablesPass() throws IOException {
+        IOException failure = store.integrity().recordRead(new IOException("Input/output error"));
+
+        assertThat(store.integrity().explains(failure)).isTrue();
+        assertThat(store.integrity().isReadableAgain()).isTrue();
+    }
+
+    @Test
+    void failedWriteDoesNotMarkTheStore() {
+        IOException failure = store.integrity().record(new IOException("No space left on device"));
+
+        assertThat(store.integrity().explains(failure)).isFalse();
+        assertThat(store.integrity().damage()).isEmpty();
+    }
+
+    @Test
     void eachNewReadErrorNeedsAnotherVerification() throws IOException {
         var unused = store.integrity().record(new IOException("Input/output error"));
         store.integrity().verifyTables();
