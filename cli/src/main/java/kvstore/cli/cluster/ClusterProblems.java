@@ -250,7 +250,6 @@ final class ClusterProblems {
                 .filter(ClusterProblems::hasLeader)
                 .map(GroupStatus::getTrouble)
                 .filter(trouble -> !trouble.isEmpty())
-                .distinct()
                 .map(trouble -> ": " + trouble);
         Stream<String> withoutLeader = node.groups().stream()
                 .filter(group -> !hasLeader(group) && !leaderless.containsKey(group.getGroup()))
@@ -259,6 +258,7 @@ final class ClusterProblems {
                 .map(group -> ": " + group.getTrouble())
                 .limit(1); // all groups have the same cause
         List<String> troubles = Stream.concat(copies, Stream.concat(withLeader, withoutLeader))
+                .distinct()
                 .map(trouble -> node.name() + trouble)
                 .toList();
         return troubles.isEmpty() && state.behind(node) > BEHIND

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cluster.node.NodeName;
+import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.LinkFault;
@@ -291,6 +292,8 @@ public final class ClusterReport {
                             .filter(GroupStatus::hasDamage)
                             .map(replica -> replica.getDamage().getFile())
                             .toList());
+            fields.put("disk_stalled", Fitness.hasStalledDisk(status));
+            fields.put("joining", node.isJoining());
             fields.put(
                     "membership_conflicts",
                     conflicts.stream()

@@ -5,10 +5,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cli.command.TuningFlags;
+import kvstore.cli.process.ProcessState;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.Checksum;
@@ -311,6 +313,18 @@ public final class LocalCluster implements ClusterNodes {
         ending.forEach(ProcessHandle::destroy);
         for (ProcessHandle process : ending) {
             NodeProcesses.awaitEnd(process, STOP_SECONDS);
+        }
+    }
+
+    /** Like {@link #stop}, but succeeds also if the node has to be killed, as when its disk hangs. */
+    void stopOrKill(LocalNode node) throws IOException, InterruptedException {
+        Optional<ProcessHandle> process = node.process();
+        try {
+            stop(List.of(node));
+        } catch (IOException killed) {
+            if (process.isEmpty() || !ProcessState.awaitEnd(process.get(), STOP_SECONDS)) {
+                throw killed;
+            }
         }
     }
 

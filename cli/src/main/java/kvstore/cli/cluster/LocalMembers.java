@@ -178,7 +178,7 @@ public final class LocalMembers {
         }
         if (state == ReplacementState.MEMBER) {
             QuorumCheck.requireForReplacement(old.getId(), new LocalNodes(nodes).state());
-            cluster.stop(List.of(node));
+            cluster.stopOrKill(node);
             Files.move(node.directory(), directory.resolve(REPLACED + old.getId()));
         }
         return join(node, old.getId(), progress);

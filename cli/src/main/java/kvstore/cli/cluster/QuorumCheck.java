@@ -46,9 +46,9 @@ final class QuorumCheck {
                                 leaving,
                                 Quorum.of(group).voters(),
                                 voter -> rule.works(group.getGroup(), voter)))) {
-            throw new IllegalArgumentException(
-                    "replacing " + NodeName.of(leaving) + " now would leave no quorum; start the other nodes first,"
-                            + " or add one: 'kv cluster status' shows them");
+            throw new IllegalArgumentException("replacing " + NodeName.of(leaving)
+                    + " now would leave no quorum; start or repair the other nodes first,"
+                    + " or add one: 'kv cluster status' shows them");
         }
     }
 

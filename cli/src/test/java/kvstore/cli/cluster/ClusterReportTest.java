@@ -88,6 +88,25 @@ class ClusterReportTest {
     }
 
     @Test
+    void hungDiskIsReportedOnceAlthoughOnlySomeGroupsKnowTheirLeader() {
+        GroupStatus.Builder following = group("a", Role.FOLLOWER, 9).setTrouble("the disk hangs");
+        GroupStatus.Builder electing =
+                group("b", Role.CANDIDATE, 9).clearLeader().setTrouble("the disk hangs");
+
+        assertThat(problems(
+                        answering(1, group("a", Role.LEADER, 9), group("b", Role.LEADER, 9)),
+                        answering(2, following, electing)))
+                .containsOnlyOnce("n2: the disk hangs");
+    }
+
+    @Test
+    void jsonShowsAStalledDisk() {
+        assertThat(report(answering(1, group("a", Role.LEADER, 9).setDiskStalled(true)))
+                        .json())
+                .containsIgnoringWhitespaces("\"disk_stalled\": true", "\"joining\": false");
+    }
+
+    @Test
     void withOneGroupTheTableHasRoles() {
         NodeState leader = answering(1, group("a", Role.LEADER, 20));
         NodeState follower = answering(2, group("a", Role.FOLLOWER, 15));

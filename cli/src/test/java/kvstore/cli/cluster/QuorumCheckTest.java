@@ -66,7 +66,8 @@ class QuorumCheckTest {
 
     private static void assertRefused(NodeState... others) {
         assertThatThrownBy(() -> replaceN1(others))
-                .hasMessageStartingWith("replacing n1 now would leave no quorum; start the other nodes first");
+                .hasMessageStartingWith(
+                        "replacing n1 now would leave no quorum; start or repair the other nodes first");
     }
 
     private static void replaceN1(NodeState... others) {
