@@ -108,7 +108,7 @@ public final class StoreIntegrity {
         return Optional.ofNullable(damage.get());
     }
 
-    /** Sets the condition under which a read of corrupt data fails as {@code UNAVAILABLE}, so that clients retry it. */
+    /** Sets the condition under which a failed read is reported as {@code UNAVAILABLE}, so that clients retry it. */
     public void retryReadsWhile(BooleanSupplier hasIntactPeer) {
         this.hasIntactPeer = hasIntactPeer;
     }
@@ -125,7 +125,7 @@ public final class StoreIntegrity {
             try {
                 verifySizes(); // a table that is truncated or deleted while it is open causes ordinary I/O errors
                 hasUnexplainedFailure = true;
-                return failure;
+                return failure instanceof ReadException ? forClient(failure) : failure;
             } catch (CorruptionException e) {
                 found = e;
             } catch (IOException | IllegalStateException e) {
@@ -133,7 +133,10 @@ public final class StoreIntegrity {
                 return failure;
             }
         }
-        mark(found);
+        return forClient(mark(found));
+    }
+
+    private IOException forClient(IOException found) {
         if (!hasIntactPeer.getAsBoolean()) {
             return found;
         }

@@ -175,6 +175,15 @@ class StoreIntegrityTest {
     }
 
     @Test
+    void readErrorMayBeRetriedIfAPeerIsIntact() {
+        store.integrity().retryReadsWhile(() -> true);
+
+        assertThat(store.integrity().recordRead(new IOException("Input/output error")))
+                .isInstanceOfSatisfying(
+                        RefusedException.class, e -> assertThat(e.reason()).isEqualTo(Reason.UNAVAILABLE));
+    }
+
+    @Test
     void failedWriteDoesNotMarkTheStore() {
         IOException failure = store.integrity().record(new IOException("No space left on device"));
 
