@@ -5,6 +5,7 @@ import static kvstore.cluster.contacts.TimingOption.REPLICA_CLOSE_TIMEOUT;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,7 +59,8 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     private final ReadIndex reads;
     private final Duration closeTimeout;
     private final StallClock commitStall = new StallClock(System::nanoTime);
-    private final StallClock fsyncStall = new StallClock(System::nanoTime);
+    private final StallClock entryStall = new StallClock(System::nanoTime);
+    private final StallClock voteStall = new StallClock(System::nanoTime);
 
     private RatisMember(
             RaftServer server,
@@ -297,8 +299,9 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     public Duration fsyncStall() throws IOException {
         long flushed = division.getRaftLog().getFlushIndex();
         TermIndex last = division.getRaftLog().getLastEntryTermIndex();
-        boolean isWaiting = (last != null && last.getIndex() > flushed) || metadata.isWritingVote();
-        return fsyncStall.observe(flushed + division.getInfo().getCurrentTerm(), isWaiting); // either shows progress
+        Duration ofEntry = entryStall.observe(flushed, last != null && last.getIndex() > flushed);
+        Duration ofVote = voteStall.observe(division.getInfo().getCurrentTerm(), metadata.isWritingVote());
+        return Collections.max(List.of(ofEntry, ofVote));
     }
 
     @Override
