@@ -201,7 +201,7 @@ class ClusterIT {
                 written++;
             }
             assertThat(Files.readString(full.log()))
-                    .contains("its disk failed or is full; free up space, and start it again");
+                    .contains("its disk failed or is full; check the disk and its free space, and start it again");
             client.put(bytes("full/" + written), new byte[VALUE_BYTES]);
         }
 

@@ -96,8 +96,8 @@ public final class HostedGroup implements Closeable {
         log.preferLogWhen(() -> first && member.placement().getVersion() > 0);
         this.quorum = new QuorumDiagnosis(member, neighbours, first);
         this.leader = new LeaderOnly(identity.self().getId(), member, quorum);
-        this.leadership = new Leadership(member, neighbours, shared.room());
-        this.stalls = new Stalls(log, machine, member, neighbours, leadership);
+        this.leadership = new Leadership(member, neighbours, shared);
+        this.stalls = new Stalls(log, machine, member, neighbours, leadership, shared.diskCalls());
         this.voters = new Voters(member, neighbours, leadership);
         this.membership = new Membership(identity, member, voters, leader);
         this.place = new OwnMembership(identity.self(), member, membership, neighbours.freshness());
@@ -182,7 +182,7 @@ public final class HostedGroup implements Closeable {
         repeat("cannot run the consistency check between replicas", consistency::look);
         repeat("cannot contain the corruption of a replica", repair::check);
         repeat(
-                "cannot transfer leadership away from this node, which is damaged or nearly full",
+                "cannot transfer leadership away from this node, whose disk is faulty or nearly full",
                 leadership::resignIfUnfit);
     }
 

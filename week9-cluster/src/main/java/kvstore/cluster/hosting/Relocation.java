@@ -19,6 +19,7 @@ import kvstore.cluster.members.RemovalRule;
 import kvstore.cluster.members.VoterChange;
 import kvstore.cluster.peers.Connectivity;
 import kvstore.cluster.peers.Fitness;
+import kvstore.cluster.peers.Leadership;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.GroupStatus;
@@ -152,12 +153,9 @@ final class Relocation {
             changeVoters(now, next, change);
             return;
         }
-        // A leader does not remove itself, and a less fit successor would return the leadership.
-        Fitness own = group.leadership().ownFitness();
-        Optional<String> heir = group.leadership()
-                .transfer(
-                        other -> wanted.contains(other.id()) && !own.isBetterThan(other.fitness()),
-                        wanted.get(0)::equals);
+        Leadership leadership = group.leadership(); // a leader does not remove itself
+        Optional<String> heir = leadership.transfer(
+                other -> wanted.contains(other.id()) && leadership.wouldStay(other), wanted.get(0)::equals);
         if (heir.isEmpty()) {
             if (ids(now.voters()).containsAll(next)) {
                 throw new IOException("no remaining node can lead group " + group.id());

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.StoreMachine;
+import kvstore.cluster.peers.DiskCalls;
 import kvstore.cluster.peers.Leadership;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.ratis.RatisMember;
@@ -22,6 +23,7 @@ public final class Stalls {
     private final GroupMember member;
     private final Neighbours neighbours;
     private final Leadership leadership;
+    private final DiskCalls diskCalls;
     private final StallClock applyClock = new StallClock(System::nanoTime);
     private final StallClock overtakenClock = new StallClock(System::nanoTime);
     private volatile Sample last = Sample.NONE;
@@ -35,11 +37,6 @@ public final class Stalls {
      */
     public record Sample(Duration fsync, Duration commit, Duration apply) {
         static final Sample NONE = new Sample(Duration.ZERO, Duration.ZERO, Duration.ZERO);
-
-        /** Returns whether one of the stages that depend only on the local disk has exceeded a limit. */
-        public boolean isDiskStalled(Duration limit) {
-            return fsync.compareTo(limit) > 0 || apply.compareTo(limit) > 0;
-        }
     }
 
     Stalls(
@@ -47,16 +44,25 @@ public final class Stalls {
             StoreMachine machine,
             GroupMember member,
             Neighbours neighbours,
-            Leadership leadership) {
+            Leadership leadership,
+            DiskCalls diskCalls) {
         this.log = log;
         this.machine = machine;
         this.member = member;
         this.neighbours = neighbours;
         this.leadership = leadership;
+        this.diskCalls = diskCalls;
     }
 
     public Sample last() {
         return last;
+    }
+
+    /** Returns whether the disk hangs, or a stage that depends only on the local disk is overdue. */
+    public boolean isDiskStalled() {
+        Sample now = last;
+        Duration limit = member.timing().unreachableTimeout();
+        return now.fsync.compareTo(limit) > 0 || now.apply.compareTo(limit) > 0 || diskCalls.isHung();
     }
 
     /** Call periodically. Does not wait for the disk. */
@@ -70,8 +76,7 @@ public final class Stalls {
             }
             // Measured from when the followers were done, because an entry may be slow on all replicas.
             Duration behind = overtakenClock.observe(member.applied(), isSlow && leadership.isOvertakenByAQuorum());
-            log.setResigning(
-                    behind.compareTo(member.timing().unreachableTimeout().multipliedBy(2)) > 0);
+            log.setResigning(behind.compareTo(leadership.resignationDelay()) > 0);
         } catch (IllegalArgumentException | IllegalStateException closed) { // thrown by Ratis for a closed log
             last = Sample.NONE;
         }

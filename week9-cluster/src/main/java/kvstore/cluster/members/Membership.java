@@ -284,6 +284,7 @@ public final class Membership {
                             + " has the only copy of the newest data; start them first"));
             promote(heir);
         } else {
+            without(identity.self().getId(), members); // a removal that the next leader rejects needs no election
             giveUpLeadership();
         }
         return askOthers(members.all().stream().filter(other -> !isSelf(other)).toList(), request);
@@ -331,9 +332,10 @@ public final class Membership {
     private String moveLeader(String node) throws IOException {
         if (node.isEmpty()) {
             return voters.leadership()
-                    .transfer(any -> true, id -> false)
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            "no other voter is reachable and up to date, so leadership cannot be transferred"));
+                    .transfer(voters.leadership()::wouldStay, id -> false)
+                    .orElseThrow(
+                            () -> new IllegalArgumentException(
+                                    "no other voter is reachable, up to date and as healthy as the leader, so leadership cannot be transferred; 'kv cluster status' shows why"));
         }
         Member next = voters.named(node);
         String name = NodeIds.nameOf(next.getId());
@@ -347,6 +349,10 @@ public final class Membership {
         }
         if (!voters.present().contains(next.getId())) {
             throw new IllegalArgumentException(name + " cannot be reached or is far behind, so it cannot lead now");
+        }
+        if (voters.leadership().isStalled(next.getId())) {
+            throw new IllegalArgumentException(
+                    name + " is stalled, so it cannot lead now; 'kv cluster status' shows why");
         }
         voters.leadership().transferTo(next.getId());
         return next.getId();

@@ -17,7 +17,6 @@ import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Peers;
 import kvstore.cluster.hosting.Discovery;
-import kvstore.cluster.hosting.DiskCalls;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.hosting.StartupRepair;
@@ -94,7 +93,6 @@ public final class ClusterNode implements Closeable {
     private ClusterNode(
             Path directory,
             NodeOptions options,
-            DiskCalls diskCalls,
             Closeable lock,
             NodeIdentity identity,
             NodeResources shared,
@@ -103,7 +101,7 @@ public final class ClusterNode implements Closeable {
             boolean joining)
             throws IOException {
         this.clones = clones;
-        Disk disk = diskCalls.over(options.store().disk());
+        Disk disk = shared.diskCalls().over(options.store().disk());
         this.options = options;
         this.lock = lock;
         this.identity = identity;
@@ -118,7 +116,7 @@ public final class ClusterNode implements Closeable {
         this.status = new StatusReport(
                 directory,
                 disk,
-                diskCalls,
+                shared.diskCalls(),
                 identity,
                 groups,
                 leadership,
@@ -157,7 +155,7 @@ public final class ClusterNode implements Closeable {
         first.keepHouse();
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         sampler.repeat("cannot measure the progress of the logs", () -> {
-            diskCalls.sample();
+            shared.diskCalls().sample();
             for (HostedGroup group : groups.all()) {
                 group.stalls().sample();
             }
@@ -197,12 +195,11 @@ public final class ClusterNode implements Closeable {
                     shared.receiver().votingRight(),
                     addresses -> NodeStatuses.at(addresses, shared.receiver().contacts()),
                     System::nanoTime);
-            DiskCalls diskCalls = new DiskCalls(System::nanoTime);
-            StoreOptions store =
-                    options.store().withDisk(diskCalls.over(options.store().disk()));
+            StoreOptions store = options.store()
+                    .withDisk(shared.diskCalls().over(options.store().disk()));
             HostedGroup first = new StartupRepair(files, identity, store, shared).openFirst();
             try {
-                return new ClusterNode(directory, options, diskCalls, lock, identity, shared, first, clones, joining);
+                return new ClusterNode(directory, options, lock, identity, shared, first, clones, joining);
             } catch (IOException | RuntimeException | Error e) {
                 try (first) {
                     throw e;
@@ -378,7 +375,7 @@ public final class ClusterNode implements Closeable {
             ended.completeExceptionally(new IOException(name + " has stopped, because "
                     + (OpenFiles.hasRunOut()
                             ? "it ran out of file descriptors; raise the limit (ulimit -n, or LimitNOFILE of a service)"
-                            : "its disk failed or is full; free up space")
+                            : "its disk failed or is full; check the disk and its free space")
                     + ", and start it again"));
         }
     }

@@ -177,9 +177,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
                     .map(group -> stateOf(group.member())
                             .setQuorumUnreachable(group.neighbours().isQuorumUnreachable())
                             .setLeaderUnreachable(group.neighbours().isLeaderUnreachable())
-                            .setDiskStalled(group.stalls()
-                                    .last()
-                                    .isDiskStalled(group.member().timing().unreachableTimeout()))
+                            .setDiskStalled(group.stalls().isDiskStalled())
                             .setRound(probe.getRound())
                             .build());
         } catch (IllegalStateException e) {

@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
-import kvstore.cluster.hosting.DiskCalls;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.hosting.Stalls;
 import kvstore.cluster.members.NodeIdentity;
+import kvstore.cluster.peers.DiskCalls;
 import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.peers.LegacyStatus;
 import kvstore.cluster.placement.Balancer;
@@ -43,7 +43,7 @@ final class StatusReport implements Supplier<NodeStatus> {
     private static final Duration STUCK_LOCK = Duration.ofSeconds(5);
 
     /** By this time, a leader has been replaced if another node could commit. */
-    private static final Duration MAX_STALL = Duration.ofSeconds(10);
+    private static final Duration MAX_STALL = DiskCalls.MAX_STALL;
 
     private final DiskUse diskUse;
     private final DiskCalls diskCalls;
@@ -251,9 +251,7 @@ final class StatusReport implements Supplier<NodeStatus> {
         if (stalls.apply().compareTo(MAX_STALL) > 0) {
             return Optional.of("a committed log entry has not been applied");
         }
-        return diskCalls.longestCall().compareTo(MAX_STALL) > 0
-                ? Optional.of("a disk operation has not completed")
-                : Optional.empty();
+        return diskCalls.isHung() ? Optional.of("a disk operation has not completed") : Optional.empty();
     }
 
     private Optional<String> lockWarning() {

@@ -20,6 +20,7 @@ import kvstore.net.link.Encryption;
  * @param links carry the probes of all groups
  * @param readers threads that may block on disk I/O
  * @param room whether the disk is full
+ * @param diskCalls whether the disk hangs
  * @param timer outlives the replicas, so that a request that waits on it is answered even if its replica is removed
  */
 public record NodeResources(
@@ -28,6 +29,7 @@ public record NodeResources(
         PeerLinks links,
         ExecutorService readers,
         DiskFullState room,
+        DiskCalls diskCalls,
         Timer timer)
         implements Closeable {
     /**
@@ -53,6 +55,7 @@ public record NodeResources(
                     return thread;
                 }),
                 new DiskFullState(),
+                new DiskCalls(System::nanoTime),
                 new ThreadTimer());
     }
 

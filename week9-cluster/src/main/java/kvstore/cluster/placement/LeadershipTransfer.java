@@ -79,7 +79,7 @@ public final class LeadershipTransfer {
      */
     private static Optional<String> giveAway(HostedGroup group, String wanted) {
         try {
-            return group.leadership().transfer(any -> true, wanted::equals);
+            return group.leadership().transfer(group.leadership()::wouldStay, wanted::equals);
         } catch (IOException e) {
             LOG.warn("group {} keeps its leader here: {}", group.id(), e.getMessage());
             return Optional.empty(); // the remaining shards must still be transferred

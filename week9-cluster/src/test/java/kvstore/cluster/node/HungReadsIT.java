@@ -2,6 +2,7 @@ package kvstore.cluster.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** P17 and P18: a disk hangs while a replica reads a table to apply a committed write. */
+/** P17 and P18: a disk hangs while a replica reads a table. */
 @LongTest
 @Timeout(300)
 class HungReadsIT {
@@ -78,6 +79,39 @@ class HungReadsIT {
     }
 
     @Test
+    void leaderThatHangsOnlyInAClientsReadTransfersLeadership() throws Exception {
+        String leader = cluster.leader();
+        String follower = cluster.follower();
+        hung.put(leader, new CompletableFuture<>());
+
+        var unused = client.getAsync(KEY);
+
+        Eventually.isTrue(() -> replica(leader).getRole() != GroupStatus.Role.LEADER);
+        try (KvClient other = cluster.client(follower)) {
+            assertThat(other.get(KEY)).isEqualTo(KEY);
+        }
+    }
+
+    @Test
+    void leadershipIsNotTransferredToAStalledFollower() throws Exception {
+        String leader = cluster.leader();
+        List<String> followers =
+                NODES.stream().filter(node -> !node.equals(leader)).toList();
+        hangInAWrite(followers);
+        Eventually.isTrue(
+                () -> followers.stream().allMatch(node -> replica(node).getDiskStalled()));
+
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> cluster.moveLeader(""))
+                .withMessageContaining("no other voter");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> cluster.moveLeader(followers.get(0)))
+                .withMessageContaining("is stalled");
+
+        assertThat(cluster.leader()).isEqualTo(leader);
+    }
+
+    @Test
     void readsThatHangOnAllNodesAreReportedAndCauseNoElection() throws Exception {
         String leader = cluster.leader();
         long term = replica(leader).getTerm();
@@ -94,7 +128,7 @@ class HungReadsIT {
         String leader = cluster.leader();
         long term = replica(leader).getTerm();
         HostedGroup group = cluster.node(leader).groups().first();
-        Duration delay = TestCluster.FAST.unreachableTimeout().multipliedBy(2);
+        Duration delay = group.leadership().resignationDelay();
         hangInAWrite(NODES);
         awaitStall(group, delay);
 

@@ -54,6 +54,30 @@ class StalledDisksIT {
         }
     }
 
+    @Test
+    void electionDoesNotHideAHungFsync(@TempDir Path directory) throws Exception {
+        try (TestCluster cluster = TestCluster.started(3, directory, TestCluster.STABLE);
+                KvClient client = cluster.client()) {
+            String name = cluster.follower();
+            HostedGroup hung = cluster.node(name).groups().first();
+            CompletableFuture<Boolean> recovered = new CompletableFuture<>();
+            try {
+                RatisInternals.beforeFsync(hung.member(), recovered::join);
+                client.put(new byte[] {1}, new byte[] {1});
+                Eventually.isTrue(hung.stalls()::isDiskStalled);
+                long term = hung.member().term();
+
+                cluster.moveLeader(cluster.follower(name));
+
+                Eventually.isTrue(() -> hung.member().term() > term);
+                hung.stalls().sample();
+                assertThat(hung.stalls().isDiskStalled()).isTrue();
+            } finally {
+                recovered.complete(true);
+            }
+        }
+    }
+
     /** A replica's periodic tasks share a thread, so a slow fsync delays its probes. */
     @Test
     void peerThatWasNotProbedDoesNotCountAsCutOff(@TempDir Path directory) throws Exception {

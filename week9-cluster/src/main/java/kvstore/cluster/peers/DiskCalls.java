@@ -1,4 +1,4 @@
-package kvstore.cluster.hosting;
+package kvstore.cluster.peers;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -17,12 +17,15 @@ import kvstore.io.ReadFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures how long a call to the node's disk has been in progress. It finds the hangs that {@link Stalls} does not,
- * because no log entry waits for them, as in a flush, a scrub or a snapshot transfer.
+ * Measures how long a call to the node's disk has been in progress. It finds the hangs for which no log entry
+ * waits, as in a client's read, a flush, a scrub or a snapshot transfer.
  *
  * <p><b>Threads.</b> Thread-safe. A call only counts in its own thread's slot, and {@link #sample} reads the slots.
  */
 public final class DiskCalls {
+    /** The time after which a disk counts as hung, even if it is slow on all nodes. */
+    public static final Duration MAX_STALL = Duration.ofSeconds(10);
+
     /** The methods that may copy a whole file, which takes long on a healthy disk too. */
     private static final Set<String> COPYING = Set.of("copy", "link", "pointTo");
 
@@ -90,7 +93,12 @@ public final class DiskCalls {
     }
 
     /** Returns the age of the oldest call in progress, as of the last {@link #sample}. */
-    public Duration longestCall() {
+    Duration longestCall() {
         return longest;
+    }
+
+    /** Returns whether a call has exceeded {@link #MAX_STALL}. */
+    public boolean isHung() {
+        return longestCall().compareTo(MAX_STALL) > 0;
     }
 }

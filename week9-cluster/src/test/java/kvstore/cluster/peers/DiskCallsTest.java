@@ -1,4 +1,4 @@
-package kvstore.cluster.hosting;
+package kvstore.cluster.peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
