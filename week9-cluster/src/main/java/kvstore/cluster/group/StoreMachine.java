@@ -27,8 +27,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Log entries are no longer needed once the store has flushed them to SSTables.
  *
- * <p><b>Corruption.</b> If an entry needs a corrupt file, or one of its reads fails, the state machine stalls: it applies neither that entry nor
- * any later one, so the log retains them. A {@link StoreRepair} or an installed snapshot ends the stall.
+ * <p><b>Corruption.</b> If an entry needs a corrupt file, or one of its reads fails, the state machine stalls: it
+ * applies neither that entry nor any later one, so the log retains them. A {@link StoreRepair} or an installed snapshot
+ * ends the stall.
  */
 public final class StoreMachine implements StateMachine<LogEntry, GroupStore.Applied> {
     private final StateDirectories directories;

@@ -38,8 +38,8 @@ public final class ReplicaRepair {
     /** The corruption that the last check saw. */
     private @Nullable CorruptionException known;
 
-    /** Whether the store's present files have had a read error before. */
-    private volatile boolean hasReopened;
+    /** The directory of the store after the last attempt to reopen it. */
+    private volatile @Nullable Path reopened;
 
     /** @param directory the group's directory on this node */
     public ReplicaRepair(
@@ -133,12 +133,11 @@ public final class ReplicaRepair {
 
     private boolean repair() throws IOException {
         // A second read error suggests a failing sector, so then the store is replaced if there is a source.
-        if (!hasReopened && reopen()) {
+        if (!machine.directory().equals(reopened) && reopen()) {
             return false;
         }
         try {
             sources.tryEach(this::repairFrom);
-            hasReopened = false;
             return true;
         } catch (IOException e) {
             if (reopen()) {
@@ -150,20 +149,20 @@ public final class ReplicaRepair {
 
     /** Continues with the store's own files if a read error has passed, and returns whether they are intact. */
     private boolean reopen() throws IOException {
-        if (!integrity().isReadableAgain()) {
-            return false;
-        }
-        hasReopened = true;
         try (CommittedLog entries = log.openForRepair()) {
-            new StoreRepair(machine, entries, driver.timing()).reopen();
-        } catch (IOException e) {
-            if (StoreIntegrity.corruptionIn(e).isEmpty()) {
-                throw e;
+            if (!integrity().isReadableAgain()) {
+                return false;
             }
+            new StoreRepair(machine, entries, driver.timing()).reopen();
+            LOG.warn("the replica of group {} is readable again; check its disk", sources.group());
+            return true;
+        } catch (IOException e) {
+            CorruptionException other = StoreIntegrity.corruptionIn(e).orElseThrow(() -> e);
+            LOG.warn("the replica of group {} has another damaged table: {}", sources.group(), other.getMessage());
             return false;
+        } finally {
+            reopened = machine.directory();
         }
-        LOG.warn("the replica of group {} is readable again; check its disk", sources.group());
-        return true;
     }
 
     private void repairFrom(Member source) throws IOException {

@@ -141,7 +141,7 @@ public final class StoreIntegrity {
             return found;
         }
         IOException retry = new RefusedException(
-                Reason.UNAVAILABLE, "this replica is being repaired; try again in a moment: " + found.getMessage());
+                Reason.UNAVAILABLE, "this replica cannot read its data; try again in a moment: " + found.getMessage());
         retry.initCause(found);
         return retry;
     }
@@ -179,8 +179,12 @@ public final class StoreIntegrity {
         if (found == null || !isReadError(found)) {
             return false;
         }
-        return tables().stream().noneMatch(table -> found.file().endsWith(table.name()))
-                || isReadableAgain(found, disk);
+        try {
+            return tables().stream().noneMatch(table -> found.file().endsWith(table.name()))
+                    || isReadableAgain(found, disk);
+        } catch (NoSuchFileException missing) {
+            return false;
+        }
     }
 
     /** As {@link #isReadableAgain()}, for a store that need not be open. */

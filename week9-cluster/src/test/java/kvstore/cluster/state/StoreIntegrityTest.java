@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import kvstore.CorruptionException;
@@ -144,6 +145,16 @@ class StoreIntegrityTest {
         openFailure = null;
 
         assertThat(store.integrity().isReadableAgain()).isTrue();
+    }
+
+    @Test
+    void unreadableTableThatThenDisappearsNeedsARepair() throws IOException {
+        openFailure = new IOException("Input/output error");
+        assertThatThrownBy(store.integrity()::verifyTables).isInstanceOf(CorruptionException.class);
+
+        openFailure = new NoSuchFileException("table");
+
+        assertThat(store.integrity().isReadableAgain()).isFalse();
     }
 
     @Test
