@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import kvstore.cluster.ratis.StallClock;
@@ -32,9 +33,13 @@ public final class DiskCalls {
     private final Map<Thread, Slot> slots = new ConcurrentHashMap<>();
     private final ThreadLocal<Slot> own;
     private volatile Duration longest = Duration.ZERO;
+    private volatile boolean isReadHung;
 
-    /** @param steps is odd during a call */
-    private record Slot(AtomicLong steps, StallClock clock) {
+    /**
+     * @param steps is odd during a call
+     * @param isRead whether the last call reads an open file
+     */
+    private record Slot(AtomicLong steps, AtomicBoolean isRead, StallClock clock) {
         void step() {
             steps.setOpaque(steps.getPlain() + 1);
         }
@@ -47,7 +52,8 @@ public final class DiskCalls {
 
     public DiskCalls(LongSupplier nanoTime) {
         own = ThreadLocal.withInitial(() -> slots.computeIfAbsent(
-                Thread.currentThread(), thread -> new Slot(new AtomicLong(), new StallClock(nanoTime))));
+                Thread.currentThread(),
+                thread -> new Slot(new AtomicLong(), new AtomicBoolean(), new StallClock(nanoTime))));
     }
 
     /** Returns a disk whose calls are measured, as are those of its files. */
@@ -64,6 +70,7 @@ public final class DiskCalls {
 
     private @Nullable Object call(Object real, Method method, Object @Nullable [] arguments) throws Throwable {
         Slot slot = own.get();
+        slot.isRead.setOpaque(real instanceof ReadFile);
         boolean isMeasured = !COPYING.contains(method.getName());
         if (isMeasured) {
             slot.step();
@@ -90,6 +97,8 @@ public final class DiskCalls {
                 .map(Slot::observe)
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
+        isReadHung = slots.values().stream()
+                .anyMatch(slot -> slot.isRead.getOpaque() && slot.observe().compareTo(MAX_STALL) > 0);
     }
 
     /** Returns the age of the oldest call in progress, as of the last {@link #sample}. */
@@ -100,5 +109,10 @@ public final class DiskCalls {
     /** Returns whether a call has exceeded {@link #MAX_STALL}. */
     public boolean isHung() {
         return longestCall().compareTo(MAX_STALL) > 0;
+    }
+
+    /** Like {@link #isHung}, but only for reads. The fsync of a large table may take that long on a working disk. */
+    boolean isReadHung() {
+        return isReadHung;
     }
 }

@@ -27,7 +27,7 @@ public final class Leadership {
     private final NodeResources node;
     private final StallClock hungClock = new StallClock(System::nanoTime);
 
-    /** Whether the disk hangs, and those of a quorum have long been working. */
+    /** Whether a read hangs, and the disks of a quorum have long been working. */
     private volatile boolean hangsAlone;
 
     /** The time of the last failed transfer, by target. */
@@ -118,7 +118,8 @@ public final class Leadership {
 
     /** Transfers leadership if another voter is fitter. Call periodically. */
     public void resignIfUnfit() throws IOException {
-        Duration alone = hungClock.observe(0, node.diskCalls().isHung() && isQuorum(peer -> true));
+        // A release that does not report its applied index does not report a stall either.
+        Duration alone = hungClock.observe(0, node.diskCalls().isReadHung() && isQuorum(peer -> peer.applied() > 0));
         hangsAlone = alone.compareTo(resignationDelay()) > 0;
         if (member.isRaftLeader() && ownFitness() != Fitness.FIT && hasFitterVoter()) {
             var unused = transfer(this::isFitter, id -> false);

@@ -44,6 +44,23 @@ class DiskCallsTest {
         assertThat(sampledSeconds).containsOnly(0L);
     }
 
+    @Test
+    void longFsyncIsAHangButNotAHungRead() throws IOException {
+        Disk slow = new ForwardingDisk(new SimulatedDisk()) {
+            @Override
+            public void forceDirectory(Path directory) {
+                calls.sample();
+                nanos += DiskCalls.MAX_STALL.toNanos() + 1;
+                calls.sample();
+            }
+        };
+
+        calls.over(slow).forceDirectory(FILE);
+
+        assertThat(calls.isHung()).isTrue();
+        assertThat(calls.isReadHung()).isFalse();
+    }
+
     private void sampleAndWait() {
         calls.sample();
         sampledSeconds.add(calls.longestCall().toSeconds());
