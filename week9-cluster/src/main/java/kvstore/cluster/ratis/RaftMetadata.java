@@ -45,6 +45,7 @@ public final class RaftMetadata {
 
     // Guarded by this.
     private boolean recreated;
+    private boolean closed;
     private long snapshotIndex = -1;
 
     /** The recorded configuration, once it has been read. Written under this object's lock. */
@@ -57,10 +58,18 @@ public final class RaftMetadata {
 
     /** Persists the member's vote. Call before any peer learns of it. */
     synchronized void keepVote(RaftStorageMetadataFile member) throws IOException {
+        if (closed) {
+            throw new IOException("this member has stopped");
+        }
         RaftStorageMetadata vote = member.getMetadata();
         file(VOTE + COPY)
                 .update(new StoredVote(vote.getTerm(), vote.getVotedFor().toString()).encode());
         keptTerm = vote.getTerm();
+    }
+
+    /** Waits for a vote that is being persisted, and rejects later ones, because the directory may be deleted or reused. */
+    synchronized void close() {
+        closed = true;
     }
 
     /** Returns whether Ratis is writing a term or a vote. It deletes its temporary file after a failure or a crash. */

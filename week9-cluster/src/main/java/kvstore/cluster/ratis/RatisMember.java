@@ -433,6 +433,9 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         }
         server.close();
         awaitClosed();
+        synchronized (division) { // Ratis writes a vote under this lock, but closes without it
+            metadata.close();
+        }
         if (worked) {
             raiseLastWatermark();
         }

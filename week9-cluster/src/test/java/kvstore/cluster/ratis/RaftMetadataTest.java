@@ -51,6 +51,19 @@ class RaftMetadataTest {
     }
 
     @Test
+    void stoppedMemberPersistsNoVote() throws Exception {
+        try (RaftStorage member = open(StartupOption.FORMAT)) {
+            RaftMetadata notes = notes();
+            member.getMetadataFile().persist(FIRST);
+
+            notes.close();
+
+            assertThatThrownBy(() -> notes.keepVote(member.getMetadataFile())).hasMessageContaining("has stopped");
+            assertThat(vote().resolveSibling("raft-meta.forced")).doesNotExist();
+        }
+    }
+
+    @Test
     void theMembersAreKnownAfterTheDiskWasFull() throws Exception {
         LogEntryProto entry = LogEntryProto.newBuilder().setIndex(7).build();
         Path members = directory.resolve("member/current/raft-meta.conf");
