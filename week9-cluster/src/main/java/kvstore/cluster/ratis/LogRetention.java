@@ -230,7 +230,7 @@ final class LogRetention {
         }
     }
 
-    /** Returns the warnings for the members that may not catch up from its snapshot. Any thread may call this. */
+    /** Returns the warnings for the members that may not catch up from a snapshot. Any thread may call this. */
     List<String> warnings() {
         return Stream.concat(outpaced.values().stream(), farBehind.values().stream())
                 .toList();
