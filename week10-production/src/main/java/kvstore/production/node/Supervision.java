@@ -43,10 +43,6 @@ public final class Supervision implements Closeable {
     private final RequestMetrics requests = new RequestMetrics();
     private final LeaderChanges leaders = new LeaderChanges();
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
-
-    /** Runs the disk checks separately, because a disk may hang. */
-    private final Housekeeping measuring = new Housekeeping(LOG::warn);
-
     private final List<Closeable> http = new CopyOnWriteArrayList<>();
 
     /** Opened by {@link #serveLiveness}, until {@link #serveHttp} takes it over. */
@@ -107,7 +103,7 @@ public final class Supervision implements Closeable {
         users.use(control::settings, control::knowsSettings, control::hasRecentSettings);
         look(control, space, host);
         control.addToStatus(status -> status.mergeFrom(findings).setHttpAddress(httpAddress));
-        measuring.repeat("cannot check disk space and certificates", () -> look(control, space, host));
+        housekeeping.repeat("cannot check disk space and certificates", () -> look(control, space, host));
         housekeeping.repeat("cannot close watches whose permission was revoked", users::endForbiddenWatches);
         housekeeping.repeat("cannot close the snapshots of removed users", users::closeForbiddenSnapshots);
         housekeeping.repeat("cannot count leader changes", () -> leaders.look(control.groups()));
@@ -189,7 +185,6 @@ public final class Supervision implements Closeable {
     @Override
     public void close() throws IOException {
         housekeeping.close();
-        measuring.close();
         for (Closeable part : http) {
             part.close();
         }

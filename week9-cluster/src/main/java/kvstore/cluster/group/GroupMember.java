@@ -428,7 +428,7 @@ public final class GroupMember implements Closeable {
         log.handOver(id);
     }
 
-    /** Purges the log prefix that has been flushed to SSTables. Call periodically, from one thread. */
+    /** Purges the log prefix that has been flushed to SSTables. Call periodically, from one thread at a time. */
     public void shortenLog() throws IOException {
         // While shards are starting, a lagging member must replay the split itself: a snapshot would contain only the
         // keys left after the split.

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * The leader's periodic comparison of all replicas' checksums. If memory corruption or a bug makes replicas diverge,
  * the operator must be alerted before the wrong replica serves reads.
  *
- * <p><b>Threads.</b> One thread runs the check; any thread may read.
+ * <p><b>Threads.</b> One thread at a time runs the check; any thread may read.
  */
 public final class ConsistencyCheck {
     private static final Logger LOG = LoggerFactory.getLogger(ConsistencyCheck.class);

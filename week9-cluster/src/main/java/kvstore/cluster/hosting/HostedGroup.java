@@ -67,9 +67,6 @@ public final class HostedGroup implements Closeable {
     private final ReplicaScrub scrub;
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
 
-    /** Runs membership changes, which wait for a snapshot transfer that may in turn need a repair or a failover. */
-    private final Housekeeping moving = new Housekeeping(LOG::warn);
-
     /** When the Raft member was last seen alive. */
     private volatile long workedNanos = System.nanoTime();
 
@@ -97,7 +94,7 @@ public final class HostedGroup implements Closeable {
         this.quorum = new QuorumDiagnosis(member, neighbours, first);
         this.leader = new LeaderOnly(identity.self().getId(), member, quorum);
         this.leadership = new Leadership(member, neighbours, shared);
-        this.stalls = new Stalls(log, machine, member, neighbours, leadership, shared.diskCalls());
+        this.stalls = new Stalls(log, machine, member, leadership, shared.diskCalls());
         this.voters = new Voters(member, neighbours, leadership);
         this.membership = new Membership(identity, member, voters, leader);
         this.place = new OwnMembership(identity.self(), member, membership, neighbours.freshness());
@@ -169,7 +166,6 @@ public final class HostedGroup implements Closeable {
     /** Starts the periodic tasks. */
     public void keepHouse() {
         repeat("cannot check the health of the other nodes", neighbours::look);
-
         repeat("cannot announce this node's new address to the other nodes", place::tellAddress);
         repeat("cannot check the free space of the nodes", disks::look);
         repeat(
@@ -186,18 +182,9 @@ public final class HostedGroup implements Closeable {
                 leadership::resignIfUnfit);
     }
 
-    /** Like {@link #repeat}, for a task that waits for membership changes. */
-    public void repeatSlowly(String failure, Housekeeping.Work work) {
-        repeat(moving, failure, work);
-    }
-
     /** Schedules a periodic task that runs only while the member is alive. */
     public void repeat(String failure, Housekeeping.Work work) {
-        repeat(housekeeping, failure, work);
-    }
-
-    private void repeat(Housekeeping thread, String failure, Housekeeping.Work work) {
-        thread.repeat(failure, () -> {
+        housekeeping.repeat(failure, () -> {
             if (member.isAlive()) {
                 workedNanos = System.nanoTime();
                 work.run();
@@ -229,6 +216,10 @@ public final class HostedGroup implements Closeable {
 
     public GroupMember member() {
         return member;
+    }
+
+    public Housekeeping housekeeping() {
+        return housekeeping;
     }
 
     public Stalls stalls() {
@@ -291,7 +282,6 @@ public final class HostedGroup implements Closeable {
     @Override
     public void close() throws IOException {
         housekeeping.close();
-        moving.close();
         scrub.close();
         try (member;
                 neighbours;

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  * The replicas on this node: the cluster's first group, and the shards that the placement assigns to the node. Each has
  * its own directory with a {@link NodeIdentity}; a directory without one is incomplete or abandoned.
  *
- * <p><b>Threads.</b> One thread manages the replicas; any thread may read.
+ * <p><b>Threads.</b> One thread at a time manages the replicas; any thread may read.
  */
 public final class HostedGroups implements Closeable {
     private static final Logger LOG = LoggerFactory.getLogger(HostedGroups.class);
@@ -301,8 +301,7 @@ public final class HostedGroups implements Closeable {
         HostedGroup started =
                 HostedGroup.open(directory, own, false, shardOptions(), shared, unstarted.driverOf(group));
         started.keepHouse();
-        started.repeatSlowly(
-                "cannot move replicas between nodes", new Relocation(started, first, this::placement)::look);
+        started.repeat("cannot move replicas between nodes", new Relocation(started, first, this::placement)::look);
         others.put(group, started);
         LOG.info("this node hosts a replica of group {}", group);
         cleanLater(started);

@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  * Reports the corruption in a running replica to its {@link RepairDriver}, with a {@link StoreRepair} as the remedy. The
  * file {@code DAMAGED} names the corrupt table, so that a restart does not make the replica appear intact.
  *
- * <p><b>Threads.</b> One thread calls {@link #check}; any thread may call the other methods.
+ * <p><b>Threads.</b> One thread at a time calls {@link #check}; any thread may call the other methods.
  */
 public final class ReplicaRepair {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepair.class);

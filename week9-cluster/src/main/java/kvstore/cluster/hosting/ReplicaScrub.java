@@ -19,7 +19,7 @@ import kvstore.watch.StorePicture.TablePart;
  * The scrub of one replica. Each pass verifies the tables that existed at its start, in the order of their numbers.
  * The file {@code SCRUB} records the position after each table, so that a restart resumes the pass.
  *
- * <p><b>Threads.</b> One thread scrubs; any thread may close.
+ * <p><b>Threads.</b> One thread at a time scrubs; any thread may close.
  */
 final class ReplicaScrub {
     private static final Pattern POSITION =

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  * Finds the corruption that no request meets: verifies the tables of all replicas on this node at a limited rate, and
  * looks for the cause of a failed compaction or read. A finding marks the store, and {@link ReplicaRepair} reacts to it.
  *
- * <p><b>Threads.</b> Runs on a thread of its own; any thread may call the public methods.
+ * <p><b>Threads.</b> Runs as one periodic task; any thread may call the public methods.
  */
 public final class Scrubber implements Closeable {
     /** The cluster setting for the rate of each node, in bytes a second; 0 turns scrubbing off. */
@@ -42,7 +42,7 @@ public final class Scrubber implements Closeable {
     private static final long MIN_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private final HostedGroups groups;
-    private final Housekeeping thread = new Housekeeping(LOG::warn);
+    private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
     private final AtomicLong scrubbedBytes = new AtomicLong();
 
     /** The stores that have been verified because their compaction has stopped. */
@@ -61,7 +61,7 @@ public final class Scrubber implements Closeable {
     }
 
     public void start() {
-        thread.repeat("cannot scrub a table", this::scrub);
+        housekeeping.repeat("cannot scrub a table", this::scrub);
     }
 
     /** Returns the rate in bytes a second, or 0 if scrubbing is off. */
@@ -157,6 +157,6 @@ public final class Scrubber implements Closeable {
     @Override
     public void close() {
         closed = true;
-        thread.close();
+        housekeeping.close();
     }
 }

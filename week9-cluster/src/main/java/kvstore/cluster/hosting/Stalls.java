@@ -6,7 +6,6 @@ import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.StoreMachine;
 import kvstore.cluster.peers.DiskCalls;
 import kvstore.cluster.peers.Leadership;
-import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.ratis.RatisMember;
 import kvstore.cluster.ratis.StallClock;
 
@@ -14,14 +13,12 @@ import kvstore.cluster.ratis.StallClock;
  * Measures how long a replica has made no progress in each stage of its log, whatever the cause. A leader that stops
  * applying entries resigns once a quorum of followers has long been ahead.
  *
- * <p><b>Threads.</b> One thread samples; any thread may read. Sampling is not one of the replica's own periodic tasks,
- * because a hung disk blocks those.
+ * <p><b>Threads.</b> One thread at a time samples; any thread may read.
  */
 public final class Stalls {
     private final RatisMember<?, ?> log;
     private final StoreMachine machine;
     private final GroupMember member;
-    private final Neighbours neighbours;
     private final Leadership leadership;
     private final DiskCalls diskCalls;
     private final StallClock applyClock = new StallClock(System::nanoTime);
@@ -43,13 +40,11 @@ public final class Stalls {
             RatisMember<?, ?> log,
             StoreMachine machine,
             GroupMember member,
-            Neighbours neighbours,
             Leadership leadership,
             DiskCalls diskCalls) {
         this.log = log;
         this.machine = machine;
         this.member = member;
-        this.neighbours = neighbours;
         this.leadership = leadership;
         this.diskCalls = diskCalls;
     }
@@ -71,9 +66,6 @@ public final class Stalls {
             Duration apply = applyClock.observe(member.applied(), machine.isApplying());
             last = new Sample(log.fsyncStall(), log.commitStall(), apply);
             boolean isSlow = apply.compareTo(member.timing().responseTimeout()) > 0;
-            if (isSlow) {
-                neighbours.look(); // the periodic probes may be blocked
-            }
             // Measured from when the followers were done, because an entry may be slow on all replicas.
             Duration behind = overtakenClock.observe(member.applied(), isSlow && leadership.isOvertakenByAQuorum());
             log.setResigning(behind.compareTo(leadership.resignationDelay()) > 0);

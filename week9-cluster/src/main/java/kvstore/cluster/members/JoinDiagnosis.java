@@ -35,7 +35,7 @@ public final class JoinDiagnosis {
         this.self = self;
     }
 
-    /** Describes the broken links, if any, and logs each new one. Call periodically, on one thread that may block. */
+    /** Describes the broken links, if any, and logs each new one. Call periodically. May block. */
     public String check() {
         if (System.nanoTime() - checkedNanos >= INTERVAL.toNanos()) {
             List<String> current = LinkFaults.describe(faults());

@@ -81,18 +81,12 @@ public final class ClusterNode implements Closeable {
 
     private boolean closed;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
-    private final Housekeeping sampler = new Housekeeping(LOG::warn);
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
-
-    /** A separate thread, because discovery blocks on unresponsive nodes. */
-    private final Housekeeping searching = new Housekeeping(LOG::warn);
-
-    /** A separate thread, because the balancer blocks on unresponsive nodes and on membership changes. */
-    private final Housekeeping balancing = new Housekeeping(LOG::warn);
 
     private ClusterNode(
             Path directory,
             NodeOptions options,
+            StoreOptions store,
             Closeable lock,
             NodeIdentity identity,
             NodeResources shared,
@@ -101,12 +95,12 @@ public final class ClusterNode implements Closeable {
             boolean joining)
             throws IOException {
         this.clones = clones;
-        Disk disk = shared.diskCalls().over(options.store().disk());
+        Disk disk = store.disk();
         this.options = options;
         this.lock = lock;
         this.identity = identity;
         this.shared = shared;
-        this.groups = new HostedGroups(directory, identity, options.store().withDisk(disk), shared, first);
+        this.groups = new HostedGroups(directory, identity, store, shared, first);
         this.departure = new Departure(identity.self(), directory, disk, groups, clones);
         this.experiments = new FaultInjection(first, shared);
         this.leadership = new LeadershipTransfer(groups);
@@ -148,21 +142,20 @@ public final class ClusterNode implements Closeable {
                 endpoint);
         control.counts("grpc", server::connections);
         Discovery discovery = new Discovery(identity, groups, shared.receiver(), options.others());
-        searching.repeat("cannot discover nodes whose address has changed", discovery::look);
-        searching.repeat("cannot check whether another node is running with the same identity", this::lookForClone);
-        housekeeping.repeat("cannot check this node's health", this::endIfUseless);
-        first.member().whenPlaced(housekeeping.repeat("cannot update the shard replicas on this node", groups::look));
-        first.keepHouse();
-        first.neighbours().linkMonitor().start(first.neighbours(), first.id());
-        sampler.repeat("cannot measure the progress of the logs", () -> {
+        housekeeping.repeat("cannot measure the progress of the logs", () -> {
             shared.diskCalls().sample();
             for (HostedGroup group : groups.all()) {
                 group.stalls().sample();
             }
         });
+        first.member().whenPlaced(housekeeping.repeat("cannot update the replicas on this node", this::updateReplicas));
+        housekeeping.repeat("cannot discover nodes whose address has changed", discovery::look);
+        housekeeping.repeat("cannot check whether another node is running with the same identity", this::lookForClone);
+        first.keepHouse();
+        first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         groups.scrubber().start();
         first.repeat("cannot mark the directory as incompatible with older releases", settings::markDirectory);
-        balancing.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
+        housekeeping.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
     }
 
     HostedGroups groups() {
@@ -199,7 +192,7 @@ public final class ClusterNode implements Closeable {
                     .withDisk(shared.diskCalls().over(options.store().disk()));
             HostedGroup first = new StartupRepair(files, identity, store, shared).openFirst();
             try {
-                return new ClusterNode(directory, options, lock, identity, shared, first, clones, joining);
+                return new ClusterNode(directory, options, store, lock, identity, shared, first, clones, joining);
             } catch (IOException | RuntimeException | Error e) {
                 try (first) {
                     throw e;
@@ -361,15 +354,24 @@ public final class ClusterNode implements Closeable {
     private void lookForClone() {
         GroupMember member = groups.first().member();
         clones.look(member.members(), member.leader().isPresent());
+        if (!clones.found().isEmpty()) {
+            ended.completeExceptionally(new IOException(clones.found()));
+        }
+    }
+
+    /** One task, because a replica that has stopped after its removal must be deleted before it counts as failed. */
+    private void updateReplicas() throws IOException {
+        try {
+            groups.look();
+        } finally {
+            endIfUseless();
+        }
     }
 
     private void endIfUseless() throws IOException {
         String name = "node " + NodeName.of(identity.self().getId());
         Optional<String> departed = status.isJoining() ? Optional.empty() : departure.reasonToStop();
-        String cloned = clones.found();
-        if (!cloned.isEmpty()) {
-            ended.completeExceptionally(new IOException(cloned));
-        } else if (departed.isPresent()) {
+        if (departed.isPresent()) {
             ended.completeExceptionally(new IOException(name + " " + departed.get()));
         } else if (groups.haveFailed() && !departure.hasStoppedMetadata()) {
             ended.completeExceptionally(new IOException(name + " has stopped, because "
@@ -465,9 +467,6 @@ public final class ClusterNode implements Closeable {
         }
         closed = true;
         housekeeping.close();
-        sampler.close();
-        searching.close();
-        balancing.close();
         RedisFrontend front = redis;
         try (lock;
                 shared;

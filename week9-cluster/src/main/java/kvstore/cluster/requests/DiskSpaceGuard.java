@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * ({@link Leadership}) for a node with free space. If too few nodes have free space, puts are rejected. Deletes and touches are still
  * accepted; they also write before any space is reclaimed, which is why the threshold is above zero.
  *
- * <p><b>Threads.</b> One thread runs the check; any thread may query.
+ * <p><b>Threads.</b> One thread at a time runs the check; any thread may query.
  */
 public final class DiskSpaceGuard {
 

@@ -84,7 +84,7 @@ class LaggingShardsIT extends ShardFixture {
         Eventually.isTrue(() -> replica.member().members().size() == 4
                 && !replica.member().configuration().isChanging());
         AtomicInteger fewest = new AtomicInteger(4); // the next leader would add the replica again
-        replica.repeatSlowly(
+        replica.repeat(
                 "cannot count",
                 () -> fewest.accumulateAndGet(replica.member().members().size(), Math::min));
 

@@ -10,11 +10,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CountDownLatch;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.net.KvClient;
+import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -86,13 +86,11 @@ abstract class ShardFixture {
     }
 
     /** Blocks until the periodic tasks of a replica have run several times. */
-    static void awaitPeriodicTasks(HostedGroup replica) throws InterruptedException {
-        CountDownLatch periods = new CountDownLatch(PERIODS);
-        CountDownLatch moves = new CountDownLatch(PERIODS);
-        replica.repeat("cannot count", periods::countDown);
-        replica.repeatSlowly("cannot count", moves::countDown);
-        periods.await();
-        moves.await();
+    static void awaitPeriodicTasks(HostedGroup replica) throws Exception {
+        for (int i = 0; i < PERIODS; i++) {
+            long now = System.nanoTime();
+            Eventually.isTrue(() -> replica.housekeeping().haveAllRunSince(now));
+        }
     }
 
     static void assertKeysAt(String address) throws Exception {

@@ -78,22 +78,18 @@ class StalledDisksIT {
         }
     }
 
-    /** A replica's periodic tasks share a thread, so a slow fsync delays its probes. */
+    /** A pause of the process also suspends the probes. */
     @Test
     void peerThatWasNotProbedDoesNotCountAsCutOff(@TempDir Path directory) throws Exception {
         try (TestCluster cluster = TestCluster.started(3, directory, TestCluster.STABLE)) {
             HostedGroup leader = cluster.node(cluster.leader()).groups().first();
             Eventually.isTrue(() -> leader.neighbours().heard().size() == 2);
-            CompletableFuture<Boolean> recovered = new CompletableFuture<>();
-            try {
-                leader.repeat("a slow fsync", recovered::join);
-                long timeout = TestCluster.STABLE.unreachableTimeout().toMillis();
-                Eventually.isTrue(() -> leader.neighbours().silentFor(timeout).size() == 2);
 
-                assertThat(leader.neighbours().silentFor(timeout).keySet()).noneMatch(leader.neighbours()::isCutOff);
-            } finally {
-                recovered.complete(true);
-            }
+            leader.housekeeping().close();
+            long timeout = TestCluster.STABLE.unreachableTimeout().toMillis();
+            Eventually.isTrue(() -> leader.neighbours().silentFor(timeout).size() == 2);
+
+            assertThat(leader.neighbours().silentFor(timeout).keySet()).noneMatch(leader.neighbours()::isCutOff);
         }
     }
 

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
 
 @LongTest
@@ -27,6 +30,42 @@ class HousekeepingTest {
                     .isTrue();
         }
         assertThat(logged).containsExactly("the log grows: no space left");
+    }
+
+    @Test
+    void blockedTaskDoesNotStopTheOthers() throws Exception {
+        CompletableFuture<Boolean> recovered = new CompletableFuture<>();
+        AtomicInteger runs = new AtomicInteger();
+        try (Housekeeping housekeeping = new Housekeeping(reason -> {})) {
+            housekeeping.repeat("the log grows", recovered::join);
+            housekeeping.repeat("the leader stays", runs::incrementAndGet);
+
+            Eventually.isTrue(() -> runs.get() >= 3);
+        } finally {
+            recovered.complete(true);
+        }
+    }
+
+    @Test
+    void taskThatIsTriggeredWhileItRunsDoesNotOverlapItself() throws Exception {
+        CompletableFuture<Boolean> recovered = new CompletableFuture<>();
+        AtomicInteger starts = new AtomicInteger();
+        AtomicInteger periods = new AtomicInteger();
+        try (Housekeeping housekeeping = new Housekeeping(reason -> {})) {
+            Runnable trigger = housekeeping.repeat("the log grows", () -> {
+                starts.incrementAndGet();
+                recovered.join();
+            });
+            Eventually.isTrue(() -> starts.get() == 1);
+
+            trigger.run();
+            housekeeping.repeat("cannot count", periods::incrementAndGet);
+            Eventually.isTrue(() -> periods.get() >= 3);
+
+            assertThat(starts).hasValue(1);
+        } finally {
+            recovered.complete(true);
+        }
     }
 
     @Test
