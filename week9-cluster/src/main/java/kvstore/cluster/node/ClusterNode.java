@@ -79,7 +79,7 @@ public final class ClusterNode implements Closeable {
     /** Created on request, at any time before the node is closed. */
     private @Nullable RedisFrontend redis;
 
-    private boolean closed;
+    private volatile boolean closed;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Housekeeping housekeeping = new Housekeeping(LOG::warn);
 
@@ -364,7 +364,9 @@ public final class ClusterNode implements Closeable {
         try {
             groups.look();
         } finally {
-            endIfUseless();
+            if (!closed) {
+                endIfUseless();
+            }
         }
     }
 

@@ -2,10 +2,11 @@ package kvstore.cluster.peers;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
+import java.util.Deque;
 import java.util.List;
-import java.util.Set;
+import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Thread-safe. A task never overlaps itself, but may overlap the others. In each period a worker runs
  * the due tasks in order. If one blocks, as on a hung disk or a silent node, the next period's worker continues with the
- * rest, so it delays them by one period at most.
+ * rest, so each task that blocks delays them by one period at most.
  */
 public final class Housekeeping implements Closeable {
     static final long PERIOD_MILLIS = 500;
@@ -30,7 +31,7 @@ public final class Housekeeping implements Closeable {
     private final ExecutorService workers = Workers.atMost(Integer.MAX_VALUE, "kvstore-housekeeping");
     private final Consumer<String> log;
     private final List<Chore> chores = new ArrayList<>();
-    private final Set<Chore> due = new LinkedHashSet<>();
+    private final Deque<Chore> due = new ArrayDeque<>();
 
     /** @param log receives the error messages */
     public Housekeeping(Consumer<String> log) {
@@ -61,7 +62,8 @@ public final class Housekeeping implements Closeable {
     }
 
     private synchronized void trigger(Chore chore) {
-        due.add(chore);
+        due.remove(chore);
+        due.addFirst(chore);
         schedule(this::startWorker, 0);
     }
 
@@ -69,7 +71,9 @@ public final class Housekeeping implements Closeable {
     private void tick() {
         schedule(this::tick, ThreadTimer.nanosUntilTick(PERIOD_MILLIS));
         synchronized (this) {
-            chores.stream().filter(chore -> !chore.isRunning).forEach(due::add);
+            chores.stream()
+                    .filter(chore -> !chore.isRunning && !due.contains(chore))
+                    .forEach(due::add);
         }
         startWorker();
     }
@@ -109,7 +113,7 @@ public final class Housekeeping implements Closeable {
 
     /** Returns whether each task has begun and ended a run after the given {@link System#nanoTime}. */
     public synchronized boolean haveAllRunSince(long nanos) {
-        return chores.stream().allMatch(chore -> chore.lastRunNanos - nanos > 0);
+        return chores.stream().allMatch(chore -> chore.lastRunNanos.orElse(nanos) - nanos > 0);
     }
 
     private final class Chore {
@@ -119,7 +123,7 @@ public final class Housekeeping implements Closeable {
         private volatile boolean isRunning;
 
         /** The start of the last run that has ended. */
-        private volatile long lastRunNanos = System.nanoTime();
+        private volatile OptionalLong lastRunNanos = OptionalLong.empty();
 
         Chore(String failure, Work work) {
             this.failure = failure;
@@ -138,7 +142,7 @@ public final class Housekeeping implements Closeable {
                     logged = reason;
                 }
             } finally {
-                lastRunNanos = started;
+                lastRunNanos = OptionalLong.of(started);
                 isRunning = false;
             }
         }

@@ -37,17 +37,23 @@ class HousekeepingTest {
         CompletableFuture<Boolean> recovered = new CompletableFuture<>();
         AtomicInteger runs = new AtomicInteger();
         try (Housekeeping housekeeping = new Housekeeping(reason -> {})) {
-            housekeeping.repeat("the log grows", recovered::join);
+            for (int i = 0; i < 2; i++) {
+                housekeeping.repeat("the log grows", () -> {
+                    if (runs.get() >= 2) { // the first runs have workers of their own
+                        recovered.join();
+                    }
+                });
+            }
             housekeeping.repeat("the leader stays", runs::incrementAndGet);
 
-            Eventually.isTrue(() -> runs.get() >= 3);
+            Eventually.isTrue(() -> runs.get() >= 5);
         } finally {
             recovered.complete(true);
         }
     }
 
     @Test
-    void taskThatIsTriggeredWhileItRunsDoesNotOverlapItself() throws Exception {
+    void taskThatIsTriggeredWhileItRunsStartsAgainOnlyAfterwards() throws Exception {
         CompletableFuture<Boolean> recovered = new CompletableFuture<>();
         AtomicInteger starts = new AtomicInteger();
         AtomicInteger periods = new AtomicInteger();
@@ -63,6 +69,8 @@ class HousekeepingTest {
             Eventually.isTrue(() -> periods.get() >= 3);
 
             assertThat(starts).hasValue(1);
+            recovered.complete(true);
+            Eventually.isTrue(() -> starts.get() > 1);
         } finally {
             recovered.complete(true);
         }
