@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import kvstore.Cursor;
 import kvstore.KeyRange;
@@ -122,7 +123,8 @@ class ClusterRestoreIT {
                     Request.newBuilder().setGet(Get.newBuilder().setKey(ByteString.copyFrom(key(1)))),
                     Request.newBuilder().setWrite(put),
                     Request.newBuilder().setOpenSnapshot(OpenSnapshot.getDefaultInstance()))) {
-                Failure failure = ask(cluster.address(node), request).getFailure();
+                Failure failure =
+                        askBetweenElections(cluster.address(node), request).getFailure();
                 assertThat(failure.getReason()).as("%s", request).isEqualTo(Failure.Reason.UNAVAILABLE);
                 assertThat(failure.getMessage()).as("%s", request).contains("being restored");
             }
@@ -389,6 +391,16 @@ class ClusterRestoreIT {
         return Eventually.present(
                         () -> Optional.of(ask(cluster.address("n1"), get)).filter(Reply::hasFound))
                 .getFound();
+    }
+
+    /** Retries as a client does, because shards still move to their preferred leaders after the balance has ended. */
+    private static Reply askBetweenElections(String address, Request.Builder request) throws Exception {
+        AtomicReference<Reply> reply = new AtomicReference<>(Reply.getDefaultInstance());
+        Eventually.isTrue(() -> {
+            reply.set(ask(address, request));
+            return !reply.get().getFailure().getMessage().contains("electing a leader");
+        });
+        return reply.get();
     }
 
     private static Reply ask(String address, Request.Builder request) throws Exception {
