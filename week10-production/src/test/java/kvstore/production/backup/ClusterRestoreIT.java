@@ -16,7 +16,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import kvstore.Cursor;
 import kvstore.KeyRange;
@@ -395,12 +394,8 @@ class ClusterRestoreIT {
 
     /** Retries as a client does, because shards still move to their preferred leaders after the balance has ended. */
     private static Reply askBetweenElections(String address, Request.Builder request) throws Exception {
-        AtomicReference<Reply> reply = new AtomicReference<>(Reply.getDefaultInstance());
-        Eventually.isTrue(() -> {
-            reply.set(ask(address, request));
-            return !reply.get().getFailure().getMessage().contains("electing a leader");
-        });
-        return reply.get();
+        return Eventually.present(() -> Optional.of(ask(address, request))
+                .filter(reply -> !reply.getFailure().getMessage().contains("electing a leader")));
     }
 
     private static Reply ask(String address, Request.Builder request) throws Exception {
