@@ -150,7 +150,7 @@ public final class ClusterNode implements Closeable {
         });
         first.member().whenPlaced(housekeeping.repeat("cannot update the replicas on this node", this::updateReplicas));
         housekeeping.repeat("cannot discover nodes whose address has changed", discovery::look);
-        housekeeping.repeat("cannot check whether another node is running with the same identity", this::lookForClone);
+        housekeeping.repeat("cannot check whether another node is running with the same identity", this::endIfCloned);
         first.keepHouse();
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         groups.scrubber().start();
@@ -351,7 +351,7 @@ public final class ClusterNode implements Closeable {
         return disk.lockedBy(directory.resolve(LOCK));
     }
 
-    private void lookForClone() {
+    private void endIfCloned() {
         GroupMember member = groups.first().member();
         clones.look(member.members(), member.leader().isPresent());
         if (!clones.found().isEmpty()) {
