@@ -48,9 +48,14 @@ final class TentativeResults {
             draft.checkWasRead(action.reads());
             draft.checkWasRead(action.finds());
             draft.checkSize(action.reads());
-            int before = draft.changeCount();
-            Answer answer = action.decide().apply(draft);
-            if (draft.changeCount() > before || action.together()) {
+            Answer answer;
+            try {
+                answer = action.decide().apply(draft);
+            } catch (CommandException e) {
+                answer = e.answer();
+            }
+            // From the batch's first change on, commands take effect at the commit, so their reads must hold then.
+            if (draft.changeCount() > 0 || action.together()) {
                 draft.require(action.reads());
                 draft.require(action.finds());
             }
