@@ -113,8 +113,8 @@ class CommandsTest {
     void emptyPrefixSelectsAllKeys() {
         assertThat(run.kv("delete", "a") + run.kv("count", "")).isZero();
         assertThat(run.output()).isEqualTo("2\n");
-        assertThat(run.variable("KV_DATA", temporary.resolve("none").toString()).kv("scan", "--prefix="))
-                .isZero();
+        assertThat(run.kv("scan", "--prefix=")).isZero();
+        assertThat(run.output()).hasLineCount(2);
     }
 
     @Test

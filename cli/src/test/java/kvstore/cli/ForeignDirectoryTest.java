@@ -9,7 +9,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands in directories without a store: a mistyped name, or files of other programs. */
@@ -25,44 +24,42 @@ class ForeignDirectoryTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "lsm, scan, 0, ''",
-        "map, scan, 0, ''",
-        "leveled, scan, 0, ''",
-        "leveled, compact, 0, ''",
-        "lsm, count, 0, '0\n'",
-        "lsm, export -, 0, ''",
-        "lsm, get a, 1, ''",
-        "lsm, stats --json, 0, '{\"memtable_size\":'",
-        "lsm, flush, 0, ''",
-        "lsm, sync, 0, ''",
-        "lsm, more, 2, ''",
-        "lsm, explain get a, 4, ''",
-        "lsm, verify, 4, ''",
-        "lsm, upgrade, 4, ''"
-    })
-    void readingCreatesNothingAndReportsThatThereIsNoStore(String engine, String line, int status, String output)
-            throws IOException {
-        run.variable("KV_ENGINE", engine);
-        assertThat(run.kv(line.split(" ", -1))).isEqualTo(status);
-        assertThat(run.output()).startsWith(output);
+    @ValueSource(
+            strings = {
+                "scan",
+                "compact",
+                "count",
+                "export -",
+                "get a",
+                "stats --json",
+                "flush",
+                "sync",
+                "explain get a",
+                "verify",
+                "upgrade"
+            })
+    void readingCreatesNothingAndFailsBecauseThereIsNoStore(String line) throws IOException {
+        assertThat(run.kv(line.split(" ", -1))).isEqualTo(4);
+        assertThat(run.output()).isEmpty();
         assertThat(run.errors()).contains("there is no store in " + directory);
         assertThat(directory).isEmptyDirectory();
 
         Files.writeString(directory.resolve("notes.txt"), "mine");
-        assertThat(run.kv(line.split(" ", -1))).isEqualTo(status);
+        assertThat(run.kv(line.split(" ", -1))).isEqualTo(4);
         assertThat(directory.toFile().list()).containsExactly("notes.txt");
 
         run.variable("KV_DATA", directory.resolve("mistyped").toString());
-        assertThat(run.kv(line.split(" ", -1))).isEqualTo(status);
+        assertThat(run.kv(line.split(" ", -1))).isEqualTo(4);
         assertThat(directory.toFile().list()).containsExactly("notes.txt");
     }
 
     @Test
-    void getReportsTheKeyAndTheMissingStore() {
-        run.kv("get", "a");
+    void exportOfAMissingStoreKeepsThePreviousExport() throws IOException {
+        Path export = Files.writeString(directory.resolve("nightly.jsonl"), "the previous export");
+        run.variable("KV_DATA", directory.resolve("mistyped").toString());
 
-        assertThat(run.errors()).isEqualTo("kv: there is no store in " + directory + "\nkv: key not found: a\n");
+        assertThat(run.kv("export", export.toString())).isEqualTo(4);
+        assertThat(export).hasContent("the previous export");
     }
 
     @Test
@@ -70,7 +67,7 @@ class ForeignDirectoryTest {
         Path copy = directory.resolve("copy");
 
         assertThat(run.kv("checkpoint", copy.toString())).isEqualTo(4);
-        assertThat(run.errors()).contains("there is nothing to copy");
+        assertThat(run.errors()).contains("there is no store in");
         assertThat(copy).doesNotExist();
     }
 

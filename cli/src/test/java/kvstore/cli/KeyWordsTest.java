@@ -112,6 +112,8 @@ class KeyWordsTest {
 
     @Test
     void helpIsNeverTheValueOfAKey() {
+        run.kv("put", "a", "1");
+
         assertThat(run.kv("get", "-h")).isEqualTo(1);
         assertThat(run.output()).isEmpty();
     }

@@ -39,6 +39,8 @@ class OneShotTest {
 
     @Test
     void absentKeyIsStatusOneAndNothingOnStandardOutput() {
+        run.kv("put", "a", "1");
+
         assertThat(run.kv("get", "nobody")).isEqualTo(1);
         assertThat(run.output()).isEmpty();
         assertThat(run.errors()).contains("key not found: nobody");
@@ -114,6 +116,8 @@ class OneShotTest {
 
     @Test
     void surplusWordsAreRefusedWithAHintAndNothingIsStored() {
+        run.kv("put", "a", "1");
+
         assertThat(run.kv("put", "user:1", "name:Alice", "age:30")).isEqualTo(2);
         assertThat(run.errors()).contains("quote the value").contains("pipe it");
         assertThat(run.kv("get", "user:1")).isEqualTo(1);
@@ -240,6 +244,8 @@ class OneShotTest {
 
     @Test
     void statsAreLinesWithUnitsOrOneJsonObject() {
+        run.kv("put", "a", "1");
+
         run.kv("stats");
         assertThat(run.output()).startsWith("memtable_size: ").contains(" bytes\nnum_sstables: 0 files\n");
 

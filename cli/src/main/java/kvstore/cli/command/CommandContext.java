@@ -7,7 +7,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
-import kvstore.cli.store.AbsentStore;
 import kvstore.cli.store.RequiredEngine;
 import kvstore.cli.store.StoreLocation;
 import kvstore.cli.terminal.Environment;
@@ -147,23 +146,16 @@ public final class CommandContext {
         return RemoteStores.openWithVersions(address, flags.login(), flags.sharded);
     }
 
-    /**
-     * Opens the store for a read-only command. If there is no store, creates no files, returns an empty in-memory
-     * store, and prints a note, because the path may be mistyped.
-     */
+    /** Opens an existing store. A missing one is an error, because an empty result would hide a mistyped path. */
     public KeyValueStore openToRead() throws IOException {
         Optional<String> server = flags.server();
         if (server.isPresent()) {
             return RemoteStores.openToRead(server.get(), flags.login(), flags.sharded, this::note);
         }
         requireNoNode(flags.directoryPath());
-        if (place() == StoreLocation.STORE) {
-            return openCopyToRead();
-        }
-        flags.tuning.requireSettingsOf(engine());
-        KeyValueStore absent = AbsentStore.in(flags.directoryPath(), engine(), flags.storeOptions());
-        note("kv: there is no store in " + flags.directoryPath());
-        return absent;
+        flags.tuning.requireSettingsOf(engine()); // a mistyped option is reported before a missing store
+        requireStore("read");
+        return openCopyToRead();
     }
 
     /** Opens a local store for reading. If it is not the primary, warns that its data may be stale. */

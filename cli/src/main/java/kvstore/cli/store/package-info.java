@@ -1,7 +1,6 @@
 /**
  * Store access for commands. {@link kvstore.cli.store.StoreLocation} detects whether a directory contains a store,
- * {@link kvstore.cli.store.AbsentStore} substitutes for a missing one, and {@link kvstore.cli.store.StoppableStore}
- * lets Ctrl-C cancel a shell command.
+ * and {@link kvstore.cli.store.StoppableStore} lets Ctrl-C cancel a shell command.
  *
  * <p><b>Threads.</b> The stores are thread-safe, as {@link kvstore.KeyValueStore} requires.
  *
