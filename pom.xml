@@ -3,15 +3,16 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>kvstore</groupId>
   <artifactId>kvstore</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0</version>
   <packaging>pom</packaging>
   <name>Distributed key-value store</name>
   <description>A key-value store in Java, built week by week: each milestone is a module of its own.</description>
 
-  <!-- In reading order: each module may use those above it, never those below. -->
+  <!-- In reading order: each module may use those above it, never those below. The main code in store/ uses no week. -->
   <modules>
     <module>integration-tests/test-support</module>
     <module>common</module>
+    <module>common/protocol</module>
     <module>week1-wal</module>
     <module>week2-lsm</module>
     <module>week3-compaction</module>
@@ -22,8 +23,18 @@
     <module>week9-cluster</module>
     <module>week10-production</module>
     <module>week11-transactions</module>
-    <module>week12-etcd/etcd-protocol</module>
     <module>week12-etcd</module>
+    <module>store/wal</module>
+    <module>store/lsm</module>
+    <module>store/leveled</module>
+    <module>store/view</module>
+    <module>store/net</module>
+    <module>store/sharded</module>
+    <module>store/standby</module>
+    <module>store/cluster</module>
+    <module>store/operations</module>
+    <module>store/etcd-protocol</module>
+    <module>store/etcd</module>
     <module>embedded</module>
     <module>client</module>
     <module>kafka-streams</module>
@@ -134,6 +145,11 @@
       </dependency>
       <dependency>
         <groupId>kvstore</groupId>
+        <artifactId>protocol</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
         <artifactId>test-support</artifactId>
         <version>${project.version}</version>
         <scope>test</scope>
@@ -190,12 +206,62 @@
       </dependency>
       <dependency>
         <groupId>kvstore</groupId>
+        <artifactId>week12-etcd</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>wal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>lsm</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>leveled</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>view</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>net</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>sharded</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>standby</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>cluster</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
+        <artifactId>operations</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>kvstore</groupId>
         <artifactId>etcd-protocol</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>kvstore</groupId>
-        <artifactId>week12-etcd</artifactId>
+        <artifactId>etcd</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -804,6 +870,9 @@
           <version>3.11.0</version>
           <configuration>
             <java>
+              <includes>
+                <include>src/*/java/**/*.java</include>
+              </includes>
               <palantirJavaFormat>
                 <version>${palantir-java-format.version}</version>
               </palantirJavaFormat>
@@ -839,7 +908,7 @@
               <name>skipTests</name>
               <!-- For example "make-upstream [week2-lsm, cli]". A value that does not match is kept, and counts as false. -->
               <value>${session.request.makeBehavior} ${session.request.selectedProjects}</value>
-              <regex>^make-upstream (?!\[\])(?!.*\b${project.basedir.name}\b).*</regex>
+              <regex>^make-upstream (?!\[\])(?!.*(?&lt;![\w-])(kvstore-)?${project.basedir.name}(?![\w-])).*</regex>
               <replacement>true</replacement>
               <failIfNoMatch>false</failIfNoMatch>
             </configuration>
@@ -917,6 +986,37 @@
                       <include>kvstore:${project.artifactId}</include>
                     </includes>
                   </artifactSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Compiles a week's simulator, checker or adapter from src/support, so that src/main has only what a learner should read. A module
+         of their own is not possible: they use the week's classes, and the week's tests use them. -->
+    <profile>
+      <id>support-sources</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/support</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>support-sources</id>
+                <goals>
+                  <goal>add-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>src/support/java</source>
+                  </sources>
                 </configuration>
               </execution>
             </executions>

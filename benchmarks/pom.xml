@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>benchmarks</artifactId>
   <name>Benchmarks: workloads, runs, reports</name>
@@ -21,17 +21,17 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week1-wal</artifactId>
+      <artifactId>wal</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week2-lsm</artifactId>
+      <artifactId>lsm</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week3-compaction</artifactId>
+      <artifactId>leveled</artifactId>
       <scope>runtime</scope>
     </dependency>
     <dependency>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>cli</artifactId>
   <name>Shell and command line</name>
@@ -16,6 +16,47 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>wal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>lsm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>leveled</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>sharded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>standby</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>etcd</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>view</artifactId>
+    </dependency>
+    <!-- The simple engines, which the command line can select too. -->
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>week1-wal</artifactId>
     </dependency>
     <dependency>
@@ -25,39 +66,6 @@
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>week3-compaction</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week4-network</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week5-hashing</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week6-replication</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week9-cluster</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week10-production</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week12-etcd</artifactId>
-    </dependency>
-    <!-- Only one package of each is bundled; see the filters below. -->
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week7-raft</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week11-transactions</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -238,18 +246,6 @@
                     <exclude>META-INF/LICENSE*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
                   </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:week7-raft</artifact>
-                  <includes>
-                    <include>kvstore/linearizable/**</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:week11-transactions</artifact>
-                  <includes>
-                    <include>kvstore/view/**</include>
-                  </includes>
                 </filter>
               </filters>
               <transformers>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>kvstore-client</artifactId>
   <name>Client library and recipes</name>
@@ -14,10 +14,14 @@
       <groupId>kvstore</groupId>
       <artifactId>common</artifactId>
     </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>protocol</artifactId>
+    </dependency>
     <!-- Transitive dependencies are excluded, since most are server-only. The client's dependencies follow. -->
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week4-network</artifactId>
+      <artifactId>net</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -27,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week9-cluster</artifactId>
+      <artifactId>cluster</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -37,7 +41,7 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week11-transactions</artifactId>
+      <artifactId>view</artifactId>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
@@ -73,12 +77,12 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week1-wal</artifactId>
+      <artifactId>wal</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week10-production</artifactId>
+      <artifactId>operations</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -169,7 +173,7 @@
               <filters>
                 <filter>
                   <!-- A wider pattern would make the plugin download the sources of every library. -->
-                  <artifact>kvstore:week*</artifact>
+                  <artifact>kvstore:*</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
@@ -184,9 +188,8 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <artifact>kvstore:week4-network</artifact>
+                  <artifact>kvstore:net</artifact>
                   <excludes>
-                    <exclude>kvstore/simple/**</exclude>
                     <exclude>kvstore/net/redis/**</exclude>
                     <exclude>kvstore/net/resp/**</exclude>
                     <exclude>kvstore/net/server/**</exclude>
@@ -200,15 +203,9 @@
                   </excludes>
                 </filter>
                 <filter>
-                  <artifact>kvstore:week9-cluster</artifact>
+                  <artifact>kvstore:cluster</artifact>
                   <includes>
                     <include>kvstore/cluster/recipes/**</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:week11-transactions</artifact>
-                  <includes>
-                    <include>kvstore/view/**</include>
                   </includes>
                 </filter>
               </filters>

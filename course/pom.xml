@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>course</artifactId>
   <name>Course: exercises, quizzes and simulators</name>
@@ -53,6 +53,50 @@
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>week10-production</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week12-etcd</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>wal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>lsm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>leveled</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>view</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>net</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>sharded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>standby</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>operations</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>etcd</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
@@ -115,27 +159,20 @@
                   <include>kvstore:course</include>
                   <include>kvstore:crash-lab</include>
                   <include>kvstore:site</include>
+                  <include>kvstore:week4-network</include>
+                  <include>kvstore:week5-hashing</include>
+                  <include>kvstore:week6-replication</include>
                   <include>kvstore:week7-raft</include>
+                  <include>kvstore:week9-cluster</include>
+                  <include>kvstore:week10-production</include>
                   <include>kvstore:week11-transactions</include>
+                  <include>kvstore:week12-etcd</include>
                   <include>org.apache.commons:*</include>
                   <include>org.commonmark:*</include>
                   <include>org.eclipse.jgit:*</include>
                 </includes>
               </artifactSet>
-              <!-- These packages are in kv.jar. -->
               <filters combine.children="append">
-                <filter>
-                  <artifact>kvstore:week7-raft</artifact>
-                  <excludes>
-                    <exclude>kvstore/linearizable/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:week11-transactions</artifact>
-                  <excludes>
-                    <exclude>kvstore/view/**</exclude>
-                  </excludes>
-                </filter>
                 <!-- Of JGit, only the merge algorithm and the licence (about.html) are included. -->
                 <filter>
                   <artifact>org.eclipse.jgit:*</artifact>

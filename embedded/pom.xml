@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>kvstore-embedded</artifactId>
   <name>Embedded library: the API and all engines</name>
@@ -21,40 +21,19 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week1-wal</artifactId>
+      <artifactId>wal</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week2-lsm</artifactId>
+      <artifactId>lsm</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week3-compaction</artifactId>
-    </dependency>
-    <!-- Only one package of each is bundled; see the filters below. -->
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week7-raft</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
+      <artifactId>leveled</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week9-cluster</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week11-transactions</artifactId>
+      <artifactId>view</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
@@ -127,37 +106,11 @@
               <filters>
                 <filter>
                   <!-- A wider pattern would make the plugin download the sources of every library. -->
-                  <artifact>kvstore:week*</artifact>
-                  <excludes>
-                    <exclude>META-INF/MANIFEST.MF</exclude>
-                    <exclude>META-INF/maven/**</exclude>
-                    <exclude>kvstore/simple/**</exclude>
-                  </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:common</artifact>
+                  <artifact>kvstore:*</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
                   </excludes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:week7-raft</artifact>
-                  <includes>
-                    <include>kvstore/linearizable/**</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:week9-cluster</artifact>
-                  <includes>
-                    <include>kvstore/consensus/**</include>
-                  </includes>
-                </filter>
-                <filter>
-                  <artifact>kvstore:week11-transactions</artifact>
-                  <includes>
-                    <include>kvstore/view/**</include>
-                  </includes>
                 </filter>
               </filters>
               <transformers>
@@ -183,7 +136,7 @@
             </goals>
             <configuration>
               <!-- The packages of the types that appear in the API. -->
-              <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../week11-transactions/src/main/java</sourcepath>
+              <sourcepath>${project.basedir}/../common/src/main/java;${project.basedir}/../view/src/main/java</sourcepath>
               <excludePackageNames>kvstore.codec:kvstore.directory:kvstore.fields:kvstore.txn:kvstore.optimistic:kvstore.twophase:kvstore.serializable:kvstore.io.sim</excludePackageNames>
               <doclint>all,-missing</doclint>
               <failOnWarnings>true</failOnWarnings>

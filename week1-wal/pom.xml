@@ -4,19 +4,20 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>week1-wal</artifactId>
   <name>Week 1: write-ahead log and map store</name>
+
+  <properties>
+    <!-- The tests are shorter than the start of a second JVM. -->
+    <tests.forks>1</tests.forks>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>common</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -40,9 +41,6 @@
             <phase>generate-test-resources</phase>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

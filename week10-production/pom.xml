@@ -4,45 +4,33 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>week10-production</artifactId>
-  <name>Week 10: security, metrics and backup</name>
+  <name>Week 10: password, metrics, backups and shutdown</name>
+
+  <properties>
+    <!-- The tests are shorter than the start of a second JVM. -->
+    <tests.forks>1</tests.forks>
+  </properties>
 
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>common</artifactId>
     </dependency>
-    <!-- A backup verifies the tables that it receives. -->
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week3-compaction</artifactId>
+      <artifactId>week1-wal</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>week4-network</artifactId>
     </dependency>
     <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week9-cluster</artifactId>
-    </dependency>
-    <!-- Only S3 request signing, without the rest of the AWS SDK. -->
-    <dependency>
-      <groupId>software.amazon.awssdk</groupId>
-      <artifactId>http-auth-aws</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.bouncycastle</groupId>
-      <artifactId>bcprov-jdk18on</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-exposition-textformats</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.prometheus</groupId>
-      <artifactId>prometheus-metrics-instrumentation-jvm</artifactId>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
@@ -62,45 +50,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Tests that start real nodes are named *IT. -->
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-          <forkCount>${tests.forks}</forkCount>
-          <reuseForks>true</reuseForks>
-        </configuration>
-        <executions>
-          <execution>
-            <id>real-nodes</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Test dependencies are in a profile because a build without tests does not produce them. -->
-    <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>kvstore</groupId>
-          <artifactId>week9-cluster</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -4,13 +4,13 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>week11-transactions</artifactId>
   <name>Week 11: transactions and their checker</name>
 
   <properties>
-    <!-- Another module builds in parallel and uses the other processor. -->
+    <!-- The tests are shorter than the start of a second JVM. -->
     <tests.forks>1</tests.forks>
   </properties>
 
@@ -20,10 +20,6 @@
       <artifactId>common</artifactId>
     </dependency>
     <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week1-wal</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
@@ -31,17 +27,6 @@
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week3-compaction</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>com.google.guava</groupId>
-      <artifactId>guava-testlib</artifactId>
-      <version>${guava-testlib.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -56,9 +41,6 @@
             <phase>generate-test-resources</phase>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

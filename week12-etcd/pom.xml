@@ -4,13 +4,14 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>week12-etcd</artifactId>
-  <name>Week 12: etcd's API</name>
+  <name>Week 12: revisions and watches</name>
 
   <properties>
-    <test.jvm.extra>${test.jvm.sustained}</test.jvm.extra>
+    <!-- The tests are shorter than the start of a second JVM. -->
+    <tests.forks>1</tests.forks>
   </properties>
 
   <dependencies>
@@ -20,28 +21,16 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week4-network</artifactId>
+      <artifactId>week1-wal</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week9-cluster</artifactId>
+      <artifactId>week2-lsm</artifactId>
     </dependency>
     <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week10-production</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>etcd-protocol</artifactId>
-    </dependency>
-    <!-- The JSON mapping of the gateway. -->
-    <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java-util</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.google.code.gson</groupId>
-      <artifactId>gson</artifactId>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
@@ -61,50 +50,6 @@
           </execution>
         </executions>
       </plugin>
-      <!-- Tests that start real nodes are named *IT. Those marked @Execution(CONCURRENT) run in parallel. -->
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-          <forkCount>${tests.forks}</forkCount>
-          <reuseForks>true</reuseForks>
-          <properties>
-            <configurationParameters>junit.jupiter.execution.parallel.enabled = true
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 2</configurationParameters>
-          </properties>
-        </configuration>
-        <executions>
-          <execution>
-            <id>real-nodes</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Test dependencies are in a profile because a build without tests does not produce them. -->
-    <profile>
-      <id>tests</id>
-      <activation>
-        <property>
-          <name>!maven.test.skip</name>
-        </property>
-      </activation>
-      <dependencies>
-        <dependency>
-          <groupId>kvstore</groupId>
-          <artifactId>week9-cluster</artifactId>
-          <version>${project.version}</version>
-          <type>test-jar</type>
-          <scope>test</scope>
-        </dependency>
-      </dependencies>
-    </profile>
-  </profiles>
 </project>

@@ -4,14 +4,14 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>week2-lsm</artifactId>
-  <name>Week 2: memtable, SSTables, LSM store</name>
+  <name>Week 2: skip list, SSTables and LSM store</name>
 
   <properties>
-    <!-- Threads race on the skip list here. -->
-    <test.jvm.args>${races.jvm.args}</test.jvm.args>
+    <!-- The tests are shorter than the start of a second JVM. -->
+    <tests.forks>1</tests.forks>
   </properties>
 
   <dependencies>
@@ -22,15 +22,6 @@
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>week1-wal</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.jetbrains.lincheck</groupId>
-      <artifactId>lincheck</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -54,9 +45,6 @@
             <phase>generate-test-resources</phase>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

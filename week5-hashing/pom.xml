@@ -4,13 +4,13 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>week5-hashing</artifactId>
   <name>Week 5: consistent hashing and sharding</name>
 
   <properties>
-    <!-- Another module builds in parallel and uses the other processor. -->
+    <!-- The tests are shorter than the start of a second JVM. -->
     <tests.forks>1</tests.forks>
   </properties>
 
@@ -32,17 +32,13 @@
       <artifactId>week4-network</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java</artifactId>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

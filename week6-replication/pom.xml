@@ -4,13 +4,13 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>week6-replication</artifactId>
-  <name>Week 6: primary-standby replication</name>
+  <name>Week 6: primary and standby</name>
 
   <properties>
-    <!-- Another module builds in parallel and uses the other processor. -->
+    <!-- The tests are shorter than the start of a second JVM. -->
     <tests.forks>1</tests.forks>
   </properties>
 
@@ -29,21 +29,12 @@
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
       <artifactId>test-support</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week3-compaction</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -56,18 +47,6 @@
           <execution>
             <id>test-class-path</id>
             <phase>generate-test-resources</phase>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>protocol</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
           </execution>
         </executions>
       </plugin>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>week7-raft</artifactId>
   <name>Weeks 7 and 8: Raft and its simulator</name>
@@ -53,9 +53,6 @@
             <phase>generate-test-resources</phase>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -4,14 +4,14 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
   <artifactId>week9-cluster</artifactId>
-  <name>Week 9: replicated, sharded cluster</name>
+  <name>Week 9: sharded, replicated store</name>
 
   <properties>
-    <!-- One JVM, so that the quick integration tests share one cluster. -->
-    <node-tests.forks>1</node-tests.forks>
+    <!-- The tests are shorter than the start of a second JVM. -->
+    <tests.forks>1</tests.forks>
   </properties>
 
   <dependencies>
@@ -21,7 +21,11 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week3-compaction</artifactId>
+      <artifactId>week1-wal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week2-lsm</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
@@ -32,22 +36,8 @@
       <artifactId>week5-hashing</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.apache.ratis</groupId>
-      <artifactId>ratis-server</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-api</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week6-replication</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <!-- The course's Raft is test-only, so that no real node can select it. -->
-    <dependency>
-      <groupId>kvstore</groupId>
-      <artifactId>week7-raft</artifactId>
+      <artifactId>slf4j-nop</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -59,50 +49,6 @@
 
   <build>
     <plugins>
-      <!-- A test jar for other modules that test with cluster nodes. -->
-      <plugin>
-        <artifactId>maven-jar-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>nodes-of-tests</id>
-            <goals>
-              <goal>test-jar</goal>
-            </goals>
-            <configuration>
-              <includes>
-                <include>kvstore/cluster/node/FailingDisk.class</include>
-                <include>kvstore/cluster/node/TestCluster.class</include>
-                <include>kvstore/cluster/ratis/FollowerDisks*.class</include>
-              </includes>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <!-- Tests that start real nodes are named *IT. Those marked @Execution(CONCURRENT) run in parallel: each has its own cluster and
-           mostly waits for elections. -->
-      <plugin>
-        <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
-          <forkCount>${node-tests.forks}</forkCount>
-          <reuseForks>true</reuseForks>
-          <properties>
-            <configurationParameters>junit.jupiter.execution.parallel.enabled = true
-              junit.jupiter.execution.parallel.config.strategy = fixed
-              junit.jupiter.execution.parallel.config.fixed.parallelism = 3
-              junit.jupiter.execution.parallel.config.fixed.max-pool-size = 3</configurationParameters>
-          </properties>
-        </configuration>
-        <executions>
-          <execution>
-            <id>real-nodes</id>
-            <goals>
-              <goal>integration-test</goal>
-              <goal>verify</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
@@ -112,36 +58,6 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <groupId>io.github.ascopes</groupId>
-        <artifactId>protobuf-maven-plugin</artifactId>
-        <configuration>
-          <importPaths>
-            <importPath>${project.basedir}/../week4-network/src/main/proto</importPath>
-          </importPaths>
-        </configuration>
-        <executions>
-          <execution>
-            <id>protocol</id>
-            <goals>
-              <goal>generate</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
-        <artifactId>maven-source-plugin</artifactId>
-      </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>laboratory</id>
-      <properties>
-        <!-- The long tests wait for elections more than for a processor. -->
-        <node-tests.forks>3</node-tests.forks>
-      </properties>
-    </profile>
-  </profiles>
 </project>

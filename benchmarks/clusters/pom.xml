@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>benchmarks-clusters</artifactId>
@@ -26,11 +26,11 @@
   <dependencies>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week4-network</artifactId>
+      <artifactId>net</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week12-etcd</artifactId>
+      <artifactId>etcd</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>

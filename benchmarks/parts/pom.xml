@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>benchmarks-parts</artifactId>
@@ -21,15 +21,15 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week1-wal</artifactId>
+      <artifactId>wal</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week2-lsm</artifactId>
+      <artifactId>lsm</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week3-compaction</artifactId>
+      <artifactId>leveled</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>

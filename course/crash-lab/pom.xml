@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>crash-lab</artifactId>
@@ -23,6 +23,21 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
+      <artifactId>wal</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>lsm</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>leveled</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
       <artifactId>week1-wal</artifactId>
       <scope>runtime</scope>
     </dependency>
@@ -38,7 +53,7 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week6-replication</artifactId>
+      <artifactId>standby</artifactId>
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>

@@ -4,7 +4,7 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>schedules</artifactId>
@@ -51,7 +51,7 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week4-network</artifactId>
+      <artifactId>net</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>

@@ -4,11 +4,11 @@
   <parent>
     <groupId>kvstore</groupId>
     <artifactId>kvstore</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <!-- Separate from week12-etcd because the code generator resolves test dependencies, and "mvn compile" does not build the test jar
-       that week12-etcd uses. -->
+  <!-- Separate from store/etcd because the code generator resolves test dependencies, and "mvn compile" does not build the test jar
+       that store/etcd uses. -->
   <artifactId>etcd-protocol</artifactId>
   <name>Messages of the etcd API</name>
 

@@ -23,9 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(1_200)
 @SuppressWarnings("NullAway.Init")
 class RebuildIT {
-    private static final String PROBE = "week2-lsm/src/main/java/kvstore/lsm/Probe.java";
-    private static final String UNUSED = "week2-lsm/src/main/java/kvstore/lsm/Unused.java";
-    private static final String RESOURCE = "week2-lsm/src/main/resources/kvstore/lsm/unused.txt";
+    private static final String PROBE = "store/lsm/src/main/java/kvstore/lsm/Probe.java";
+    private static final String UNUSED = "store/lsm/src/main/java/kvstore/lsm/Unused.java";
+    private static final String RESOURCE = "store/lsm/src/main/resources/kvstore/lsm/unused.txt";
     private static final String RUN_PROBE = "java -cp cli/target/kv.jar kvstore.course.ProbeMain";
     private static final String COMMIT = "git add -A && git -c user.name=test -c user.email=test commit -qm test";
 
@@ -90,7 +90,7 @@ class RebuildIT {
         edit("body", "edited");
         run("./kv --version");
 
-        assertThat(run("sh .mvn/run -pl week3-compaction -Dmaven.test.skip package"))
+        assertThat(run("sh .mvn/run -pl store/leveled -Dmaven.test.skip package"))
                 .containsOnlyOnce("because of changed dependency");
     }
 

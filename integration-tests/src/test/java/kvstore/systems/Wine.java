@@ -22,7 +22,7 @@ final class Wine {
     private static final Path JDK =
             Path.of(System.getProperty("user.home"), ".cache/kvstore/windows-jdk/Library/lib/jvm");
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
-    private static final List<String> MODULES = List.of("common", "week1-wal", "week2-lsm", "week3-compaction");
+    private static final List<String> MODULES = List.of("common", "store/wal", "store/lsm", "store/leveled");
 
     private final Path prefix;
 

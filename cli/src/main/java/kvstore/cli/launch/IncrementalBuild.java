@@ -33,7 +33,7 @@ public final class IncrementalBuild {
     private static final String PATCH_DIRECTORY = "/target/patch";
 
     private static final Pattern PATCHABLE =
-            Pattern.compile("(?<module>.+)/src/main/(java|resources)/(?<package>kvstore/(.*/)?)[^/]*");
+            Pattern.compile("(?<module>.+)/src/(main|support)/(java|resources)/(?<package>kvstore/(.*/)?)[^/]*");
 
     /** Runs Maven with the profile "patch". */
     interface Maven {

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the inputs of the program's build: the POM and {@code src/main} of each module. */
+/** Finds the inputs of the program's build: the POM, {@code src/main} and {@code src/support} of each module. */
 public final class Sources {
     private static final Pattern NOT_IN_THE_PROGRAM =
             Pattern.compile("integration-tests(/.*)?|benchmarks/.*|client|embedded|kafka-streams");
@@ -75,13 +75,14 @@ public final class Sources {
         for (String module : modules(repository)) {
             Files.walkFileTree(repository.resolve(module + "/pom.xml"), collector);
             Files.walkFileTree(repository.resolve(module + "/src/main"), collector);
+            Files.walkFileTree(repository.resolve(module + "/src/support"), collector);
         }
         return found;
     }
 
     /** Returns the relative paths of the program's modules. */
     static List<String> modules(Path repository) throws IOException {
-        List<Path> modules = new ArrayList<>();
+        List<Path> modules = new ArrayList<>(modulesIn(repository.resolve("store")));
         for (Path module : modulesIn(repository)) {
             modules.add(module);
             modules.addAll(modulesIn(module));
@@ -94,6 +95,9 @@ public final class Sources {
     }
 
     private static List<Path> modulesIn(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return List.of();
+        }
         try (Stream<Path> children = Files.list(directory)) {
             return children.filter(child -> Files.isDirectory(child.resolve("src")))
                     .toList();

@@ -49,7 +49,7 @@ final class StaleClasses {
     }
 
     private static Optional<Path> classFile(Path repository, String input) {
-        String name = input.replaceFirst("/src/main/java/(.*)\\.java$", "/target/classes/$1.class");
+        String name = input.replaceFirst("/src/(?:main|support)/java/(.*)\\.java$", "/target/classes/$1.class");
         return name.equals(input)
                 ? Optional.empty()
                 : Optional.of(repository.resolve(name)).filter(Files::exists);

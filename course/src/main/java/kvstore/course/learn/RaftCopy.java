@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  */
 final class RaftCopy {
     /** A copy that has this file has the whole module, as all copies had before version 0.7. */
-    private static final String SIMULATOR = "week7-raft/src/main/java/kvstore/raft/sim/SimulatedCluster.java";
+    private static final String SIMULATOR = "week7-raft/src/support/java/kvstore/raft/sim/SimulatedCluster.java";
 
     /** Week 8 has all files with exercises of week 7, because it takes over their solutions. */
     private static final Pattern BOTH_WEEKS = Pattern.compile(

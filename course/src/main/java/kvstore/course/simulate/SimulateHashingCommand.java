@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "hashing",
         description = "Simulates sharding: which node stores which keys, and which keys move when a node is added.",
-        footer = {"", "Nothing is stored. The methods are those of the module week5-hashing."})
+        footer = {"", "Nothing is stored. The methods are those of the module store/sharded."})
 @Uses({})
 final class SimulateHashingCommand extends Subcommand {
     private static final int MAX_NODES = 1_000;

@@ -22,9 +22,9 @@ record Race(
         String symptom,
         List<SourceChange> changes,
         @Nullable PlantedRace wrapper) implements Mutation {
-    private static final String LSM = "week2-lsm/src/main/java/kvstore/lsm/";
-    private static final String MAP = "week1-wal/src/main/java/kvstore/map/";
-    private static final String NET = "week4-network/src/main/java/kvstore/net/";
+    private static final String LSM = "store/lsm/src/main/java/kvstore/lsm/";
+    private static final String MAP = "store/wal/src/main/java/kvstore/map/";
+    private static final String NET = "store/net/src/main/java/kvstore/net/";
 
     /** The names of all races, for the help. */
     static final class Names implements Iterable<String> {

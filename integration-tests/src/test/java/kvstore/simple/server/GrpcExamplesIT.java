@@ -51,7 +51,8 @@ class GrpcExamplesIT {
     @Test
     void shownFieldsAreThoseOfTheSchema() throws IOException {
         String chapter = Files.readString(Project.root().resolve("docs/week4/02-many-requests.md"));
-        String schema = Files.readString(Project.root().resolve("week4-network/src/main/proto/kvstore/v1/store.proto"));
+        String schema =
+                Files.readString(Project.root().resolve("common/protocol/src/main/proto/kvstore/v1/store.proto"));
 
         assertThat(Pattern.compile("(\\w+ )+= \\d+;|rpc .*;").matcher(chapter).results())
                 .map(MatchResult::group)

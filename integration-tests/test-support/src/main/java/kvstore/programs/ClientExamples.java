@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import kvstore.repeat.Project;
 
 /** Runs the example programs of {@code docs/clients.md} as a user would, but against a test server's ports. */
 public final class ClientExamples {
@@ -15,8 +16,8 @@ public final class ClientExamples {
     private static final Path GRPC_PYTHON =
             Path.of(System.getProperty("user.home"), ".cache/kvstore/grpc-python/bin/python3");
 
-    private static final Path PAGE = Path.of("../docs/clients.md");
-    private static final Path PROTO = Path.of("../week4-network/src/main/proto/kvstore/v1/store.proto");
+    private static final Path PAGE = Project.root().resolve("docs/clients.md");
+    private static final Path PROTO = Project.root().resolve("common/protocol/src/main/proto/kvstore/v1/store.proto");
 
     private final Path directory;
     private final int redisPort;

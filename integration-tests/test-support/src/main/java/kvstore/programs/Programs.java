@@ -7,12 +7,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import kvstore.repeat.Project;
 import org.junit.jupiter.api.Assumptions;
 
 /** Finds and runs external programs that may not be installed. */
 public final class Programs {
     /** Where integration-tests/install-tools puts the JavaScript libraries. */
-    public static final Path NODE_MODULES = Path.of("../integration-tests/clients/node_modules")
+    public static final Path NODE_MODULES = Project.root()
+            .resolve("integration-tests/clients/node_modules")
             .toAbsolutePath()
             .normalize();
 

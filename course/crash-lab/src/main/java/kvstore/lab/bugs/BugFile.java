@@ -18,7 +18,7 @@ import kvstore.lab.experiments.SmallExperiment;
  * engines: lsm
  * experiment: model
  * seen as: P2
- * --- week2-lsm/src/main/java/kvstore/lsm/MemtableWriter.java
+ * --- store/lsm/src/main/java/kvstore/lsm/MemtableWriter.java
  * the text to replace
  * +++
  * the replacement

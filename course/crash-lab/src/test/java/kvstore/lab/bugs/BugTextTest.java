@@ -23,7 +23,7 @@ class BugTextTest {
     @Test
     void harmlessChangeIsReportedAsNotFound() throws IOException {
         SourceChange harmless = new SourceChange(
-                "week1-wal/src/main/java/kvstore/map/LiveLog.java",
+                "store/wal/src/main/java/kvstore/map/LiveLog.java",
                 "final class LiveLog {",
                 "final class LiveLog { //");
         PlantedBug none = new PlantedBug(

@@ -45,7 +45,7 @@ enum Safeguard {
             new Edit("AppendGuard", "new Semaphore(1)", "new Semaphore(1_000)"),
             new Edit("AppendGuard", "member.getRaftLog().getFlushIndex() < reply.getMatchIndex()", "false"));
 
-    private static final String ADAPTER = "week9-cluster/src/main/java/kvstore/cluster/ratis";
+    private static final String ADAPTER = "store/cluster/src/main/java/kvstore/cluster/ratis";
 
     /** A pattern for the expected violation. */
     final String violation;
