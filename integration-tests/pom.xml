@@ -195,7 +195,7 @@
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
-          <!-- A test selected by name matches only one of the executions; NamedTestsRan checks that it matched one. -->
+          <!-- A test selected by name matches only one of the executions; NamedTestRan checks that it matched one. -->
           <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
         </configuration>
         <executions>
@@ -253,28 +253,39 @@
               <runOrder>${others.order}</runOrder>
             </configuration>
           </execution>
-          <!-- Runs after the tests of all modules; see the class. -->
-          <execution>
-            <id>named-tests-ran</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <phase>post-integration-test</phase>
-            <configuration>
-              <test>NamedTestsRan</test>
-              <systemPropertyVariables>
-                <kvstore.quiet>false</kvstore.quiet>
-                <kvstore.build.began>${maven.build.timestamp}</kvstore.build.began>
-                <kvstore.build.modules>selected ${session.request.selectedProjects}</kvstore.build.modules>
-              </systemPropertyVariables>
-            </configuration>
-          </execution>
         </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>named-test-ran</id>
+                <goals>
+                  <goal>integration-test</goal>
+                </goals>
+                <phase>post-integration-test</phase>
+                <configuration>
+                  <test>NamedTestRan</test>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <id>laboratory</id>
       <properties>

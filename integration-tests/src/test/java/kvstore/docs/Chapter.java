@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -20,24 +19,6 @@ import java.util.stream.Collectors;
  * @param sections the lines under each second-level heading, in order; a repeated heading appears once
  */
 record Chapter(Page page, int week, int number, Map<String, List<String>> sections) {
-    /** The heading prefix of an optional section. */
-    static final String DEEPER = "Deeper: ";
-
-    /** The required sections, in order. */
-    static final List<String> SECTIONS = List.of(
-            "What you will have",
-            "Before and after",
-            "Time and files",
-            "The picture",
-            "The rules you must keep",
-            "Predict first",
-            "Steps",
-            "Look inside",
-            "Check yourself",
-            "Deeper: break it",
-            "Deeper: measure it",
-            "Further reading");
-
     private static final Pattern FILE = Pattern.compile("docs/week([0-9]+)/([0-9]{2})-[a-z0-9-]+\\.md");
     private static final String HEADING = "## ";
 
@@ -112,17 +93,6 @@ record Chapter(Page page, int week, int number, Map<String, List<String>> sectio
         }
         Page tuned = Page.read(file);
         return Optional.of(new Chapter(tuned, week, number, sectionsOf(tuned)));
-    }
-
-    /** Returns {@link #SECTIONS}, without the deeper sections that are only on the tuned page. */
-    List<String> requiredSections() throws IOException {
-        List<String> required = new ArrayList<>(SECTIONS);
-        tunedPage()
-                .ifPresent(tuned -> tuned.sections.keySet().stream()
-                        .map(heading -> DEEPER + heading.toLowerCase(Locale.ROOT))
-                        .filter(heading -> !sections.containsKey(heading))
-                        .forEach(required::remove));
-        return required;
     }
 
     String fileName() {

@@ -29,12 +29,10 @@ final class Documentation {
     /** The README files of the project and its modules, the changelog, and everything in {@code docs}. */
     static List<Page> pages() throws IOException {
         List<Path> files = new ArrayList<>();
-        try (Stream<Path> directories = Files.list(root())) {
-            directories
-                    .map(directory -> directory.resolve("README.md"))
-                    .filter(Files::exists)
-                    .forEach(files::add);
-        }
+        Stream.concat(directoriesIn(root()).stream(), directoriesIn(root().resolve("store")).stream())
+                .map(directory -> directory.resolve("README.md"))
+                .filter(Files::exists)
+                .forEach(files::add);
         files.add(root().resolve("README.md"));
         files.add(root().resolve("CHANGELOG.md"));
         try (Stream<Path> below = Files.walk(root().resolve("docs"))) {
@@ -53,7 +51,8 @@ final class Documentation {
         String file = className.replace('.', '/') + ".java";
         return Project.modules().stream()
                 .map(module -> module.resolve("src"))
-                .flatMap(sources -> Stream.of("main/java", "test/java").map(sources::resolve))
+                .flatMap(sources ->
+                        Stream.of("main/java", "support/java", "test/java").map(sources::resolve))
                 .map(directory -> directory.resolve(file))
                 .filter(Files::exists)
                 .findFirst();
@@ -79,7 +78,9 @@ final class Documentation {
 
     private static Map<String, List<Path>> findSources() throws IOException {
         Map<String, List<Path>> sources = new HashMap<>();
-        for (Path module : directoriesIn(root())) {
+        List<Path> modules = new ArrayList<>(directoriesIn(root()));
+        modules.addAll(directoriesIn(root().resolve("store")));
+        for (Path module : modules) {
             if (Files.exists(module.resolve("pom.xml"))) {
                 // Skips the module directory itself, where tools that attach to a running test create temporary files.
                 for (Path part : directoriesIn(module)) {

@@ -13,7 +13,6 @@ import kvstore.repeat.Project;
 public record Suites(List<Rule> rules) {
     private static final String FILE = ".ci/suites";
     private static final String GATE = "gate";
-    private static final String ALWAYS = "always";
     private static final String MAY_SKIP = "may-skip";
     private static final List<String> PARTS = List.of("engine", "cluster", "course", "interop");
 
@@ -41,7 +40,7 @@ public record Suites(List<Rule> rules) {
             List<String> words = List.of(line.strip().split(" +", -1));
             String kind = words.get(0);
             if (words.size() < 2
-                    || !(PARTS.contains(kind) || List.of(GATE, ALWAYS, MAY_SKIP).contains(kind))) {
+                    || !(PARTS.contains(kind) || List.of(GATE, MAY_SKIP).contains(kind))) {
                 throw new IllegalArgumentException(
                         "a line of " + FILE + " must begin with a kind and a module: " + line);
             }
@@ -76,7 +75,7 @@ public record Suites(List<Rule> rules) {
         if (!PARTS.contains(suite)) {
             throw new IllegalArgumentException("there is no suite '" + suite + "'; use gate or one of " + PARTS);
         }
-        return partOf(test).equals(suite) || lists(ALWAYS, test);
+        return partOf(test).equals(suite);
     }
 
     boolean maySkip(TestId test) {
