@@ -18,11 +18,11 @@ import picocli.CommandLine.Model.UsageMessageSpec;
  * lists only its own options.
  */
 final class HelpPages {
+    private static final String START = "Start here";
+    private static final String EXPERIMENT = "Go further in the course";
     private static final String USE = "Use a store";
     private static final String CLUSTER = "Run a cluster";
     private static final String INSIDE = "Look inside";
-    private static final String MEASURE = "Measure";
-    private static final String LEARN = "Learn";
 
     private static final int INDENT = 2;
 
@@ -34,11 +34,11 @@ final class HelpPages {
      */
     static Map<String, List<String>> groups() {
         Map<String, List<String>> groups = new LinkedHashMap<>();
-        groups.put(LEARN, List.of("learn", "quiz", "simulate", "crash-lab", "raft", "gym", "site"));
+        groups.put(START, List.of("learn", "shell", "compare"));
+        groups.put(EXPERIMENT, List.of("crash-lab", "simulate", "raft", "gym", "quiz", "bench", "site"));
         groups.put(
                 USE,
                 List.of(
-                        "shell",
                         "put",
                         "get",
                         "delete",
@@ -59,7 +59,6 @@ final class HelpPages {
                 CLUSTER,
                 List.of("cluster", "node", "service", "certs", "users", "backup", "restore", "etcd", "lock", "elect"));
         groups.put(INSIDE, List.of("doctor", "verify", "stats", "explain", "inspect", "view", "watch"));
-        groups.put(MEASURE, List.of("compare", "bench"));
         groups.put("About kv", List.of("help", "completion"));
         return groups;
     }

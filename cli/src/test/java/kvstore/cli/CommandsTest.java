@@ -98,7 +98,9 @@ class CommandsTest {
                 .contains("'quiz' is a command of the course", "./kv has it")
                 .hasLineCount(1);
         run.kv("--help");
-        assertThat(run.output()).contains("Use a store:", "  watch ").doesNotContain("Learn:", "Measure:", "quiz");
+        assertThat(run.output())
+                .contains("Use a store:", "  watch ")
+                .doesNotContain("in the course:", "  learn ", "quiz");
     }
 
     @ParameterizedTest
