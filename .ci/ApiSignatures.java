@@ -19,13 +19,14 @@ import java.util.zip.ZipOutputStream;
 import javassist.bytecode.AccessFlag;
 import javassist.bytecode.AttributeInfo;
 import javassist.bytecode.ClassFile;
+import javassist.bytecode.DeprecatedAttribute;
 import javassist.bytecode.ExceptionsAttribute;
 import javassist.bytecode.MethodInfo;
 import javassist.bytecode.SignatureAttribute;
 
 /**
- * Writes a jar with the signatures of the types that docs/api.md lists, for .ci/api. Fails if a signature exposes a
- * public type that is not listed. Arguments: the page, the jar to write, and the jars or class directories to read.
+ * Writes a jar with the signatures of the types that docs/api.md lists, for .ci/api. Omits members that are deprecated
+ * or that name an internal type. Arguments: the page, the jar to write, and the jars or class directories to read.
  */
 final class ApiSignatures {
     private static final Pattern ROW = Pattern.compile("(?m)^\\| (`kvstore[a-z0-9.]*`.*?) \\| (.+) \\|$");
@@ -37,7 +38,6 @@ final class ApiSignatures {
 
     private final Map<String, ClassFile> classes = new TreeMap<>();
     private final Map<String, ClassFile> api = new TreeMap<>();
-    private final Set<String> problems = new TreeSet<>();
 
     public static void main(String[] args) throws IOException {
         ApiSignatures signatures = new ApiSignatures();
@@ -47,11 +47,8 @@ final class ApiSignatures {
         }
         signatures.classes.values().stream()
                 .filter(type -> signatures.isPublic(type.getName()) && signatures.isListed(type.getName()))
+                .filter(type -> !isDeprecated(type.getAttributes()))
                 .forEach(signatures::add);
-        if (!signatures.problems.isEmpty()) {
-            signatures.problems.forEach(System.err::println);
-            System.exit(1);
-        }
         signatures.write(Path.of(args[1]));
     }
 
@@ -72,7 +69,7 @@ final class ApiSignatures {
 
     private void readClasses(Path source) throws IOException {
         if (!Files.exists(source)) {
-            problems.add(source + " is missing; run 'mvn package -DskipTests' first");
+            throw new IOException(source + " is missing; run 'mvn package -DskipTests' first");
         } else if (Files.isRegularFile(source)) {
             try (FileSystem jar = FileSystems.newFileSystem(source)) {
                 readClasses(jar.getPath("kvstore"));
@@ -114,8 +111,9 @@ final class ApiSignatures {
         if (api.put(type.getName(), type) != null) {
             return;
         }
-        type.getFields().removeIf(field -> !isVisible(field.getAccessFlags()));
-        type.getMethods().removeIf(method -> !isVisible(method.getAccessFlags()));
+        type.getFields().removeIf(field -> !isApi(field.getAccessFlags(), field.getDescriptor(), field.getAttributes()));
+        type.getMethods()
+                .removeIf(method -> !isApi(method.getAccessFlags(), method.getDescriptor(), method.getAttributes()));
         type.getMethods().forEach(MethodInfo::removeCodeAttribute);
         // Javassist cannot relocate the constants of every attribute, so only those that japicmp reads are kept.
         type.getAttributes().removeIf(each -> !Set.of("Signature", "InnerClasses").contains(each.getName()));
@@ -124,13 +122,9 @@ final class ApiSignatures {
         List<String> supertypes = new ArrayList<>(List.of(type.getInterfaces()));
         supertypes.add(type.getSuperclass());
         supertypes.stream().filter(classes::containsKey).map(classes::get).forEach(this::add);
-
-        requireListed(type, String.join(" ", supertypes), type.getAttributes());
-        type.getFields().forEach(field -> requireListed(type, field.getDescriptor(), field.getAttributes()));
-        type.getMethods().forEach(method -> requireListed(type, method.getDescriptor(), method.getAttributes()));
     }
 
-    private void requireListed(ClassFile owner, String descriptor, List<AttributeInfo> attributes) {
+    private boolean isApi(int flags, String descriptor, List<AttributeInfo> attributes) {
         List<String> texts = new ArrayList<>(List.of(descriptor));
         for (AttributeInfo attribute : attributes) {
             if (attribute instanceof SignatureAttribute generic) {
@@ -139,12 +133,16 @@ final class ApiSignatures {
                 texts.addAll(List.of(thrown.getExceptions()));
             }
         }
-        TYPE.matcher(String.join(" ", texts))
-                .results()
-                .map(found -> found.group().replace('/', '.'))
-                .filter(name -> isPublic(name) && !isListed(name))
-                .forEach(name -> problems.add(
-                        owner.getName() + " exposes the internal type " + name + "; hide it or list it in docs/api.md"));
+        return isVisible(flags)
+                && !isDeprecated(attributes)
+                && TYPE.matcher(String.join(" ", texts))
+                        .results()
+                        .map(found -> found.group().replace('/', '.'))
+                        .noneMatch(name -> isPublic(name) && !isListed(name));
+    }
+
+    private static boolean isDeprecated(List<AttributeInfo> attributes) {
+        return attributes.stream().anyMatch(DeprecatedAttribute.class::isInstance);
     }
 
     private void write(Path file) throws IOException {

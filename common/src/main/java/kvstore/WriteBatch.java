@@ -56,18 +56,6 @@ public final class WriteBatch {
         return putExpiring(key, value, deadlineMillis);
     }
 
-    /**
-     * Adds a value in its stored form, including its TTL.
-     *
-     * @deprecated The stored form is an implementation detail. To copy a value that expires, use
-     *     {@link #put(byte[], byte[], Instant)}.
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // applications should not call the internal class either
-    public WriteBatch putStored(byte[] key, byte[] stored) {
-        return WriteBatchInternal.putStored(this, key, stored);
-    }
-
     private WriteBatch putExpiring(byte[] key, byte[] value, long deadlineMillis) {
         Limits.checkKey(key);
         Limits.checkExpiringValue(value);
@@ -117,16 +105,6 @@ public final class WriteBatch {
     public WriteBatch clear() {
         operations.clear();
         return this;
-    }
-
-    /**
-     * Returns a live view of the operations in their log encoding.
-     *
-     * @deprecated The encoding is an implementation detail. Engines use {@link WriteBatchInternal#operations}.
-     */
-    @Deprecated
-    public Operations operations() {
-        return operations;
     }
 
     void checkRoom(long payloadBytes) {

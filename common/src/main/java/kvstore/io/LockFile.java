@@ -124,9 +124,6 @@ final class LockFile implements Closeable {
         Path realPath = realPath(file);
         LockEntry entry = enter(file, realPath);
         try {
-            if (isOpenHere(realPath)) {
-                throw new FileLockedException(file, OptionalLong.of(thisProcess()));
-            }
             FileChannel channel = FileChannel.open(realPath, options);
             boolean shared = !List.of(options).contains(StandardOpenOption.WRITE);
             LockFile locked = new LockFile(entry, channel, tryLock(file, realPath, channel, shared));
@@ -143,15 +140,6 @@ final class LockFile implements Closeable {
     private static LockEntry enter(Path file, Path realPath) throws FileLockedException {
         return LockEntry.enter(realPath)
                 .orElseThrow(() -> new FileLockedException(file, OptionalLong.of(thisProcess())));
-    }
-
-    /**
-     * Detects a lock held by an older version of this class in another class loader, which does not use the registry.
-     */
-    private static boolean isOpenHere(Path realPath) throws IOException {
-        return Files.exists(realPath)
-                && Files.size(realPath) > NO_OWNER.length()
-                && LockOwner.is(thisProcess(), realPath);
     }
 
     private static FileLock tryLock(Path file, Path realPath, FileChannel channel, boolean shared) throws IOException {

@@ -10,7 +10,7 @@ import java.lang.annotation.Target;
  * global option for every command, so {@code kv} derives its warnings and usage errors from this declaration.
  *
  * <p>Every command and subcommand needs one. An undeclared option causes a warning instead of an error, because
- * released command lines must keep working. Only an undeclared {@code --mine} is always an error.
+ * a script may pass the same options to every command. Only an undeclared {@code --mine} is always an error.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)

@@ -15,9 +15,6 @@ final class Splice {
     final int[] before = new int[Nodes.MAX_HEIGHT];
     final int[] after = new int[Nodes.MAX_HEIGHT];
 
-    /** An alias of {@link #after}, for the programs in the manual of version 0.2. */
-    final int[] behind = after;
-
     /** Number of levels filled, counting from level 0. */
     int levels;
 }

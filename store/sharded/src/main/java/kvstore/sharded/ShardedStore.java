@@ -31,6 +31,7 @@ import kvstore.net.UpdateResult;
 import kvstore.net.Watch;
 import kvstore.net.WatchQuery;
 import kvstore.net.WireForms;
+import kvstore.net.client.AddedStats;
 import kvstore.net.client.Writes;
 import kvstore.watch.StorePicture;
 import org.jspecify.annotations.Nullable;
@@ -355,7 +356,6 @@ public final class ShardedStore implements ClusterStore {
      * maximum.
      */
     @Override
-    @SuppressWarnings("deprecation") // AddedStats is deprecated only for applications
     public StoreStats stats() {
         checkOpen();
         List<StoreStats> all = new ArrayList<>();

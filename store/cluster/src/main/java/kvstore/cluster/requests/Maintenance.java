@@ -11,12 +11,12 @@ import kvstore.StoreStats;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.state.GroupStore;
 import kvstore.net.StoreFigures;
+import kvstore.net.client.AddedStats;
 import kvstore.net.link.Failures;
 import kvstore.net.link.Ranges;
 import kvstore.net.link.Workers;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
-import kvstore.sharded.AddedStats;
 
 /**
  * Serves statistics, flush and compaction requests for this node's stores. They can be slow, so they run on dedicated
@@ -69,7 +69,6 @@ public final class Maintenance implements Closeable {
     }
 
     /** Returns the statistics aggregated over all local replicas. */
-    @SuppressWarnings("deprecation") // AddedStats is deprecated only for applications
     private StoreStats stats() throws IOException {
         List<StoreStats> all = new ArrayList<>();
         for (GroupMember member : members.get()) {

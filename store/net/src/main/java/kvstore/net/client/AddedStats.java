@@ -1,4 +1,4 @@
-package kvstore.sharded;
+package kvstore.net.client;
 
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -6,12 +6,7 @@ import java.util.Map;
 import kvstore.StoreStats;
 import kvstore.StoreStats.Stat;
 
-/**
- * Aggregates the statistics of several stores.
- *
- * @deprecated An implementation detail of sharded stores and clusters, whose {@code stats()} returns the aggregate.
- */
-@Deprecated
+/** Aggregates the statistics of several servers or shards. */
 public final class AddedStats {
     private static final List<String> FIRST = List.of("memtable_size", "num_sstables");
 
