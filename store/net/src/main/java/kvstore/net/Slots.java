@@ -30,9 +30,6 @@ public final class Slots {
         }
     }
 
-    /** Older nodes recognize a cross-slot error by this text, so it must remain in every {@link #suggestion}. */
-    private static final String SECOND = " and {";
-
     private Slots() {}
 
     public static int of(ByteString key) {
@@ -86,11 +83,11 @@ public final class Slots {
     public static String suggestion(ByteString first, ByteString second) {
         String shared = sharedWords(withoutBraces(first), withoutBraces(second));
         if (!shared.isEmpty()) {
-            return "{" + shared + "}" + withoutBraces(first).substring(shared.length()) + SECOND + shared + "}"
+            return "{" + shared + "}" + withoutBraces(first).substring(shared.length()) + " and {" + shared + "}"
                     + withoutBraces(second).substring(shared.length());
         }
         String tag = text(tag(first));
-        return "{" + tag + "}" + rest(first, tag) + SECOND + tag + "}" + rest(second, tag);
+        return "{" + tag + "}" + rest(first, tag) + " and {" + tag + "}" + rest(second, tag);
     }
 
     private static String withoutBraces(ByteString key) {
@@ -112,14 +109,6 @@ public final class Slots {
     private static boolean endsWord(String key, int at) {
         return at == key.length()
                 || (!Character.isLetterOrDigit(key.charAt(at)) && Character.isLetterOrDigit(key.charAt(at - 1)));
-    }
-
-    /**
-     * Returns whether an error message contains a {@link #suggestion}, which is the only sign of a cross-slot error
-     * from an older server. To detect such an error from any server, catch {@link CrossSlotException}.
-     */
-    public static boolean isSuggestedIn(String refusal) {
-        return refusal.contains(SECOND);
     }
 
     private static String rest(ByteString key, String tag) {

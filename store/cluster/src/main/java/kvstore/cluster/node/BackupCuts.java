@@ -3,7 +3,6 @@ package kvstore.cluster.node;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import kvstore.cluster.crossshard.ConsistentSnapshots;
 import kvstore.cluster.crossshard.Cut;
@@ -36,14 +35,7 @@ final class BackupCuts {
         long id = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
         Cut cut = snapshots.cut(request.getGroupsList(), id, request.getHoldMillis());
         BeginCutReply.Builder reply = BeginCutReply.newBuilder().setId(id);
-        try {
-            cut.begin().join().forEach((group, point) -> reply.putIndexes(group, point.getLogIndex()));
-        } catch (CompletionException e) {
-            if (!(e.getCause() instanceof UnsupportedOperationException)) {
-                throw e;
-            }
-            reply.setUnsupported(true);
-        }
+        cut.begin().join().forEach((group, point) -> reply.putIndexes(group, point.getLogIndex()));
         return reply.build();
     }
 

@@ -3,14 +3,12 @@ package kvstore.cluster.node;
 import static kvstore.cluster.contacts.TimingOption.CALL_TIMEOUT;
 
 import io.grpc.Context;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.members.NameAssigner;
@@ -299,22 +297,13 @@ public final class NodeClient extends PeerClient {
      *
      * @param groups the groups that own slots, in slot order
      * @param holdMillis the longest time for which their writes are paused; 0 for no pause
-     * @return empty if this node or the leader of a group runs an older release
      */
-    public Optional<BeginCutReply> beginCut(List<String> groups, int holdMillis) throws IOException {
+    public BeginCutReply beginCut(List<String> groups, int holdMillis) throws IOException {
         BeginCutRequest request = BeginCutRequest.newBuilder()
                 .addAllGroups(groups)
                 .setHoldMillis(holdMillis)
                 .build();
-        try {
-            return Optional.of(ask(CALL_TIMEOUT, node -> node.beginCut(request)))
-                    .filter(reply -> !reply.getUnsupported());
-        } catch (IOException e) {
-            if (Status.fromThrowable(e).getCode() == Status.Code.UNIMPLEMENTED) {
-                return Optional.empty();
-            }
-            throw e;
-        }
+        return ask(CALL_TIMEOUT, node -> node.beginCut(request));
     }
 
     /** Resumes the writes, and returns whether the checkpoints taken since {@link #beginCut} show one instant. */

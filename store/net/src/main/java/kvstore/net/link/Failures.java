@@ -8,7 +8,6 @@ import kvstore.io.Reasons;
 import kvstore.net.ConnectionLostException;
 import kvstore.net.CrossSlotException;
 import kvstore.net.RefusedException;
-import kvstore.net.Slots;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Reply;
@@ -55,14 +54,9 @@ public class Failures {
         return failure.build();
     }
 
-    /**
-     * Returns whether a write was rejected because its keys are in different hash slots.
-     *
-     * <p>Older servers do not send {@code cross_slot}. Only for their failures is the message inspected.
-     */
+    /** Returns whether a write was rejected because its keys are in different hash slots. */
     public static boolean isCrossSlot(Failure failure) {
-        return failure.getReason() == Reason.INVALID
-                && (failure.hasCrossSlot() ? failure.getCrossSlot() : Slots.isSuggestedIn(failure.getMessage()));
+        return failure.getReason() == Reason.INVALID && failure.getCrossSlot();
     }
 
     public static Reply reply(long id, Failure failure) {

@@ -58,7 +58,6 @@ public final class BackupRun {
     /** The newest placement seen so far. */
     private Placement placement = Placement.getDefaultInstance();
 
-    private boolean isOneInstant;
     private long entries;
     private int format = 1;
 
@@ -121,10 +120,7 @@ public final class BackupRun {
                 backup = new Backup(cluster, any.getSoftware(), groups, format);
                 name = backups.add(backup, files); // a retry transfers only the files that were pruned meanwhile
             } while (name.isEmpty());
-            if (!isOneInstant) {
-                warnings.add("a node runs an older release, so the shards were not backed up at one instant; upgrade"
-                        + " all nodes");
-            }
+
             int removed = keep == KEEP_ALL ? 0 : prune(keep, cluster);
             return new Result(
                     name.get(),
@@ -206,7 +202,7 @@ public final class BackupRun {
             for (Download download : downloads) {
                 download.prepare(earlierFiles(download.group()));
             }
-            isOneInstant = takeCheckpoints(first, shards);
+            takeCheckpoints(first, shards);
             entries = 0;
             Placement copied = copy(first, files);
             if (!shardsOf(copied).equals(shardsOf(placement))) {
@@ -224,15 +220,17 @@ public final class BackupRun {
         }
     }
 
-    /** Returns whether the checkpoints show one instant. The first group is part of the cut while it shares the slots. */
-    private boolean takeCheckpoints(Download first, List<Download> shards) throws IOException {
+    /** Takes checkpoints that show one instant. The first group is part of the cut while it shares the slots. */
+    private void takeCheckpoints(Download first, List<Download> shards) throws IOException {
         List<Download> owners = new ArrayList<>(shards);
         if (shards.isEmpty() || Bootstrap.waiting(placement).isEmpty()) {
             Download.takeCheckpoints(List.of(first), Map.of());
         } else {
             owners.add(first);
         }
-        return owners.isEmpty() || new ConsistentCheckpoints(sources, login, owners).take();
+        if (!owners.isEmpty()) {
+            new ConsistentCheckpoints(sources, login, owners).take();
+        }
     }
 
     private @Nullable String lastSource(String group) {

@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.BeginCutReply;
@@ -43,16 +41,6 @@ final class ConsistentCheckpoints {
     private final List<Download> shards;
     private int holds;
 
-    /** The result of the attempts through one node. */
-    private enum Outcome {
-        /** The checkpoints show one instant. */
-        CONSISTENT,
-        /** An older node prevents the validation, so each checkpoint shows an instant of its own. */
-        UNVALIDATED,
-        /** Keys changed during every attempt. */
-        CHANGING
-    }
-
     /** @param shards the prepared downloads of all groups that own slots, in slot order */
     ConsistentCheckpoints(Sources sources, Login login, List<Download> shards) {
         this.sources = sources;
@@ -60,17 +48,15 @@ final class ConsistentCheckpoints {
         this.shards = shards;
     }
 
-    /** Takes the checkpoints. Returns false if they could not be validated because of an older node. */
-    boolean take() throws IOException {
-        Outcome outcome = attemptThroughAnyNode();
-        if (outcome == Outcome.CHANGING) {
+    void take() throws IOException {
+        if (!attemptThroughAnyNode()) {
             throw new IOException("no backup was made: the shards could not take their checkpoints while writes were"
                     + " paused; try again when the nodes are less busy");
         }
-        return outcome == Outcome.CONSISTENT;
     }
 
-    private Outcome attemptThroughAnyNode() throws IOException {
+    /** Returns false if keys changed during every attempt. */
+    private boolean attemptThroughAnyNode() throws IOException {
         long firstFailure = 0;
         for (int failures = 0; ; failures++) {
             try (NodeClient node = new NodeClient(coordinator(failures).getAddress(), login)) {
@@ -88,37 +74,30 @@ final class ConsistentCheckpoints {
         }
     }
 
-    /** Rotates through the nodes of the newest release, because a node may be partitioned from the others. */
+    /** Rotates through the nodes, because a node may be partitioned from the others. */
     private NodeStatus coordinator(int failures) throws IOException {
-        List<NodeStatus> nodes = sources.statuses();
-        int newest = nodes.stream().mapToInt(NodeStatus::getLogVersion).max().orElseThrow();
-        List<NodeStatus> candidates = nodes.stream()
-                .filter(node -> node.getLogVersion() == newest)
+        List<NodeStatus> candidates = sources.statuses().stream()
                 .sorted(Comparator.comparing(NodeStatus::getNode))
                 .toList();
         return candidates.get(failures % candidates.size());
     }
 
     /** Always starts without a hold, so that no writer is paused in vain while a shard is unavailable. */
-    private Outcome attempt(NodeClient node) throws IOException {
+    private boolean attempt(NodeClient node) throws IOException {
         List<String> groups = shards.stream().map(Download::group).toList();
         int holdMillis = 0;
         while (true) {
             shards.forEach(Download::discardCheckpoint);
-            Optional<BeginCutReply> begun = node.beginCut(groups, holdMillis);
-            if (begun.isEmpty()) {
-                Download.takeCheckpoints(shards, Map.of());
-                return Outcome.UNVALIDATED;
-            }
+            BeginCutReply begun = node.beginCut(groups, holdMillis);
             long started = System.nanoTime();
-            boolean consistent = takeAndValidate(node, begun.get());
+            boolean consistent = takeAndValidate(node, begun);
             LOG.debug(
                     "a cut with a hold of up to {} ms took {} ms: consistent={}",
                     holdMillis,
                     Duration.ofNanos(System.nanoTime() - started).toMillis(),
                     consistent);
             if (consistent || holds == MAX_HOLDS) {
-                return consistent ? Outcome.CONSISTENT : Outcome.CHANGING;
+                return consistent;
             }
             holdMillis = Math.min(MAX_HOLD_MILLIS, FIRST_HOLD_MILLIS << holds++);
         }

@@ -68,7 +68,7 @@ public enum DiskLimit {
             throw new IllegalArgumentException(word + " is how much stays free: up to " + MAX_PERCENT
                     + "%, a size such as 2GB, or 'default', not '" + typed + "'");
         }
-        // Older nodes read the setting too, and know only the spelling GB.
+        // The stored spelling is GB, which 'kv cluster set' prints back.
         return ByteString.copyFromUtf8(
                 value.group(1) + value.group(2).toUpperCase(Locale.ROOT).replace("I", ""));
     }
