@@ -276,7 +276,7 @@ class LayersIT {
     static final ArchRule packagesHaveNoCycles = slices().matching("kvstore.(**)")
             .should()
             .beFreeOfCycles()
-            // Released types keep their packages, so kvstore.net holds both the entry points to its subpackages and
+            // kvstore.net holds both the entry points to its subpackages and
             // types that the subpackages share.
             .ignoreDependency(resideInAPackage("kvstore.net"), resideInAPackage("kvstore.net.*"));
 

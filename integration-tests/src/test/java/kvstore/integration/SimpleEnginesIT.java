@@ -1,6 +1,7 @@
 package kvstore.integration;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static kvstore.simple.check.Fixtures.DATA;
 import static kvstore.simple.check.Fixtures.bytes;
 import static kvstore.simple.check.Fixtures.flipped;
@@ -11,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import kvstore.CorruptionException;
@@ -24,6 +26,8 @@ import kvstore.WriteBatch;
 import kvstore.WrongEngineException;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
+import kvstore.io.sim.CrashState;
+import kvstore.io.sim.DiskHistory;
 import kvstore.io.sim.Fault;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.lab.CrashScenario;
@@ -116,6 +120,54 @@ class SimpleEnginesIT {
             store.write(batch);
             store.flush();
             store.write(new WriteBatch().delete(bytes("deleted later")).put(bytes("only in the log"), Bytes.EMPTY));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("engines")
+    void flushedAndLoggedWritesSurviveAPowerCutAfterEveryDiskOperation(StorageEngine engine) throws IOException {
+        List<Integer> acknowledgedAt = new ArrayList<>();
+        try (KeyValueStore store = engine.open(DATA, options)) {
+            for (int i = 0; i < 10; i++) {
+                store.write(
+                        new WriteBatch().put(bytes("key" + i), bytes("value")).put(bytes("last"), bytes("" + i)));
+                acknowledgedAt.add(disk.operationCount());
+                if (i % 2 == 1) {
+                    store.flush();
+                }
+            }
+        }
+
+        DiskHistory history = disk.history();
+        int acknowledged = 0;
+        for (int cut = acknowledgedAt.get(0); cut <= disk.operationCount(); cut++) {
+            acknowledged = Math.max(acknowledged, acknowledgedAt.indexOf(cut));
+            for (CrashState crash : history.statesAfter(cut, 2)) {
+                try (KeyValueStore store = engine.open(DATA, options.withDisk(crash.disk()))) {
+                    int last = Integer.parseInt(new String(requireNonNull(store.get(bytes("last"))), UTF_8));
+                    assertThat(last).as(crash.describe()).isGreaterThanOrEqualTo(acknowledged);
+                    for (int i = 0; i < 10; i++) {
+                        assertThat(store.get(bytes("key" + i)) != null)
+                                .as("key%d: %s", i, crash.describe())
+                                .isEqualTo(i <= last);
+                    }
+                }
+            }
+        }
+    }
+
+    @Test
+    void flushMovesTheEntriesFromTheLogToATable() throws IOException {
+        try (KeyValueStore store = new SimpleLsmEngine().open(DATA, options)) {
+            store.put(bytes("fruit"), bytes("pomegranate"));
+            assertThat(disk.bytesOf(DATA.resolve(FileNames.LOG))).containsSequence(bytes("pomegranate"));
+
+            store.flush();
+
+            assertThat(disk.bytesOf(DATA.resolve(FileNames.table(0)))).containsSequence(bytes("pomegranate"));
+            assertThat(new String(disk.bytesOf(DATA.resolve(FileNames.LOG)), UTF_8))
+                    .doesNotContain("pomegranate");
+            assertThat(store.get(bytes("fruit"))).isEqualTo(bytes("pomegranate"));
         }
     }
 
