@@ -59,6 +59,17 @@ class HelpTest {
     }
 
     @Test
+    void learnersCommandsComeFirst() {
+        Run run = new Run(Path.of("unused"));
+
+        run.kv("--help");
+
+        assertThat(run.output().lines().filter(line -> line.matches("  [a-z-]+  .*")))
+                .map(line -> line.strip().replaceFirst(" .*", ""))
+                .startsWith("learn", "shell", "compare");
+    }
+
+    @Test
     void optionsOfAllCommandsAreShownOnce() {
         Run run = new Run(Path.of("unused"));
 

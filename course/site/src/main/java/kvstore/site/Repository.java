@@ -51,13 +51,9 @@ record Repository(Path root) {
     Set<String> pages() throws IOException {
         Set<String> pages = new TreeSet<>();
         pages.add(FIRST_PAGE);
-        try (Stream<Path> modules = Files.list(root)) {
-            for (Path module : modules.toList()) {
-                String readme = module.getFileName() + "/" + FIRST_PAGE;
-                if (isShown(module) && isFile(readme)) {
-                    pages.add(readme);
-                }
-            }
+        addReadmes("", pages);
+        if (isDirectory("store")) {
+            addReadmes("store/", pages);
         }
         for (String file : below("docs")) {
             if (file.endsWith(".md")) {
@@ -65,6 +61,17 @@ record Repository(Path root) {
             }
         }
         return pages;
+    }
+
+    private void addReadmes(String parent, Set<String> pages) throws IOException {
+        try (Stream<Path> modules = Files.list(root.resolve(parent))) {
+            for (Path module : modules.toList()) {
+                String readme = parent + module.getFileName() + "/" + FIRST_PAGE;
+                if (isShown(module) && isFile(readme)) {
+                    pages.add(readme);
+                }
+            }
+        }
     }
 
     /** Lists the files under a directory recursively, sorted, except for hidden files and generated directories. */
