@@ -122,7 +122,7 @@ class ReleasedShardsTest {
         return node.open(group, directory.resolve(node.name() + "-" + group), OPTIONS, (store, placement) -> {});
     }
 
-    private static List<String> pairs(StoppedNode.Data data) throws IOException {
+    static List<String> pairs(StoppedNode.Data data) throws IOException {
         List<String> pairs = new ArrayList<>();
         try (Snapshot snapshot = data.store().snapshot();
                 Cursor cursor = snapshot.scan(KeyRange.all())) {
