@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -28,14 +27,14 @@ record Baseline(Map<String, String> files) {
     static final String FILE = ".base";
     static final String README = "README.md";
 
-    /** Returns the repository's current files for the copy in a directory. */
+    /** Returns all files that the copy in a directory could get, with the POM of a new copy. */
     static Baseline ofReference(Exercises exercises, Path directory, boolean signaturesOnly) throws IOException {
         Map<String, String> files = new TreeMap<>();
-        for (String file : Stream.concat(exercises.copiedFiles().stream(), Stream.of(Checksums.POM))
-                .toList()) {
-            String name = exercises.week().module() + "/" + file;
-            files.put(name, read(exercises.root().resolve(name)));
+        Origins origins = exercises.origins();
+        for (String name : origins.names()) {
+            files.put(name, read(origins.path(name)));
         }
+        files.put(exercises.week().pom(), CopyPom.of(origins, false));
         files.put(README, encode(Readme.of(exercises, directory, signaturesOnly)));
         return new Baseline(files);
     }

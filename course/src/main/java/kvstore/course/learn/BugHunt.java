@@ -45,7 +45,8 @@ final class BugHunt {
 
     /** @param doing receives progress updates */
     Result hunt(List<HiddenBug> bugs, ProgressListener doing) throws IOException, InterruptedException {
-        List<Path> classPath = new ArrayList<>(List.of(ours().resolve("target/classes")));
+        Origins origins = new Origins(week, tree.root());
+        List<Path> classPath = new ArrayList<>(origins.directories(ClassPath.CLASSES));
         classPath.addAll(ClassPath.of(week, tree.root()));
         Path compiled = temporary.resolve("tests");
         doing.now("compiling…");
@@ -54,7 +55,7 @@ final class BugHunt {
             return new Result(errors, List.of(), List.of());
         }
         classPath.add(0, compiled);
-        classPath.add(ours().resolve("src/test/resources"));
+        classPath.addAll(origins.directories("src/test/resources"));
         doing.now("without a bug…");
         List<Verdict> sound = run(classPath);
         List<Fate> fates = new ArrayList<>();

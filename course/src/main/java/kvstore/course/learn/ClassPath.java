@@ -5,20 +5,44 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /**
  * The test class path of a module, excluding the module itself. Maven writes it to a file on every build, even if tests
  * are skipped, so nothing is resolved or downloaded here.
  */
 final class ClassPath {
+    static final String CLASSES = "target/classes";
+
     private static final String FILE = "target/test.classpath";
 
     private ClassPath() {}
 
-    /** @param root the repository root */
+    /**
+     * Returns the class path of a week's working copy, for all tracks. It has both halves of each week that it includes,
+     * because code that was written before version 0.8 may use either.
+     *
+     * @param root the repository root
+     */
     static List<Path> of(Week week, Path root) throws IOException {
-        return of(week.module(), root);
+        Set<Path> paths = new LinkedHashSet<>(of(week.module(), root));
+        if (week.counterpart().isPresent()) {
+            paths.addAll(of(week.counterpart().get(), root));
+        }
+        Set<String> artifacts = paths.stream()
+                .filter(path -> path.getParent().endsWith("target"))
+                .map(path -> path.getParent().getParent().getFileName().toString())
+                .collect(Collectors.toCollection(TreeSet::new));
+        for (String artifact : artifacts) {
+            Week.otherHalfOf(artifact)
+                    .filter(module -> !artifacts.contains(Week.artifactOf(module)))
+                    .ifPresent(module -> paths.add(root.resolve(module).resolve(CLASSES)));
+        }
+        return List.copyOf(paths);
     }
 
     /**

@@ -3,7 +3,6 @@ package kvstore.course.learn;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -83,7 +82,7 @@ final class CopyUpdate {
         if (week7.isEmpty()) {
             Inheritance.keep(copy, bases, given);
         }
-        selectTracks(track, given);
+        selectFiles(track, first, given);
         bases.add(given);
         Set<String> unknown = withoutBase(checksums, first, given.keySet());
         if (hasBaseline) { // the first update has replaced or removed the others
@@ -114,18 +113,28 @@ final class CopyUpdate {
         }
     }
 
-    /** Leaves out the missing files of the track that a new copy lacks, unless it is present or requested. */
-    private void selectTracks(Track requested, Map<String, String> given) throws IOException {
-        if (week.hasNodes() ? RaftCopy.hasWholeModule(copy) : copy.hasTrack(exercises, week.trackOnRequest())) {
-            return;
-        }
-        if (requested == week.trackOnRequest() && !week.hasNodes()) {
+    /** Leaves out the files that neither a new copy nor this one has, unless they belong to a track that it needs. */
+    private void selectFiles(Track requested, Baseline first, Map<String, String> given) throws IOException {
+        Origins origins = exercises.origins();
+        List<String> store = origins.names(Origins.Kind.COUNTERPART);
+        boolean hasStore = store.stream().anyMatch(files::exists);
+        boolean needsStore = exercises.hasSecondTrack() ? copy.hasTrack(exercises, week.trackOnRequest()) : hasStore;
+        if (!needsStore && requested == week.trackOnRequest() && exercises.hasSecondTrack()) {
             FirstTest.writeTo(copy.module(), week);
-        } else {
-            List<String> inherited = Inheritance.namesIn(copy);
-            given.keySet()
-                    .removeIf(name -> !exercises.isInNewCopy(name) && !files.exists(name) && !inherited.contains(name));
+            needsStore = true;
         }
+        Set<String> needed = new TreeSet<>(Inheritance.namesIn(copy));
+        if (needsStore) {
+            needed.addAll(store);
+        }
+        if (week.hasNodes() && RaftCopy.hasWholeModule(copy)) {
+            needed.addAll(origins.names());
+        }
+        if (needsStore || hasStore || CopyPom.beganWithStore(first.files().getOrDefault(week.pom(), ""))) {
+            given.put(week.pom(), CopyPom.of(origins, true));
+            store.stream().filter(name -> name.endsWith(".proto")).forEach(needed::add); // that POM compiles them
+        }
+        given.keySet().removeIf(name -> !needed.contains(name) && !files.exists(name) && !exercises.isInNewCopy(name));
     }
 
     /** Returns the files of a version before 0.5 whose base could not be recovered, and that are not updated yet. */
@@ -140,8 +149,8 @@ final class CopyUpdate {
         for (String name : names) {
             // The student's own classes of week 7 have no version of ours to fall back on.
             boolean isInherited = given.contains(name)
-                    && !name.equals(Baseline.README)
-                    && !Files.exists(exercises.root().resolve(name));
+                    && name.contains("/src/")
+                    && !exercises.origins().has(name);
             if (!isInherited
                     && files.exists(name)
                     && BaseStamp.in(files.read(name)).isEmpty()) {

@@ -8,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -23,7 +26,10 @@ final class EngineBuild {
     private final Exercises exercises;
     private final WorkingCopy copy;
     private final Track track;
-    private final List<Path> sources = new ArrayList<>();
+
+    /** Keyed by the path below the source root. */
+    private final Map<String, Path> sources = new LinkedHashMap<>();
+
     private final List<Week> ownWeeks = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
 
@@ -47,7 +53,7 @@ final class EngineBuild {
     EngineBuild withCurrentWeek() throws IOException {
         ownWeeks.add(exercises.week());
         notes.add(exercises.week() + ": your code, from " + copy.named());
-        addSources(exercises.week(), copy.module());
+        addSources(exercises.week(), Optional.of(copy));
         return this;
     }
 
@@ -55,7 +61,7 @@ final class EngineBuild {
     void omitUnwritten() throws IOException {
         for (Task task : exercises.tasks(track)) {
             if (copy.stateOf(exercises, task) == WorkingCopy.State.STUB) {
-                exercises.files(task).forEach(file -> sources.remove(copy.file(file)));
+                exercises.files(task).forEach(file -> sources.values().remove(copy.file(file)));
             }
         }
     }
@@ -78,26 +84,38 @@ final class EngineBuild {
             return;
         }
         earlier.own().ifPresent(own -> ownWeeks.add(week));
-        addSources(
-                week,
-                earlier.own().map(WorkingCopy::module).orElse(exercises.root().resolve(week.module())));
+        addSources(week, earlier.own());
     }
 
-    /** Adds the track's packages, and those that the student has created. */
-    private void addSources(Week week, Path module) throws IOException {
-        Set<String> given = Exercises.sources(exercises.root().resolve(week.module()), "src/main/java").stream()
-                .filter(file -> file.endsWith(".java"))
-                .map(EngineBuild::packageOf)
-                .collect(Collectors.toSet());
-        Exercises.sources(module, "src/main/java").stream()
-                .filter(file -> file.endsWith(".java") && (track.isInEngine(file) || !given.contains(packageOf(file))))
-                .forEach(file -> addSource(module, file));
+    /** Adds the track's packages and those that the student has created, from a copy or else from the repository. */
+    private void addSources(Week week, Optional<WorkingCopy> own) throws IOException {
+        Origins origins = new Origins(week, exercises.root());
+        List<String> given =
+                origins.names().stream().filter(EngineBuild::isMain).toList();
+        for (String name : given) {
+            // An engine's adapter must be loaded together with the classes that it wraps.
+            boolean isAdapter = week.engine().isPresent() && origins.path(name).startsWith(origins.support());
+            if (track.isInEngine(name) && (own.isEmpty() || isAdapter)) {
+                addSource(name, origins.path(name));
+            }
+        }
+        if (own.isPresent()) {
+            Set<String> packages = given.stream().map(EngineBuild::packageOf).collect(Collectors.toSet());
+            for (String name : own.get().sources()) {
+                if (isMain(name) && (track.isInEngine(name) || !packages.contains(packageOf(name)))) {
+                    addSource(name, own.get().file(name));
+                }
+            }
+        }
     }
 
-    /** A later week's version of a class replaces an earlier one, because the student may have copied it. */
-    private void addSource(Path module, String file) {
-        sources.removeIf(source -> source.endsWith(file));
-        sources.add(module.resolve(file));
+    private static boolean isMain(String name) {
+        return name.contains(ExportSources.MAIN) && name.endsWith(".java");
+    }
+
+    /** A later version of a class replaces an earlier one, because the student may have copied it to a later week. */
+    private void addSource(String name, Path file) {
+        sources.put(name.split(ExportSources.MAIN, 2)[1], file);
     }
 
     private static String packageOf(String file) {
@@ -116,7 +134,7 @@ final class EngineBuild {
             try (ScratchDirectory staging = ScratchDirectory.in(cache, "mine")) {
                 Path compiled = staging.path().resolve("classes");
                 List<String> errors = Compilation.compile(
-                        sources, libraries, compiled, Path.of("").toAbsolutePath());
+                        sources.values(), libraries, compiled, Path.of("").toAbsolutePath());
                 if (!errors.isEmpty()) {
                     return new Result(List.of(), errors);
                 }
@@ -130,8 +148,7 @@ final class EngineBuild {
     List<Path> libraries() throws IOException {
         List<Path> libraries = new ArrayList<>(ClassPath.of(exercises.week(), exercises.root()));
         Stream.concat(Stream.of(exercises.week()), exercises.week().prerequisites(track).stream())
-                .forEach(week ->
-                        libraries.add(exercises.root().resolve(week.module()).resolve("target/classes")));
+                .forEach(week -> libraries.addAll(new Origins(week, exercises.root()).directories(ClassPath.CLASSES)));
         return libraries;
     }
 
@@ -147,7 +164,7 @@ final class EngineBuild {
 
     private String cacheKey(List<Path> libraries) throws IOException {
         StringBuilder inputs = new StringBuilder();
-        for (Path source : sources) {
+        for (Path source : sources.values()) {
             inputs.append(source).append(Files.readString(source, ISO_8859_1));
         }
         for (Path library : libraries) {

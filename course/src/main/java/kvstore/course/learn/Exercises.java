@@ -23,15 +23,12 @@ import kvstore.cli.terminal.Suggestion;
 final class Exercises {
     private static final Pattern HIDDEN_SOURCE = Pattern.compile("\\..*\\.java");
 
-    /** The files of {@link Week#storeTrack}. The module's POM needs the protocol definitions. */
-    private static final Pattern OWN_STORE = Pattern.compile("/kvstore/(simple|naive)/|/src/main/proto/");
-
     private final Week week;
     private final Path root;
     private final List<Task> tasks;
     private final Map<Track, FinalTest> finalTests;
 
-    /** Keyed by file path, relative to the repository root. */
+    /** Keyed by the file's name in a copy. */
     private final Map<String, List<Region>> regions;
 
     private Exercises(Week week, Path root, List<Task> tasks, Map<String, List<Region>> regions) throws IOException {
@@ -50,9 +47,11 @@ final class Exercises {
     static Exercises of(Week week, Path root, List<Task> tasks) throws IOException {
         Map<String, List<Region>> regions = new LinkedHashMap<>();
         Set<String> marked = new LinkedHashSet<>();
-        for (String file : sources(root.resolve(week.module()), "src/main/java")) {
-            String name = week.module() + "/" + file;
-            List<Region> found = Markers.of(week, name, lines(Files.readString(root.resolve(name))));
+        Origins origins = new Origins(week, root);
+        for (String name : origins.names(Origins.Kind.WEEK, Origins.Kind.COUNTERPART)) {
+            List<Region> found = name.contains("/src/main/java/")
+                    ? Markers.of(week, origins.shown(name), lines(Files.readString(origins.path(name))))
+                    : List.of();
             if (!found.isEmpty()) {
                 regions.put(name, found);
                 found.forEach(region -> marked.add(region.task()));
@@ -85,21 +84,15 @@ final class Exercises {
         }
     }
 
-    /** Lists the sources that a working copy with all tracks receives, relative to the module. */
-    List<String> copiedFiles() throws IOException {
-        Path module = root.resolve(week.module());
-        return Stream.concat(sources(module, "src/main").stream(), sources(module, "src/test").stream())
-                .toList();
-    }
-
     /** Returns whether a copy has a given file even without {@link Week#trackOnRequest}. */
     boolean isInNewCopy(String name) {
-        if (week.hasNodes()) {
-            return RaftCopy.shows(this, name);
-        }
-        return tasks(week.trackOnRequest()).isEmpty()
-                || !name.contains("/src/")
-                || OWN_STORE.matcher(name).find();
+        Origins origins = origins();
+        return !origins.has(name) // the POM, the README, or a file that week 8 inherits
+                || (origins.is(Origins.Kind.WEEK, name) && (!week.hasNodes() || RaftCopy.shows(this, name)));
+    }
+
+    Origins origins() {
+        return new Origins(week, root);
     }
 
     static List<String> lines(String text) {
@@ -180,7 +173,7 @@ final class Exercises {
     List<Solution> solution(Task task) throws IOException {
         List<Solution> found = new ArrayList<>();
         for (Map.Entry<String, List<Region>> entry : regions.entrySet()) {
-            List<String> lines = lines(Files.readString(root.resolve(entry.getKey())));
+            List<String> lines = lines(Files.readString(origins().path(entry.getKey())));
             for (Region region : entry.getValue()) {
                 if (region.task().equals(task.exercise())) {
                     found.add(new Solution(
@@ -191,7 +184,7 @@ final class Exercises {
         return found;
     }
 
-    /** Returns the files that contain a task, relative to the repository root. */
+    /** Returns the files that contain a task, by their names in a copy. */
     List<String> files(Task task) {
         return regions.entrySet().stream()
                 .filter(file -> file.getValue().stream()
@@ -217,11 +210,11 @@ final class Exercises {
     /**
      * Returns the contents of a reference file, with some solutions replaced by stubs.
      *
-     * @param file the path relative to the repository root
+     * @param file the name in a copy
      * @param open the tasks to replace by stubs
      */
     byte[] text(String file, Set<String> open) throws IOException {
-        byte[] bytes = Files.readAllBytes(root.resolve(file));
+        byte[] bytes = Files.readAllBytes(origins().path(file));
         List<Region> own = regions.getOrDefault(file, List.of());
         if (own.stream().noneMatch(region -> open.contains(region.task()))) {
             return bytes;

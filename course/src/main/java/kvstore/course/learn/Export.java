@@ -149,7 +149,7 @@ public final class Export {
             if (pom.contains("protobuf-maven-plugin")) {
                 files.put(
                         ExportProject.PROTO,
-                        Files.readAllBytes(root.resolve(Week.WEEK4.module()).resolve(ExportProject.PROTO)));
+                        Files.readAllBytes(root.resolve(Origins.PROTOCOL).resolve(ExportProject.PROTO)));
             }
             files.put("pom.xml", pom.getBytes(UTF_8));
             String readme = ExportProject.readme(weeks, sources, main, storage, !blocked.isEmpty());

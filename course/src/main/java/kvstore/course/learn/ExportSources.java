@@ -102,6 +102,7 @@ final class ExportSources {
         add(root.resolve("course").resolve(MAIN), name -> name.contains("/standalone/"));
         for (Week week : Week.ofOwnStore()) {
             add(root.resolve(week.module()).resolve(MAIN), ExportSources::isOnMainPath);
+            add(new Origins(week, root).support(), ExportSources::isOnMainPath);
         }
     }
 
@@ -130,10 +131,10 @@ final class ExportSources {
 
     private void addCopy(ExportedWeek week) throws IOException {
         Path module = week.copy().module();
-        Path reference = root.resolve(week.week().module());
         for (String file : Exercises.sources(module, "src")) {
             Path source = module.resolve(file);
-            boolean isOwn = !Files.exists(reference.resolve(file));
+            Path reference = week.copy().origins().path(week.week().module() + "/" + file);
+            boolean isOwn = !Files.exists(reference);
             if (file.contains("/.")) {
                 continue; // the files of editors and file managers
             }
@@ -145,7 +146,7 @@ final class ExportSources {
                 if (isOwn) {
                     requireSame(source, candidates.resolve(name));
                     (sourceRoot.equals(MAIN) ? ownMain : ownTests).add(name);
-                } else if (isEdited(source, reference.resolve(file))) {
+                } else if (isEdited(source, reference)) {
                     edited.add(name);
                 }
                 if (isOwn || isOnMainPath(name)) {
@@ -192,7 +193,7 @@ final class ExportSources {
     private List<String> addWithDependencies(Set<String> names, String sourceRoot) throws IOException {
         Path classes = Files.createTempDirectory(scratch, "classes");
         List<Path> sourcePath =
-                List.of(candidates, root.resolve(Week.WEEK4.module()).resolve(WorkingCopy.GENERATED));
+                List.of(candidates, root.resolve(Origins.PROTOCOL).resolve(Origins.GENERATED));
         List<Path> libraries = ClassPath.of(Week.WEEK7, root).stream()
                 .filter(library -> ExportProject.LIBRARY
                         .matcher(library.getFileName().toString())

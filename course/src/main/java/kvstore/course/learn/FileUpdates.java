@@ -98,13 +98,17 @@ final class FileUpdates {
         describe(added);
     }
 
-    /** Returns whether a file has a new introductory exercise, which must not reopen a week that is already written. */
+    /**
+     * Returns whether a file has a new introductory exercise, which must not reopen a week that is already written. Week
+     * 7 gained its naive election, and week 12 its main path, after the week's first release.
+     */
     private boolean introducesFinishedWeek(String name) throws IOException {
-        if (!week.hasNodes() || Track.MAIN.isInEngine(name) || !hasExercises(name)) {
+        Track older = week == Week.WEEK12 ? Track.TUNED : Track.MAIN;
+        if (!(week.hasNodes() || week == Week.WEEK12) || older.isInEngine(name) || !hasExercises(name)) {
             return false;
         }
         return bases.addedLater(given).containsKey(name)
-                && copy.unwritten(exercises, Track.MAIN).isEmpty();
+                && copy.unwritten(exercises, older).isEmpty();
     }
 
     private void collectMovedSolutions(List<String> outdated) throws IOException {
@@ -244,7 +248,7 @@ final class FileUpdates {
     /** Returns the text that a given file has in a new copy. */
     private String initial(String name, String text) throws IOException {
         return hasExercises(name) && !hasOnlySignatures(name)
-                ? merge.of(name, Baseline.read(exercises.root().resolve(name)), withStubs(name), text)
+                ? merge.of(name, Baseline.read(exercises.origins().path(name)), withStubs(name), text)
                 : adapt(name, text);
     }
 

@@ -18,7 +18,7 @@ record HiddenBug(Mutation mistake, String breaks, String effect, String shown) {
     private static final String COMMON = "common/";
     private static final String TRANSACTIONS = "week11-transactions";
 
-    /** Returns the bugs in a week's module. Bugs in {@code common} count as week 1, and bugs in transactions as week 11. */
+    /** Returns the bugs in a week's module and its counterpart. Bugs in {@code common} count as week 1, and bugs in transactions as week 11. */
     static List<HiddenBug> of(Week week) {
         if (week.hasNodes()) {
             return RaftBug.all().stream()
@@ -35,7 +35,11 @@ record HiddenBug(Mutation mistake, String breaks, String effect, String shown) {
     }
 
     private static boolean isIn(Week week, String file) {
-        return file.startsWith(week.module() + "/") || (week == Week.WEEK1 && file.startsWith(COMMON));
+        return file.startsWith(week.module() + "/")
+                || week.counterpart()
+                        .filter(store -> file.startsWith(store + "/"))
+                        .isPresent()
+                || (week == Week.WEEK1 && file.startsWith(COMMON));
     }
 
     private static HiddenBug of(RaftBug bug) {

@@ -249,7 +249,7 @@ public final class Learning {
     private List<String> notes(WorkingCopy copy) throws IOException {
         List<String> notes = new ArrayList<>();
         for (String file : copy.changedTests()) {
-            notes.add("Note: " + week.module() + "/" + file
+            notes.add("Note: " + file
                     + " differs from the repository's version: delete it, and the next check restores it.");
         }
         if (!copy.isSignaturesOnly()) {
@@ -278,7 +278,7 @@ public final class Learning {
 
     private Report hunt(WorkingCopy copy, List<HiddenBug> bugs, ProgressListener doing)
             throws IOException, InterruptedException {
-        StudentTests own = new StudentTests(root.resolve(week.module()), copy.module());
+        StudentTests own = new StudentTests(exercises.origins(), copy.module());
         if (own.classes().isEmpty()) {
             throw new IOException(
                     "there are no tests of yours in " + copy.module().resolve("src/test/java")
@@ -327,7 +327,7 @@ public final class Learning {
             if (!lines.isEmpty()) {
                 lines.add("");
             }
-            lines.add(part.file() + ":" + part.line());
+            lines.add(exercises.origins().shown(part.file()) + ":" + part.line());
             lines.addAll(part.lines());
         }
         return lines;

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -15,31 +16,30 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.AtomicFile;
 import kvstore.codec.Html;
 import org.jspecify.annotations.Nullable;
 
-/** Generates the Maven files of a working copy. They refer to the repository's earlier modules by relative path. */
+/** Generates the Maven files of a working copy. They refer to the repository's other modules by relative path. */
 final class MavenFiles {
-    private static final Pattern MODULES = Pattern.compile("(?s)<modules>.*?</modules>");
     private static final Pattern MODULE = Pattern.compile("<module>([^<]+)</module>");
+    private static final Pattern MODULE_LINE = Pattern.compile("\\s*" + MODULE.pattern());
     private static final Pattern PARENT_VERSION = Pattern.compile("(?s)<parent>.*?<version>([^<]+)</version>");
     private static final Pattern PARENT_PATH = Pattern.compile("<relativePath>([^<]+)pom.xml<");
     private static final String PARENT_ENDS = "</version>\n  </parent>\n";
     private static final String PLUGINS_BEGIN = "  <build>\n    <plugins>\n";
 
+    /** Begins the modules that a copy may depend on. */
+    private static final Pattern USABLE = Pattern.compile("integration-tests/test-support|common|week|store/");
+
     /** Begins a path into another module, such as that of imported protobuf files. */
-    private static final String SIBLING = "${project.basedir}/../";
+    static final String SIBLING = "${project.basedir}/../";
 
     private MavenFiles() {}
 
-    /** Returns the module's POM, adjusted to locate its parent, run tests in the repository and tolerate warnings. */
-    static String module(String module, Path directory, Path root) throws IOException {
-        return module(module, Files.readString(root.resolve(module).resolve("pom.xml")), directory, root);
-    }
-
-    /** Adjusts a given version of the module's POM. */
+    /** Adjusts a version of the {@link CopyPom} to locate its parent, run tests in the repository and tolerate warnings. */
     static String module(String module, String pom, Path directory, Path root) {
         Path copy = directory.resolve(module);
         String plugins = String.format(Locale.ROOT, """
@@ -59,29 +59,26 @@ final class MavenFiles {
                 """, relative(copy, root.resolve(module)));
         String parent = "</version>\n    <relativePath>" + relative(copy, root.resolve("pom.xml"))
                 + "</relativePath>\n  </parent>\n";
-        return withReferenceJar(module, pom)
+        return (module.equals(Week.WEEK7.module()) ? withReferenceJar(module, "simulator", pom) : pom)
                 .replace(SIBLING, "${project.basedir}/" + relative(copy, root) + "/")
                 .replace(PARENT_ENDS, parent)
                 .replace(PLUGINS_BEGIN, PLUGINS_BEGIN + plugins);
     }
 
-    /** Puts the classes that a {@link RaftCopy} leaves out on Maven's class path, after the student's own. */
-    private static String withReferenceJar(String module, String pom) {
-        if (!module.equals(Week.WEEK7.module())) {
-            return pom;
-        }
+    /** Puts the module's classes that a new copy leaves out on Maven's class path, after the student's own. */
+    static String withReferenceJar(String module, String artifact, String pom) {
         String jar = SIBLING + module + "/target/" + module + "-${project.version}.jar";
         return pom.replace("  </properties>\n", "    <reference.jar>" + jar + "</reference.jar>\n  </properties>\n")
-                .replace("  </dependencies>\n", """
+                .replace("  </dependencies>\n", String.format(Locale.ROOT, """
                             <dependency>
                               <groupId>kvstore.learn</groupId>
-                              <artifactId>simulator</artifactId>
+                              <artifactId>%s</artifactId>
                               <version>1</version>
                               <scope>system</scope>
                               <systemPath>${reference.jar}</systemPath>
                             </dependency>
                           </dependencies>
-                        """);
+                        """, artifact));
     }
 
     /** Updates the repository's version and location in a copy's POM, without which Maven cannot find the parent. */
@@ -121,13 +118,10 @@ final class MavenFiles {
         if (!Files.exists(pom)) {
             AtomicFile.install(pom, current.getBytes(UTF_8));
         } else if (!modulesOf(directory).containsAll(modulesIn(current))) {
-            String modules =
-                    MODULES.matcher(current).results().findFirst().orElseThrow().group();
             AtomicFile.install(
                     pom,
-                    MODULES.matcher(Files.readString(pom))
-                            .replaceFirst(Matcher.quoteReplacement(modules))
-                            .getBytes(UTF_8));
+                    withModules(Baseline.read(pom), Baseline.encode(current), directory, root)
+                            .getBytes(ISO_8859_1));
         }
         // The parent POM skips the tests of modules that are built only as dependencies.
         List<String> options = new ArrayList<>(
@@ -135,6 +129,21 @@ final class MavenFiles {
         addOptions(directory, options);
         options.add("--file=../pom.xml");
         addOptions(directory.resolve(week.module()), options);
+    }
+
+    /** Gives an aggregator the modules of the current one, and keeps those of the student's own. */
+    private static String withModules(String pom, String current, Path directory, Path root) throws IOException {
+        Set<String> ours = new HashSet<>();
+        modulesOf(root).forEach(module -> ours.add(Week.artifactOf(module)));
+        String listed =
+                MODULE_LINE.matcher(current).results().map(MatchResult::group).collect(Collectors.joining());
+        return MODULE_LINE
+                .matcher(pom)
+                .replaceAll(line -> ours.contains(Week.artifactOf(line.group(1)))
+                                || !Files.exists(directory.resolve(Baseline.decode(line.group(1))))
+                        ? ""
+                        : "$0")
+                .replaceFirst("<modules>", "$0" + Matcher.quoteReplacement(listed));
     }
 
     private static void addOptions(Path directory, List<String> needed) throws IOException {
@@ -166,11 +175,11 @@ final class MavenFiles {
     static String aggregator(Week week, Path directory, Path root) throws IOException {
         List<String> modules = new ArrayList<>();
         for (String module : modulesOf(root)) {
-            boolean isCopy = module.equals(week.module());
-            String path = isCopy ? module : relative(directory, root.resolve(module));
-            modules.add("    <module>" + path + "</module>\n");
-            if (isCopy) {
-                break;
+            if (module.equals(week.module())) {
+                // After a rollback, version 0.7 misses its own spelling, and so replaces the modules that it lacks.
+                modules.add("    <module>./" + module + "</module>\n");
+            } else if (USABLE.matcher(module).lookingAt()) {
+                modules.add("    <module>" + relative(directory, root.resolve(module)) + "</module>\n");
             }
         }
         return String.format(Locale.ROOT, """
@@ -182,7 +191,7 @@ final class MavenFiles {
                   <version>1</version>
                   <packaging>pom</packaging>
 
-                  <!-- Yours is the last one; those before it are the repository's own. -->
+                  <!-- Yours begins with "./"; the others are the repository's own. -->
                   <modules>
                 %s  </modules>
                 </project>
@@ -197,7 +206,7 @@ final class MavenFiles {
 
     /** The modules of the repository in reading order. */
     static List<String> modulesOf(Path root) throws IOException {
-        return modulesIn(Files.readString(root.resolve("pom.xml")));
+        return modulesIn(Baseline.decode(Baseline.read(root.resolve("pom.xml"))));
     }
 
     private static List<String> modulesIn(String pom) {

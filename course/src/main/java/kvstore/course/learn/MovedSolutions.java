@@ -1,7 +1,6 @@
 package kvstore.course.learn;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -81,9 +80,7 @@ final class MovedSolutions {
         }
         List<Part> elsewhere = new ArrayList<>();
         for (String name : copy.sources()) {
-            if (name.endsWith(".java")
-                    && !name.equals(file)
-                    && Files.exists(copy.root().resolve(name))) {
+            if (name.endsWith(".java") && !name.equals(file) && copy.origins().has(name)) {
                 elsewhere.addAll(parts(copy.files().read(name)));
             }
         }

@@ -1,6 +1,5 @@
 package kvstore.course.learn;
 
-import java.nio.file.Files;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -10,7 +9,7 @@ import java.util.stream.Stream;
  */
 final class RaftCopy {
     /** A copy that has this file has the whole module, as all copies had before version 0.7. */
-    private static final String SIMULATOR = "week7-raft/src/support/java/kvstore/raft/sim/SimulatedCluster.java";
+    private static final String SIMULATOR = "week7-raft/src/main/java/kvstore/raft/sim/SimulatedCluster.java";
 
     /** Week 8 has all files with exercises of week 7, because it takes over their solutions. */
     private static final Pattern BOTH_WEEKS = Pattern.compile(
@@ -21,11 +20,9 @@ final class RaftCopy {
 
     private RaftCopy() {}
 
-    /** Returns whether a new copy has a file. That includes the student's own files, which week 8 inherits. */
+    /** Returns whether a new copy has a file of the module. */
     static boolean shows(Exercises exercises, String name) {
-        return !name.contains("/src/")
-                || !Files.exists(exercises.root().resolve(name))
-                || BOTH_WEEKS.matcher(name).find()
+        return BOTH_WEEKS.matcher(name).find()
                 || (exercises.week() == Week.WEEK7 ? WEEK7 : WEEK8)
                         .matcher(name)
                         .find()

@@ -44,7 +44,7 @@ final class Readme {
                     "A new copy has only the " + (week.storeTrack() == Track.PROJECT ? "final project" : "main path")
                             + ". `./kv learn check " + week + " "
                             + exercises.required(week.trackOnRequest()).get(0).name()
-                            + "` adds the rest of the module."));
+                            + "` adds the code of `" + week.counterpart().orElseThrow() + "`."));
             lines.addAll(List.of("", "## " + week.secondTitle().replace(',', ':'), ""));
             lines.addAll(table(exercises.tasks(week.trackOnRequest())));
         }

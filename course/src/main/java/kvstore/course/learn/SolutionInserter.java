@@ -78,7 +78,7 @@ final class SolutionInserter {
             at = theirs.get(i).end();
         }
         result.addAll(lines.subList(at, lines.size()));
-        String reference = Files.readString(exercises.root().resolve(file));
+        String reference = Files.readString(exercises.origins().path(file));
         return Layout.of(text).apply(Imports.addMissing(String.join("\n", result), reference));
     }
 

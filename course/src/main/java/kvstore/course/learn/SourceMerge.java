@@ -40,7 +40,11 @@ final class SourceMerge {
         String mine = Layout.normalize(own);
         String to = Layout.normalize(newer);
         if (!name.endsWith(".java")) {
-            return layout.apply(LineMerge.of(from, mine, to));
+            String byLines = LineMerge.of(from, mine, to);
+            return layout.apply(
+                    name.endsWith("/" + Checksums.POM) && !mine.equals(from)
+                            ? PomMerge.of(from, mine, to).orElse(byLines)
+                            : byLines);
         }
         Aligned aligned = align(from, mine, to);
         String alignedFrom = aligned.base();
@@ -155,7 +159,7 @@ final class SourceMerge {
      * between exercises, so their markers do not correspond. Empty if a solution has no such region.
      */
     private Optional<String> byMethod(String name, String own) throws IOException {
-        String ours = Files.readString(exercises.root().resolve(name));
+        String ours = Files.readString(exercises.origins().path(name));
         List<Part> places = Part.in(exercises.week(), ours);
         Map<Part, List<String>> bodies = new HashMap<>();
         StringBuilder solutions = new StringBuilder();

@@ -5,10 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Creates a working copy: a week's module with its exercises stubbed out, plus the Maven files to build it. */
 final class Starter {
@@ -49,13 +49,16 @@ final class Starter {
         Path real = directory.toRealPath();
         Map<String, String> given = new TreeMap<>(
                 Baseline.ofReference(exercises, real, signaturesOnly).files());
-        if (track == exercises.week().trackOnRequest() || !exercises.hasSecondTrack()) {
+        Origins origins = exercises.origins();
+        boolean withStore = track == exercises.week().trackOnRequest() && exercises.hasSecondTrack();
+        if (withStore || !exercises.hasSecondTrack()) {
             FirstTest.writeTo(real.resolve(module()), exercises.week());
         }
-        if (track != exercises.week().trackOnRequest()) {
-            given.keySet().removeIf(name -> !exercises.isInNewCopy(name));
-        }
-        writeSources(real.resolve(module()), exercises.openAtFirst(), given::containsKey);
+        given.keySet()
+                .removeIf(name ->
+                        !exercises.isInNewCopy(name) && !(withStore && origins.is(Origins.Kind.COUNTERPART, name)));
+        given.put(exercises.week().pom(), CopyPom.of(origins, withStore));
+        write(real, given.keySet().stream().filter(origins::has).toList(), exercises.openAtFirst(), withStore);
         MavenFiles.writeProject(exercises.week(), real, root);
         Baseline baseline = new Baseline(given);
         Files.write(real.resolve(Baseline.FILE), baseline.toBytes());
@@ -68,27 +71,29 @@ final class Starter {
     }
 
     /** Writes only the module's POM and the sources of all tracks, with stubs for the {@code open} tasks. */
-    void writeSources(Path module, Set<String> open) throws IOException {
-        writeSources(module, open, name -> true);
+    void writeSources(Path directory, Set<String> open) throws IOException {
+        write(directory, exercises.origins().names(Origins.Kind.WEEK, Origins.Kind.COUNTERPART), open, true);
     }
 
-    private void writeSources(Path module, Set<String> open, Predicate<String> selected) throws IOException {
-        for (String file : exercises.copiedFiles()) {
-            if (selected.test(module() + "/" + file)) {
-                Path copy = module.resolve(file);
-                Files.createDirectories(copy.getParent());
-                Files.write(copy, source(module() + "/" + file, open));
-            }
+    private void write(Path directory, List<String> names, Set<String> open, boolean withStore) throws IOException {
+        Files.createDirectories(directory.resolve(module()));
+        for (String name : names) {
+            Files.createDirectories(directory.resolve(name).getParent());
+            Files.write(directory.resolve(name), source(name, open));
         }
+        String pom = Baseline.decode(CopyPom.of(exercises.origins(), withStore));
         Files.writeString(
-                module.resolve(Checksums.POM),
-                MavenFiles.module(module(), module.toRealPath().resolveSibling(""), root));
+                directory.resolve(exercises.week().pom()),
+                MavenFiles.module(module(), pom, directory.toRealPath(), root));
     }
 
-    /** Returns the initial contents of a file, whose path is relative to the repository root. */
+    /** Returns the initial contents of a file, given its name in the copy. */
     byte[] source(String name, Set<String> open) throws IOException {
         if (signaturesOnly && exercises.coreFiles().contains(name)) {
-            return Signatures.of(Compilation.systemCompiler(), exercises.week(), Files.readString(root.resolve(name)))
+            return Signatures.of(
+                            Compilation.systemCompiler(),
+                            exercises.week(),
+                            Files.readString(exercises.origins().path(name)))
                     .getBytes(UTF_8);
         }
         return exercises.text(name, open);

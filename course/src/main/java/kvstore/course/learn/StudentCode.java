@@ -112,7 +112,8 @@ public final class StudentCode {
         Exercises exercises = Exercises.of(week, root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory, this::note);
         EngineBuild build = new EngineBuild(exercises, copy, week.storeTrack()).withCurrentWeek();
-        boolean usesOurs = week == Week.WEEK10; // every command passes through all of its exercises
+        boolean usesOurs =
+                week == Week.WEEK10 || week == Week.WEEK12; // every command passes through all of its exercises
         if (usesOurs) {
             build.omitUnwritten();
         }

@@ -9,20 +9,17 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The student's own tests: test sources that exist in the working copy but not in the reference module. */
+/** The student's own tests: test sources that exist in the working copy but not in the repository. */
 final class StudentTests {
     static final Pattern PACKAGE = Pattern.compile("^package ([A-Za-z0-9_.]+);", Pattern.MULTILINE);
 
     private static final String TESTS = "src/test/java";
 
-    private final Path ours;
+    private final Origins ours;
     private final Path copy;
 
-    /**
-     * @param ours the reference module's directory
-     * @param copy the module's directory in the working copy
-     */
-    StudentTests(Path ours, Path copy) {
+    /** @param copy the module's directory in the working copy */
+    StudentTests(Origins ours, Path copy) {
         this.ours = ours;
         this.copy = copy;
     }
@@ -49,13 +46,13 @@ final class StudentTests {
         return classes;
     }
 
-    /** Compiles the tests against the reference module, with any reference tests they use. Returns the errors. */
+    /** Compiles the tests against the reference code, with any reference tests they use. Returns the errors. */
     List<String> compile(List<Path> classPath, Path into) throws IOException {
-        return Compilation.compileWithNeeded(sources(), List.of(ours.resolve(TESTS)), classPath, into, copy);
+        return Compilation.compileWithNeeded(sources(), ours.directories(TESTS), classPath, into, copy);
     }
 
     private Stream<String> files() throws IOException {
         return Exercises.sources(copy, TESTS).stream()
-                .filter(file -> file.endsWith(".java") && !Files.exists(ours.resolve(file)));
+                .filter(file -> file.endsWith(".java") && !ours.has(ours.week().module() + "/" + file));
     }
 }

@@ -2,16 +2,16 @@ package kvstore.course.learn;
 
 /** A sequence of exercises with its own final test. The tracks of a week do not depend on each other. */
 enum Track {
-    /** In weeks 1 to 6 and 10, the naive and the simple code; in later weeks, all exercises but the project. */
+    /** In weeks 1 to 6, 10 and 12, the naive and the simple code; in the others, all exercises but the project. */
     MAIN,
 
-    /** The production code of weeks 1 to 6 and 10. */
+    /** The production code of weeks 1 to 6, 10 and 12. */
     TUNED,
 
     /** Week 9's final project, which continues the main path of weeks 1 to 8. */
     PROJECT;
 
-    /** Returns whether a source file or class of weeks 1 to 10 belongs to the program that this track builds. */
+    /** Returns whether a source file or class belongs to the program that this track builds. */
     boolean isInEngine(String fileOrClass) {
         String name = fileOrClass.replace('/', '.');
         boolean isMain = name.contains("kvstore.simple.") || name.contains("kvstore.raft.");

@@ -7,38 +7,40 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import kvstore.cli.terminal.Suggestion;
+import org.jspecify.annotations.Nullable;
 
 /** A week of the learning path that has exercises. */
 public enum Week {
-    WEEK1("week1-wal", "kvstore.map.MapEngine"),
-    WEEK2("week2-lsm", "kvstore.lsm.LsmEngine"),
-    WEEK3("week3-compaction", "kvstore.leveled.LeveledEngine"),
-    WEEK4("week4-network"),
-    WEEK5("week5-hashing"),
-    WEEK6("week6-replication"),
-    WEEK7("week7-raft"),
-    WEEK8("week7-raft"),
-    WEEK9("week9-cluster"),
-    WEEK10("week10-production"),
-    WEEK11("week11-transactions"),
-    WEEK12("week12-etcd");
+    WEEK1("week1-wal", "store/wal", "kvstore.map.MapEngine"),
+    WEEK2("week2-lsm", "store/lsm", "kvstore.lsm.LsmEngine"),
+    WEEK3("week3-compaction", "store/leveled", "kvstore.leveled.LeveledEngine"),
+    WEEK4("week4-network", "store/net"),
+    WEEK5("week5-hashing", "store/sharded"),
+    WEEK6("week6-replication", "store/standby"),
+    WEEK7("week7-raft", null),
+    WEEK8("week7-raft", null),
+    WEEK9("week9-cluster", "store/cluster"),
+    WEEK10("week10-production", "store/operations"),
+    WEEK11("week11-transactions", "store/view"),
+    WEEK12("week12-etcd", "store/etcd");
 
     private final String module;
+    private final Optional<String> counterpart;
     private final Optional<String> engine;
 
-    Week(String module, String engine) {
+    Week(String module, @Nullable String counterpart, @Nullable String engine) {
         this.module = module;
-        this.engine = Optional.of(engine);
+        this.counterpart = Optional.ofNullable(counterpart);
+        this.engine = Optional.ofNullable(engine);
     }
 
     /**
-     * Creates a week that builds no engine. Its module may need generated code and its tests may take minutes, so a
+     * Creates a week that builds no engine. Its modules may need generated code and their tests may take minutes, so a
      * check compiles and runs only the exercises' tests and their dependencies. The student's example test is in {@code
      * weekN.first-test}.
      */
-    Week(String module) {
-        this.module = module;
-        this.engine = Optional.empty();
+    Week(String module, @Nullable String counterpart) {
+        this(module, counterpart, null);
     }
 
     /** Returns the week {@code week1} or {@code 1}, or throws an {@link IllegalArgumentException} that lists the valid names. */
@@ -58,6 +60,34 @@ public enum Week {
     /** The directory of the module that is built in this week. */
     public String module() {
         return module;
+    }
+
+    /** The name of the module's POM in a working copy. */
+    String pom() {
+        return module + "/" + Checksums.POM;
+    }
+
+    /** The directory of the production store's module on the same subject. It has {@link #trackOnRequest}. */
+    Optional<String> counterpart() {
+        return counterpart;
+    }
+
+    /** Returns the directory of the counterpart of a week's artifact, or that of the week of a counterpart's artifact. */
+    static Optional<String> otherHalfOf(String artifact) {
+        for (Week week : values()) {
+            if (week.module.equals(artifact)) {
+                return week.counterpart;
+            }
+            if (week.counterpart.map(Week::artifactOf).filter(artifact::equals).isPresent()) {
+                return Optional.of(week.module);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the artifact that is built in a module's directory. */
+    static String artifactOf(String module) {
+        return module.substring(module.lastIndexOf('/') + 1);
     }
 
     /**
@@ -82,7 +112,7 @@ public enum Week {
         if (engine.isPresent()) {
             return withEngines().subList(0, withEngines().indexOf(this));
         }
-        if (track != storeTrack() || !hasProcesses()) {
+        if (track != storeTrack() || this == WEEK11) {
             return List.of();
         }
         if (this == WEEK9) {

@@ -27,9 +27,6 @@ final class WorkingCopy {
     /** Per-test timeout. The slowest reference test takes a third of it on a busy machine. */
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
-    /** Maven's output directory for protobuf sources. They are generated, so the copy uses the original's. */
-    static final String GENERATED = "target/generated-sources/protobuf";
-
     /** An empty file that marks a copy created with {@code --signatures}. */
     static final String SIGNATURES_ONLY = ".signatures";
 
@@ -124,6 +121,10 @@ final class WorkingCopy {
                 && (isSignaturesOnly() || hasStarted(exercises, Track.MAIN))
                 && !hasStarted(exercises, store);
         return prefersChapters ? Track.MAIN : store;
+    }
+
+    Origins origins() {
+        return new Origins(week, root);
     }
 
     /** The repository root. */
@@ -392,12 +393,11 @@ final class WorkingCopy {
     /** Returns the reference test files that differ in the copy. */
     List<String> changedTests() throws IOException {
         List<String> changed = new ArrayList<>();
-        for (String file : Exercises.sources(original(), "src/test")) {
-            String name = week.module() + "/" + file;
-            String copy = Layout.normalize(files.unstamped(name));
-            if (files.exists(name)
-                    && !copy.equals(Layout.normalize(Baseline.read(original().resolve(file))))) {
-                changed.add(file);
+        for (String name : files.list(week.module() + "/src/test")) {
+            if (origins().has(name)
+                    && !Layout.normalize(files.unstamped(name))
+                            .equals(Layout.normalize(Baseline.read(origins().path(name))))) {
+                changed.add(name);
             }
         }
         return changed;
@@ -428,7 +428,8 @@ final class WorkingCopy {
         List<Path> sourcePath = new ArrayList<>(List.of(
                 module().resolve("src/main/java"),
                 module().resolve("src/test/java"),
-                original().resolve(GENERATED)));
+                origins().support()));
+        week.counterpart().ifPresent(store -> sourcePath.add(root.resolve(store).resolve(Origins.GENERATED)));
         if (week.hasNodes()) {
             sourcePath.add(original().resolve("src/main/java")); // the classes that a RaftCopy leaves out
         }
@@ -446,7 +447,8 @@ final class WorkingCopy {
                 }
             }
         }
-        return Compilation.compile(sources, classPath(earlier), into, directory);
+        return Compilation.compileWithNeeded(
+                sources, List.of(origins().support()), classPath(earlier), into, directory);
     }
 
     private List<Path> classPath(List<Path> earlier) throws IOException {
@@ -467,9 +469,10 @@ final class WorkingCopy {
         if (week.engine().isEmpty()) {
             return testClassesOf(TaskFile.of(week));
         }
-        return Exercises.sources(original(), "src/test/java").stream()
-                .filter(file -> file.endsWith("Test.java"))
-                .map(file -> file.substring("src/test/java/".length(), file.length() - ".java".length())
+        String tests = week.module() + "/src/test/java/";
+        return origins().names(Origins.Kind.WEEK, Origins.Kind.COUNTERPART).stream()
+                .filter(name -> name.startsWith(tests) && name.endsWith("Test.java"))
+                .map(name -> name.substring(tests.length(), name.length() - ".java".length())
                         .replace('/', '.'))
                 .toList();
     }

@@ -28,7 +28,7 @@ class FirstTestTest {
     void isFoundAmongTheReadersTests(Week week) throws IOException {
         FirstTest.writeTo(directory, week);
 
-        Path ours = Files.createDirectory(directory.resolve("ours"));
+        Origins ours = new Origins(week, StarterHarness.root());
         assertThat(new StudentTests(ours, directory).classes())
                 .singleElement()
                 .asString()
@@ -41,10 +41,7 @@ class FirstTestTest {
     void compilesAgainstTheWeeksModule(Week week) throws IOException {
         FirstTest.writeTo(directory, week);
         Path root = StarterHarness.root();
-        Path built = root.resolve(week.module()).resolve("target");
-        String classPath = Stream.concat(
-                        Stream.of(built.resolve("test-classes"), built.resolve("classes")),
-                        ClassPath.of(week, root).stream())
+        String classPath = Stream.concat(StarterHarness.built(week).stream(), ClassPath.of(week, root).stream())
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator));
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-encoding", "UTF-8", "-cp", classPath));

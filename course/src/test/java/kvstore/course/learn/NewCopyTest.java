@@ -54,10 +54,10 @@ class NewCopyTest {
                 .filter(name -> name.matches(".*/\\w+\\.java"))
                 .map(copy::file)
                 .toList();
-        List<Path> generated = List.of(root.resolve(week.module()).resolve(WorkingCopy.GENERATED));
+        List<Path> support = List.of(copy.origins().support());
 
         assertThat(Compilation.compileWithNeeded(
-                        sources, generated, ClassPath.of(week, root), copy.file("target"), copy.module()))
+                        sources, support, ClassPath.of(week.module(), root), copy.file("target"), copy.module()))
                 .isEmpty();
     }
 
@@ -68,7 +68,7 @@ class NewCopyTest {
 
         Learning.of(WEEK5, root).start("ring", student.copy(WEEK5));
 
-        assertThat(copy.sources()).containsAll(Exercises.sources(root, "week5-hashing/src"));
+        assertThat(copy.sources()).containsAll(copy.origins().names());
         assertThat(student.source(WEEK5, "hashing/Ring")).content().contains(Task.NOT_DONE);
         for (String name : copy.sources()) {
             if (!mainPath.contains(name)) {

@@ -174,7 +174,7 @@ class ReleasedCopyTest {
         for (Part solution : Part.in(week, before)) {
             assertThat(own).as(name).contains(String.join("\n", solution.body()));
         }
-        Path ours = StarterHarness.root().resolve(name);
+        Path ours = new Origins(week, StarterHarness.root()).path(name);
         if (Files.exists(ours)) {
             // An old solution may need an import that ours no longer does.
             String ignored = own.contains("// exercise " + week)

@@ -239,7 +239,8 @@ class RepositoryUpdateTest {
 
         CopyUpdate.open(exercises(root), moved, notes::add);
 
-        assertThat(moved.resolve(POM)).hasContent(MavenFiles.module(Week.WEEK5.module(), moved, root));
+        assertThat(moved.resolve(POM))
+                .hasContent(MavenFiles.module(Week.WEEK5.module(), Files.readString(root.resolve(POM)), moved, root));
     }
 
     @Test

@@ -62,12 +62,14 @@ class SignaturesTest {
         Exercises exercises = Exercises.of(week, root);
         List<Path> sources = new ArrayList<>();
         for (String file : exercises.coreFiles()) {
-            String stripped = Signatures.of(Compilation.systemCompiler(), week, Files.readString(root.resolve(file)));
+            String stripped = Signatures.of(
+                    Compilation.systemCompiler(),
+                    week,
+                    Files.readString(exercises.origins().path(file)));
             assertThat(stripped).as(file).containsPattern(Signatures.STUB).doesNotContain("// exercise " + week + "/");
             sources.add(Files.writeString(directory.resolve(Path.of(file).getFileName()), stripped));
         }
-        List<Path> classPath =
-                new ArrayList<>(List.of(root.resolve(week.module()).resolve("target/classes")));
+        List<Path> classPath = new ArrayList<>(StarterHarness.built(week));
         classPath.addAll(ClassPath.of(week, root));
 
         assertThat(Compilation.compile(sources, classPath, directory.resolve("classes"), directory))

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kvstore.lab.bugs.SourceTree;
 
 /** Creates copies of a week's module with some exercises unsolved, and runs their tests. */
@@ -27,12 +28,20 @@ final class StarterHarness {
         return SourceTree.find().root().toRealPath();
     }
 
+    /** Returns the class directories, with the tests', that Maven has built for all tracks of a week. */
+    static List<Path> built(Week week) throws IOException {
+        Origins origins = new Origins(week, root());
+        return Stream.of("target/test-classes", ClassPath.CLASSES)
+                .flatMap(classes -> origins.directories(classes).stream())
+                .toList();
+    }
+
     /** A compiled working copy with some solutions removed. */
     record Compiled(WorkingCopy copy, Path classes) {}
 
     Compiled compiled(Exercises exercises, Set<String> open) throws IOException {
         Path place = directory.resolve("copy" + copies++);
-        new Starter(exercises, root).writeSources(place.resolve(week.module()), open);
+        new Starter(exercises, root).writeSources(place, open);
         WorkingCopy copy = WorkingCopy.in(place, week, root);
         Path classes = place.resolve("classes");
         assertThat(copy.compile(classes))

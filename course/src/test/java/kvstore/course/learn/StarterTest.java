@@ -58,10 +58,14 @@ class StarterTest {
             new SolutionInserter(exercises, copy).of(task);
         }
 
-        for (String file : Exercises.sources(root.resolve(week.module()), "src")) {
-            assertThat(copy.module().resolve(file))
-                    .as(file)
-                    .hasSameBinaryContentAs(root.resolve(week.module()).resolve(file));
+        List<String> given = copy.sources().stream()
+                .filter(name -> !name.endsWith("/FirstTest.java") && !name.endsWith(".mine"))
+                .toList();
+        exercises.tasks().forEach(task -> assertThat(given).containsAll(exercises.files(task)));
+        for (String name : given) {
+            assertThat(copy.file(name))
+                    .as(name)
+                    .hasSameBinaryContentAs(copy.origins().path(name));
         }
         assertThat(Files.exists(copy.module().resolve("pom.xml"))).isTrue();
     }

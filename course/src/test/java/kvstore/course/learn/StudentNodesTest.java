@@ -28,8 +28,7 @@ class StudentNodesTest {
     /** Creates a working copy in which the exercises "append" and "commit" are unsolved. */
     private Path copy() throws IOException {
         Path root = StarterHarness.root();
-        new Starter(Exercises.of(Week.WEEK7, root), root)
-                .writeSources(directory.resolve("week7-raft"), Set.of("append", "commit"));
+        new Starter(Exercises.of(Week.WEEK7, root), root).writeSources(directory, Set.of("append", "commit"));
         return directory;
     }
 

@@ -16,7 +16,7 @@ class WorkingCopyTest {
         String module = Week.WEEK1.module();
         Exercises exercises = Exercises.of(Week.WEEK1, root);
         new Starter(exercises, root).writeTo(directory);
-        String current = MavenFiles.module(module, directory, root) + "<!-- the learner's café -->";
+        String current = Files.readString(directory.resolve(Week.WEEK1.pom())) + "<!-- the learner's café -->";
         Path pom = directory.resolve(module).resolve("pom.xml");
         Files.writeString(pom, current.replaceFirst("<version>[^<]+", "<version>0.2.0-SNAPSHOT"));
 

@@ -50,8 +50,7 @@ final class WrongBodyHarness implements Closeable {
         this.exercises = exercises;
         root = StarterHarness.root();
         this.directory = directory;
-        Path built = root.resolve(exercises.week().module()).resolve("target");
-        reference = List.of(built.resolve("test-classes"), built.resolve("classes"));
+        reference = StarterHarness.built(exercises.week());
         libraries = ClassPath.of(exercises.week(), root);
         files.setLocationFromPaths(
                 StandardLocation.CLASS_PATH,

@@ -49,7 +49,7 @@ public record TestedBug(
 
     static String moduleOf(List<SourceChange> changes) {
         String file = changes.get(0).file();
-        return file.substring(0, file.indexOf('/'));
+        return file.substring(0, file.indexOf("/src/"));
     }
 
     @Override
