@@ -55,12 +55,12 @@ record Damage(int node, NodeFile kind, FileDamage how, int seed) {
     }
 
     void inject(Session session) throws IOException, InterruptedException {
-        Path directory = session.nodes().directory(node);
+        Path directory = session.cluster().hosts().directory(node);
         if (kind == NodeFile.TABLE && kind.in(directory).isEmpty()) {
             session.flush(node);
         }
         if (kind == NodeFile.IDENTITY && how == FileDamage.DELETE) {
-            var unused = session.nodes().kill(node); // without this file, no command could stop the process
+            var unused = session.cluster().hosts().kill(node); // without this file, no command could stop the process
         }
         Optional<String> change = corruptOneOf(kind.in(directory));
         session.log(line() + " → " + change.orElse("nothing, because there is no such file"));

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
+import kvstore.nodes.ProcessCluster;
 
 /** Recognizes a node's advice to delete its directory, and checks that no Raft group still needs the node. */
 final class DeletionAdvice {
@@ -23,10 +24,10 @@ final class DeletionAdvice {
      * Throws {@link AssertionError} if a group still has the node as a voter. A replica's members may be outdated, so
      * only the most advanced replica counts, and only if it leads or all other nodes respond.
      */
-    static void requireSafe(LocalNode leaving, Nodes nodes) throws IOException {
+    static void requireSafe(LocalNode leaving, ProcessCluster nodes) throws IOException {
         Map<String, GroupStatus> newest = new HashMap<>();
         boolean allRespond = true;
-        for (LocalNode node : nodes.all()) {
+        for (LocalNode node : nodes.nodes()) {
             Optional<NodeStatus> status = node.status();
             allRespond &= status.isPresent() || node.equals(leaving);
             for (GroupStatus replica :

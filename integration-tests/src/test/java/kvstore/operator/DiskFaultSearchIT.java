@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import kvstore.io.FileTree;
 import kvstore.realworld.Totals;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
@@ -111,7 +112,7 @@ class DiskFaultSearchIT {
         if (cluster != null) {
             cluster.close();
             cluster = null;
-            Nodes.delete(directoryOf(clusters));
+            FileTree.delete(directoryOf(clusters));
         }
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import kvstore.cli.cluster.LocalNode;
+import kvstore.nodes.ProcessCluster;
 
 /**
  * The step {@code exchange NODE...}, which starts {@code kv node --join --replaces} for all these nodes at once, whether
@@ -16,7 +17,7 @@ final class Exchange {
     static final String VERB = "exchange";
 
     private final Session session;
-    private final Nodes nodes;
+    private final ProcessCluster nodes;
     private final List<Successor> successors = new ArrayList<>();
 
     /** @param replaced empty if its directory is lost */
@@ -24,11 +25,11 @@ final class Exchange {
 
     Exchange(Session session) {
         this.session = session;
-        this.nodes = session.nodes();
+        this.nodes = session.cluster();
     }
 
     void perform(Step step) throws IOException, InterruptedException {
-        Set<Integer> staying = nodes.awake();
+        Set<Integer> staying = nodes.hosts().awake();
         staying.retainAll(session.disks().members());
         staying.removeAll(step.nodes());
         List<String> seeds = new ArrayList<>();
@@ -57,15 +58,18 @@ final class Exchange {
     }
 
     private void startSuccessorOf(int old, String seeds) throws IOException {
-        int node = nodes.unusedNumber(session.disks().members());
-        session.count("exchanges of " + (nodes.processes().containsKey(old) ? "running" : "dead") + " nodes");
+        int node = nodes.hosts().unusedNumber(session.disks().members());
+        session.count("exchanges of " + (nodes.hosts().processes().containsKey(old) ? "running" : "dead") + " nodes");
         session.disks().beginExchange(old, node);
         List<String> options = List.of(
                 "--join", seeds, "--replaces", "n" + old, "--name", "n" + node, "--address", nodes.unusedAddress());
         session.log("kv node " + String.join(" ", options));
         Optional<LocalNode> replaced = nodes.find(old);
         successors.add(new Successor(
-                node, session.program().startNode(nodes.directory(node), nodes.log(node), options), replaced));
+                node,
+                session.program()
+                        .startNode(nodes.hosts().directory(node), nodes.hosts().log(node), options),
+                replaced));
     }
 
     private void finish(Step step) throws IOException, InterruptedException {
@@ -80,8 +84,8 @@ final class Exchange {
         new SuggestedCommands(session).followUntilAllIsWell(); // a successor may have exited after the last status
         for (Successor successor : successors) {
             session.count(hasJoined(successor) ? "exchanges completed" : "exchanges rejected");
-            if (!nodes.directories().contains(successor.node())) {
-                nodes.lose(successor.node()); // only its output is left
+            if (!nodes.hosts().directories().contains(successor.node())) {
+                nodes.hosts().lose(successor.node()); // only its output is left
             }
         }
         session.disks().endExchanges();
@@ -100,7 +104,7 @@ final class Exchange {
     private boolean hasReplacedNode() throws IOException {
         for (Successor successor : successors) {
             if (hasJoined(successor)
-                    && successor.replaced().filter(nodes.all()::contains).isPresent()) {
+                    && successor.replaced().filter(nodes.nodes()::contains).isPresent()) {
                 return true;
             }
         }
@@ -109,6 +113,6 @@ final class Exchange {
 
     private boolean hasJoined(Successor successor) throws IOException {
         return successor.process().isAlive()
-                && nodes.output(successor.node()).stream().anyMatch(line -> line.contains(" listens on "));
+                && nodes.hosts().output(successor.node()).stream().anyMatch(line -> line.contains(" listens on "));
     }
 }

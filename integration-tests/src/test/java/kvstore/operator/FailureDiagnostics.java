@@ -7,6 +7,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import kvstore.nodes.ProcessCluster;
 
 /**
  * The nodes' logs and thread dumps after a failure. They are saved in {@code target/operator-PID}, because the
@@ -25,28 +26,28 @@ final class FailureDiagnostics {
     }
 
     /** Saves the evidence, and reports the end of each node's log. */
-    void keep(Nodes nodes, StepLog story) throws IOException, InterruptedException {
+    void keep(ProcessCluster nodes, StepLog story) throws IOException, InterruptedException {
         Files.createDirectories(target);
-        Map<Integer, ProcessHandle> processes = nodes.processes();
-        processes.keySet().retainAll(nodes.awake());
+        Map<Integer, ProcessHandle> processes = nodes.hosts().processes();
+        processes.keySet().retainAll(nodes.hosts().awake());
         for (Map.Entry<Integer, ProcessHandle> node : processes.entrySet()) {
             keepThreads(node.getValue(), target.resolve("n" + node.getKey() + "-threads.txt"));
         }
         keepThreads(ProcessHandle.current(), target.resolve("test-threads.txt"));
-        for (int node : nodes.directories()) {
+        for (int node : nodes.hosts().directories()) {
             Path log = target.resolve("n" + node + "-log.txt");
-            if (!Files.exists(nodes.log(node))) {
+            if (!Files.exists(nodes.hosts().log(node))) {
                 continue; // it was never started
             }
-            Files.copy(nodes.log(node), log, StandardCopyOption.REPLACE_EXISTING);
+            Files.copy(nodes.hosts().log(node), log, StandardCopyOption.REPLACE_EXISTING);
             story.add(lastWords(nodes, node));
         }
         story.add("more is in " + target);
     }
 
     /** Returns the end of a node's log as one line. Stack traces are reduced to their exceptions. */
-    static String lastWords(Nodes nodes, int node) throws IOException {
-        List<String> said = nodes.output(node).stream()
+    static String lastWords(ProcessCluster nodes, int node) throws IOException {
+        List<String> said = nodes.hosts().output(node).stream()
                 .filter(line -> !line.startsWith("\t"))
                 .map(line -> line.substring(0, Math.min(line.length(), MAX_CHARACTERS)))
                 .toList();

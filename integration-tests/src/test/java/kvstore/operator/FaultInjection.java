@@ -82,7 +82,7 @@ final class FaultInjection implements Closeable {
             Deadline expires = Deadline.after(ttl.toMillis());
             data.write(client, ttl);
             awaitApplied();
-            for (int each : session.nodes().awake()) {
+            for (int each : session.cluster().hosts().awake()) {
                 try (KvClient local = KvClient.connect(cluster.addressOf(each))) {
                     local.flush();
                     local.compact(KeyRange.all()); // otherwise a compaction might soon delete the faulty table
@@ -157,9 +157,10 @@ final class FaultInjection implements Closeable {
     }
 
     private long replicas() throws IOException {
-        return session.nodes().directories().stream()
-                .mapToLong(each ->
-                        NodeFile.WATERMARK.in(session.nodes().directory(each)).size())
+        return session.cluster().hosts().directories().stream()
+                .mapToLong(each -> NodeFile.WATERMARK
+                        .in(session.cluster().hosts().directory(each))
+                        .size())
                 .sum();
     }
 
@@ -167,7 +168,7 @@ final class FaultInjection implements Closeable {
     private void injectIntoSource() throws IOException, InterruptedException {
         List<DiskRule> rules = new ArrayList<>();
         try {
-            for (int each : session.nodes().awake()) {
+            for (int each : session.cluster().hosts().awake()) {
                 if (each != node) {
                     rules.add(cluster.machines().onCalls(each, Call.MKDIR, CHECKPOINT, Effect.FAIL));
                 }
@@ -178,7 +179,7 @@ final class FaultInjection implements Closeable {
         } finally {
             rules.forEach(DiskRule::close);
         }
-        Path target = session.nodes().directory(other);
+        Path target = session.cluster().hosts().directory(other);
         if (!Deadline.renewable(REPAIR_MILLIS)
                 .await(() -> !corruption.orElseThrow().isUsedIn(target))) {
             throw new AssertionError("P17: n" + other + " is not repaired, although an intact replica is healthy");
@@ -245,11 +246,12 @@ final class FaultInjection implements Closeable {
     }
 
     private Stream<Path> filesOf(int owner, NodeFile kind) {
-        return kind.in(session.nodes().directory(owner)).stream().filter(file -> file.startsWith(directoryOf(owner)));
+        return kind.in(session.cluster().hosts().directory(owner)).stream()
+                .filter(file -> file.startsWith(directoryOf(owner)));
     }
 
     private Path directoryOf(int owner) {
-        return session.nodes().directory(owner).resolve(group.id());
+        return session.cluster().hosts().directory(owner).resolve(group.id());
     }
 
     private FileByte find(List<Path> files, String marker, Place place) throws IOException {

@@ -118,7 +118,7 @@ final class FaultTrial {
     /** Makes the node access the faulty place, and returns what did. A running node rarely reads its log. */
     private String provoke(FaultInjection injection) throws IOException, InterruptedException {
         DiskFault fault = injection.fault();
-        if (!fault.lastsIn(session.nodes().directory(injection.node()))) {
+        if (!fault.lastsIn(session.cluster().hosts().directory(injection.node()))) {
             return "nothing";
         }
         String address = cluster.addressOf(injection.node());
@@ -157,7 +157,7 @@ final class FaultTrial {
 
     /** If the node hangs while it starts, only the command is killed. */
     private void restartWithFault(FaultInjection injection) throws IOException, InterruptedException {
-        var unused = session.nodes().kill(injection.node());
+        var unused = session.cluster().hosts().kill(injection.node());
         String line = "cluster restart " + injection.node();
         Future<Program.Ended> restart = session.program().begin(line);
         boolean hangs = combination.fault() == Fault.HUNG_READ;
@@ -168,7 +168,7 @@ final class FaultTrial {
 
     private boolean isFaulty(FaultInjection injection) throws IOException {
         return injection.fault().isMet()
-                && injection.fault().lastsIn(session.nodes().directory(injection.node()));
+                && injection.fault().lastsIn(session.cluster().hosts().directory(injection.node()));
     }
 
     private void requireReport(FaultInjection injection, Deadline deadline) throws IOException, InterruptedException {
@@ -213,13 +213,14 @@ final class FaultTrial {
         int restarts = 0;
         while (true) {
             for (int node : Set.copyOf(session.disks().damaged())) {
-                if (!session.nodes().processes().containsKey(node)) {
-                    String lastWords = FailureDiagnostics.lastWords(session.nodes(), node);
+                if (!session.cluster().hosts().processes().containsKey(node)) {
+                    String lastWords = FailureDiagnostics.lastWords(session.cluster(), node);
                     if (++restarts > MAX_RESTARTS) {
                         throw new AssertionError("P17: n" + node + " exits after every restart; " + lastWords);
                     }
-                    if (DeletionAdvice.isIn(session.nodes().exitMessages().getOrDefault(node, ""))) {
-                        DeletionAdvice.requireSafe(session.nodes().find(node).orElseThrow(), session.nodes());
+                    if (DeletionAdvice.isIn(
+                            session.cluster().hosts().exitMessages().getOrDefault(node, ""))) {
+                        DeletionAdvice.requireSafe(session.cluster().find(node).orElseThrow(), session.cluster());
                     }
                     session.log(lastWords);
                     String line = "cluster restart " + node;

@@ -4,11 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kvstore.Cursor;
@@ -16,10 +23,16 @@ import kvstore.KeyRange;
 import kvstore.WriteBatch;
 import kvstore.corruption.FileDamage;
 import kvstore.corruption.NodeFile;
+import kvstore.integration.SmallFileSystem;
 import kvstore.net.KvClient;
+import kvstore.nodes.BuiltJar;
+import kvstore.nodes.ProcessCluster;
+import kvstore.ports.FreePorts;
+import kvstore.programs.Programs;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Setting;
 import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,7 +54,12 @@ class LargeDataIT {
     /** Less than the half of the data that is restored. */
     private static final int RESTORED_DISK_MEBIBYTES = 192;
 
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
     private final long seed = Setting.seed();
+
+    /** The file system of each node that should be running, by its directory. */
+    private final Map<Path, SmallFileSystem> disks = new HashMap<>();
 
     @TempDir
     private Path directory;
@@ -49,28 +67,95 @@ class LargeDataIT {
     @Test
     void clusterWithMoreDataThanOneNodeHoldsIsMaintainedAndRestored() throws Exception {
         Path backups = directory.resolve("backups");
-        try (Program program = new Program(directory, Map.of())) {
-            int acknowledged;
-            try (SmallMachines old = new SmallMachines(program, directory.resolve("old"), DISK_MEBIBYTES)) {
-                old.create(7, 14);
-                load(old);
-                acknowledged = maintainUnderWrites(old);
-                old.run("backup " + backups);
-            }
-            try (SmallMachines fresh = new SmallMachines(program, directory.resolve("new"), RESTORED_DISK_MEBIBYTES)) {
-                fresh.create(7, 7);
-                fresh.run("restore " + backups + " --into-empty");
-                try (KvClient client = connect(fresh)) {
-                    assertKeys(client, "dropped", 0);
-                    assertKeys(client, "kept", KEYS_PER_HALF);
-                    assertKeys(client, "live", acknowledged);
-                }
+        int acknowledged;
+        try (ProcessCluster old = ProcessCluster.in(directory.resolve("old"))) {
+            create(old, DISK_MEBIBYTES, 14);
+            load(old);
+            acknowledged = maintainUnderWrites(old);
+            run(old, "backup " + backups);
+        }
+        releaseDisks();
+        try (ProcessCluster fresh = ProcessCluster.in(directory.resolve("new"))) {
+            create(fresh, RESTORED_DISK_MEBIBYTES, 7);
+            run(fresh, "restore " + backups + " --into-empty");
+            try (KvClient client = fresh.client(TIMEOUT)) {
+                assertKeys(client, "dropped", 0);
+                assertKeys(client, "kept", KEYS_PER_HALF);
+                assertKeys(client, "live", acknowledged);
             }
         }
     }
 
-    private void load(SmallMachines cluster) throws IOException {
-        try (KvClient client = connect(cluster)) {
+    @AfterEach
+    void releaseDisks() throws IOException {
+        for (SmallFileSystem disk : disks.values()) {
+            disk.close();
+        }
+        disks.clear();
+    }
+
+    private void create(ProcessCluster cluster, int diskMebibytes, int shards) throws Exception {
+        for (int node = 1; node <= 7; node++) {
+            start(cluster, node, diskMebibytes);
+        }
+        run(cluster, "cluster balance --yes --shards " + shards);
+    }
+
+    /** Starts a node with a small heap, on a size-limited file system of its own. */
+    private void start(ProcessCluster cluster, int node, int diskMebibytes, String... more) throws Exception {
+        Path data = Files.createDirectories(cluster.hosts().directory(node));
+        Optional<SmallFileSystem> disk = SmallFileSystem.tryMount(data, diskMebibytes);
+        if (disk.isEmpty()) {
+            Programs.skip("a cluster with small disks", "no tmpfs can be mounted here");
+        }
+        disks.put(data, disk.orElseThrow());
+        List<String> options = new ArrayList<>(List.of("--experiments", "--no-redis", Program.SMALL_CACHE));
+        Collections.addAll(
+                options, "--address=127.0.0.1:" + FreePorts.one(), "--log-address=127.0.0.1:" + FreePorts.one());
+        // The nodes share the processors, so each may pause for seconds.
+        Collections.addAll(options, "--memtable-size=1MB", "--election-timeout=3s");
+        Collections.addAll(options, more);
+        var unused = cluster.launch(node, BuiltJar.kv("-Xmx128m"), options, logOf(data));
+    }
+
+    private static Path logOf(Path data) {
+        return Path.of(data + ".log");
+    }
+
+    private void run(ProcessCluster cluster, String line) throws Exception {
+        Program.Ended ended = attempt(cluster, line);
+        assertThat(ended.isDone()).as("kv %s: %s", line, ended).isTrue();
+    }
+
+    /** Runs a command, and requires that no node has exited, as it does if its heap or its disk is full. */
+    private Program.Ended attempt(ProcessCluster cluster, String line) throws Exception {
+        try (Program program = new Program(directory, Map.of())) {
+            Program.Ended ended =
+                    program.run(line + " --connect " + cluster.addresses(), Deadline.after(600_000), true);
+            Set<Integer> running = cluster.hosts().processes().keySet();
+            for (int node : cluster.hosts().directories()) {
+                if (!running.contains(node)) {
+                    throw new AssertionError("n" + node + " has exited:\n"
+                            + Files.readString(logOf(cluster.hosts().directory(node))));
+                }
+            }
+            return ended;
+        }
+    }
+
+    /** Repeats a command until it succeeds. */
+    private void await(ProcessCluster cluster, String line) throws Exception {
+        List<Program.Ended> results = new ArrayList<>();
+        var unused = Eventually.present(
+                () -> {
+                    results.add(0, attempt(cluster, line));
+                    return Optional.of(results.get(0)).filter(Program.Ended::isDone);
+                },
+                () -> "kv " + line + ": " + results.get(0));
+    }
+
+    private void load(ProcessCluster cluster) throws IOException {
+        try (KvClient client = cluster.client(TIMEOUT)) {
             for (int first = 0; first < KEYS_PER_HALF; first += KEYS_PER_BATCH) {
                 for (String prefix : new String[] {"dropped", "kept"}) {
                     WriteBatch batch = new WriteBatch();
@@ -84,9 +169,9 @@ class LargeDataIT {
     }
 
     /** Returns the number of keys that a client has written meanwhile. None of its writes may fail. */
-    private int maintainUnderWrites(SmallMachines cluster) throws Exception {
+    private int maintainUnderWrites(ProcessCluster cluster) throws Exception {
         AtomicBoolean finished = new AtomicBoolean();
-        try (KvClient client = connect(cluster)) {
+        try (KvClient client = cluster.client(TIMEOUT)) {
             FutureTask<Integer> writer = new FutureTask<>(() -> {
                 int written = 0;
                 for (; !finished.get(); written++) {
@@ -104,33 +189,34 @@ class LargeDataIT {
         }
     }
 
-    private void maintain(SmallMachines cluster) throws Exception {
-        cluster.start("n8");
-        cluster.run("cluster balance");
+    private void maintain(ProcessCluster cluster) throws Exception {
+        start(cluster, 8, DISK_MEBIBYTES);
+        run(cluster, "cluster balance");
 
-        cluster.lose("n2");
-        cluster.start("n9", "--replaces", "n2");
-        cluster.await("cluster status");
-        cluster.run("cluster balance");
+        var unused = cluster.hosts().kill(2);
+        disks.remove(cluster.hosts().directory(2)).close();
+        start(cluster, 9, DISK_MEBIBYTES, "--replaces", "n2");
+        await(cluster, "cluster status");
+        run(cluster, "cluster balance");
 
         Eventually.isTrue(() -> isCorruptTableRepaired(cluster));
-        cluster.await("cluster check");
+        await(cluster, "cluster check");
 
-        long before = tableBytes(cluster.dataOf("n3"));
-        cluster.run("delete --prefix dropped: --yes");
-        Eventually.isTrue(() -> tableBytes(cluster.dataOf("n3")) < before * 3 / 4);
+        long before = tableBytes(cluster.hosts().directory(3));
+        run(cluster, "delete --prefix dropped: --yes");
+        Eventually.isTrue(() -> tableBytes(cluster.hosts().directory(3)) < before * 3 / 4);
     }
 
     /** Returns false if a compaction has deleted the table before any read met the corruption. */
-    private boolean isCorruptTableRepaired(SmallMachines cluster) throws Exception {
-        Path largest = NodeFile.TABLE.in(cluster.dataOf("n3")).stream()
+    private boolean isCorruptTableRepaired(ProcessCluster cluster) throws Exception {
+        Path largest = NodeFile.TABLE.in(cluster.hosts().directory(3)).stream()
                 .max(Comparator.comparingLong(table -> table.toFile().length()))
                 .orElseThrow();
         var unused = FileDamage.FLIP.applyTo(largest, new Random(seed));
-        var findsTheCorruption = cluster.attempt("cluster check");
-        cluster.await("cluster status");
+        var findsTheCorruption = attempt(cluster, "cluster check");
+        await(cluster, "cluster status");
         return !findsTheCorruption.isDone()
-                || cluster.attempt("cluster status").toString().contains("was repaired");
+                || attempt(cluster, "cluster status").toString().contains("was repaired");
     }
 
     private static long tableBytes(Path node) {
@@ -148,10 +234,6 @@ class LargeDataIT {
             }
         }
         assertThat(found).as("keys with the prefix %s", prefix).isEqualTo(count);
-    }
-
-    private static KvClient connect(SmallMachines cluster) throws IOException {
-        return KvClient.connect(cluster.addresses(), Duration.ofMinutes(2));
     }
 
     /** The keys of one batch share a hash tag, so that the batch needs no two-phase commit. */

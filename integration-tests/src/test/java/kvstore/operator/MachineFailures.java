@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import kvstore.nodes.ProcessCluster;
 
 /** Injects machine failures. Without {@link Machines}, only process-level failures are available. */
 final class MachineFailures {
@@ -42,7 +43,7 @@ final class MachineFailures {
 
     private static final long MAX_NANOS_OF_A_WRITE = TimeUnit.SECONDS.toNanos(1);
 
-    private final Nodes nodes;
+    private final ProcessCluster nodes;
     private final Optional<Machines> machines;
     private final Random random;
 
@@ -51,7 +52,7 @@ final class MachineFailures {
 
     private int count;
 
-    MachineFailures(Nodes nodes, Optional<Machines> machines, Random random) {
+    MachineFailures(ProcessCluster nodes, Optional<Machines> machines, Random random) {
         this.nodes = nodes;
         this.machines = machines;
         this.random = random;
@@ -84,10 +85,10 @@ final class MachineFailures {
     /** Starts a disk fault on a node, and returns whether it lasts until {@link #happens}. */
     boolean begins(Step accident) throws IOException {
         Machines.Trouble trouble = TROUBLES.get(accident.verb());
-        if (trouble == null || machines.isEmpty() || !nodes.awake().contains(accident.node())) {
+        if (trouble == null || machines.isEmpty() || !nodes.hosts().awake().contains(accident.node())) {
             return false;
         }
-        troubled = Optional.ofNullable(nodes.processes().get(accident.node()));
+        troubled = Optional.ofNullable(nodes.hosts().processes().get(accident.node()));
         machines.get().begin(trouble, accident.node());
         return true;
     }
@@ -98,7 +99,7 @@ final class MachineFailures {
         count = 1;
         switch (accident.verb()) {
             case LOSE -> {
-                nodes.lose(node);
+                nodes.hosts().lose(node);
                 return "its process is killed, and its directory deleted";
             }
             case NEW_ADDRESS -> {
@@ -106,7 +107,7 @@ final class MachineFailures {
             }
             case POWER_CUT -> {
                 awaitUnsynced(node);
-                Set<Integer> killed = nodes.kill(node);
+                Set<Integer> killed = nodes.hosts().kill(node);
                 count = killed.size();
                 int pages = 0;
                 for (int each : killed) {
@@ -132,7 +133,7 @@ final class MachineFailures {
         if (machines.isEmpty()) {
             return;
         }
-        Set<Integer> hit = node == 0 ? nodes.awake() : Set.of(node);
+        Set<Integer> hit = node == 0 ? nodes.hosts().awake() : Set.of(node);
         for (int each : hit) {
             machines.get().begin(Machines.Trouble.SLOW, each);
         }

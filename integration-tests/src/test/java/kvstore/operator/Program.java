@@ -6,22 +6,19 @@ import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import kvstore.nodes.BuiltJar;
 import kvstore.programs.ShortLivedJvm;
-import kvstore.repeat.Project;
-import kvstore.repeat.Setting;
 
 /**
  * Runs {@code kv} in its own directory. Commands run sequentially in a {@link Commands} process, which exits when a
@@ -30,8 +27,6 @@ import kvstore.repeat.Setting;
 final class Program implements AutoCloseable {
     /** Smaller than the preloaded data, so that the cache does not hide a corrupt table. */
     static final String SMALL_CACHE = "--cache-size=4MB";
-
-    private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
 
     private final ProcessBuilder builder;
 
@@ -71,18 +66,9 @@ final class Program implements AutoCloseable {
      * @param variables environment variables, which the nodes inherit
      */
     Program(Path directory, Map<String, String> variables) throws IOException, InterruptedException {
-        List<String> command = ShortLivedJvm.command("-Xshare:auto", "-Xmx128m");
-        Optional<String> other = Setting.JAR.text();
-        Path run = ROOT.resolve("cli/target/run");
-        if (other.isEmpty()) {
-            build();
-            try (DirectoryStream<Path> archives = Files.newDirectoryStream(run, "*.jsa")) {
-                archives.forEach(archive ->
-                        command.addAll(List.of("-XX:SharedArchiveFile=" + archive, "-Dkv.archive=" + archive)));
-            }
-        }
+        List<String> command = BuiltJar.jvm("-Xshare:auto", "-Xmx128m");
         jvm = List.copyOf(command);
-        jar = other.orElse(run.resolve("kv.jar").toString());
+        jar = BuiltJar.path();
         Path classes = Path.of(URI.create(Commands.class
                 .getProtectionDomain()
                 .getCodeSource()
@@ -95,17 +81,6 @@ final class Program implements AutoCloseable {
         builder.environment().put("JDK_JAVA_OPTIONS", String.join(" ", ShortLivedJvm.OPTIONS)); // for the nodes
         builder.environment().putAll(variables);
         process = builder.start();
-    }
-
-    /** Has the launcher build the program if necessary, along with a CDS archive that halves its startup time. */
-    private static void build() throws IOException, InterruptedException {
-        Process launcher = new ProcessBuilder(Project.launcher().toString(), "--version")
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-        if (launcher.waitFor() != 0) {
-            throw new IOException("kv --version has failed");
-        }
     }
 
     /**
@@ -159,12 +134,8 @@ final class Program implements AutoCloseable {
 
     /** Starts {@code kv node} in its own process, with the same environment as the other nodes. */
     Process startNode(Path directory, Path log, List<String> options) throws IOException {
-        return startNode(directory, log, 512, options);
-    }
-
-    Process startNode(Path directory, Path log, int heapMebibytes, List<String> options) throws IOException {
         List<String> command = new ArrayList<>(jvm);
-        command.addAll(List.of("-Xmx" + heapMebibytes + "m", "-cp", jar, "kvstore.cli.Main"));
+        command.addAll(List.of("-Xmx512m", "-cp", jar, "kvstore.cli.Main"));
         command.addAll(List.of("node", "--data", directory.toString(), "--experiments", "--no-redis", SMALL_CACHE));
         command.addAll(options);
         Files.createDirectories(directory);

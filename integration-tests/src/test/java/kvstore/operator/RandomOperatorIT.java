@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import kvstore.io.FileTree;
 import kvstore.realworld.Totals;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
@@ -120,7 +121,7 @@ class RandomOperatorIT {
                 done.add(next.get());
                 session.perform(next.get());
             }
-            for (Step last : Step.parse(session.nodes().awake().isEmpty() ? "start; audit" : "audit")) {
+            for (Step last : Step.parse(session.cluster().hosts().awake().isEmpty() ? "start; audit" : "audit")) {
                 done.add(last);
                 session.perform(last);
             }
@@ -128,6 +129,6 @@ class RandomOperatorIT {
             throw StepRunner.failure(e, new StepShrinker(play::fails, SHRINKING).shortest(done), story);
         }
         System.out.println("seed " + seed + " passed: " + done);
-        Nodes.delete(cluster);
+        FileTree.delete(cluster);
     }
 }

@@ -32,8 +32,8 @@ final class RandomSteps {
 
     /** Returns a step that the cluster guarantees to survive; empty if {@link Setting#ONLY_STEPS} allows none. */
     Optional<Step> next(Session session) throws IOException {
-        Set<Integer> running = session.nodes().processes().keySet();
-        Set<Integer> awake = session.nodes().awake();
+        Set<Integer> running = session.cluster().hosts().processes().keySet();
+        Set<Integer> awake = session.cluster().hosts().awake();
         for (int i = 0; i < MAX_DRAWS; i++) {
             Step next = draw(session.disks(), running, awake);
             if (allowed.matcher(next.toString()).matches() && session.disks().permits(next)) {

@@ -13,7 +13,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import kvstore.cli.cluster.LocalNode;
+import kvstore.io.FileTree;
 import kvstore.net.KvClient;
+import kvstore.nodes.ProcessCluster;
 import kvstore.outages.Preload;
 import kvstore.ports.FreePorts;
 import kvstore.realworld.Totals;
@@ -45,7 +47,7 @@ final class Session implements AutoCloseable {
 
     private final Path directory;
     private final Program program;
-    private final Nodes nodes;
+    private final ProcessCluster nodes;
     private final Optional<Machines> machines;
     private final MachineFailures accidents;
     private final DisksModel disks = new DisksModel();
@@ -72,7 +74,7 @@ final class Session implements AutoCloseable {
         Path cluster = directory.toRealPath().resolve("cluster");
         machines = Machines.in(directory.toRealPath().resolve("machines"));
         program = newProgram();
-        nodes = new Nodes(cluster);
+        nodes = ProcessCluster.in(cluster);
         evidence = new FailureDiagnostics(directory.getFileName().toString());
         accidents = new MachineFailures(nodes, machines, random);
         port = FreePorts.firstOf(PORTS);
@@ -82,7 +84,7 @@ final class Session implements AutoCloseable {
         return disks;
     }
 
-    Nodes nodes() {
+    ProcessCluster cluster() {
         return nodes;
     }
 
@@ -113,7 +115,7 @@ final class Session implements AutoCloseable {
 
     /** Records the effect of a step that was performed without a command. */
     void record(Step step) throws IOException {
-        disks.done(step, true, nodes.directories());
+        disks.done(step, true, nodes.hosts().directories());
         if (step.verb().equals("kill")) {
             steady.remove(step.node());
         }
@@ -154,7 +156,7 @@ final class Session implements AutoCloseable {
             }
         }
         deleteAsAdvised();
-        if (step.startsNodes() && !step.isInterrupted() && nodes.awake().isEmpty()) {
+        if (step.startsNodes() && !step.isInterrupted() && nodes.hosts().awake().isEmpty()) {
             new SuggestedCommands(this).followUntilItWorks(); // the start failed, so no node is running
         }
         check(Set.of());
@@ -163,14 +165,14 @@ final class Session implements AutoCloseable {
 
     /** Deletes the directory of each node that has exited with that advice. */
     void deleteAsAdvised() throws IOException {
-        for (Map.Entry<Integer, String> exit : nodes.exitMessages().entrySet()) {
+        for (Map.Entry<Integer, String> exit : nodes.hosts().exitMessages().entrySet()) {
             if (DeletionAdvice.isIn(exit.getValue())) {
                 story.add("n" + exit.getKey() + " is deleted, as it advises: " + exit.getValue());
                 Optional<LocalNode> leaving = nodes.find(exit.getKey());
                 if (leaving.isPresent()) {
                     DeletionAdvice.requireSafe(leaving.get(), nodes);
                 }
-                nodes.lose(exit.getKey());
+                nodes.hosts().lose(exit.getKey());
                 if (disks.mayLeave(exit.getKey())) {
                     steady.remove(exit.getKey());
                 }
@@ -182,7 +184,7 @@ final class Session implements AutoCloseable {
 
     /** Makes a node write its memtables to tables, if it is running. */
     void flush(int node) throws IOException, InterruptedException {
-        if (nodes.awake().contains(node)) {
+        if (nodes.hosts().awake().contains(node)) {
             String line = "flush --connect " + nodes.find(node).orElseThrow().address();
             story.add(line + " → " + program.run(line, Deadline.after(TIMEOUT_MILLIS), true));
         }
@@ -232,7 +234,7 @@ final class Session implements AutoCloseable {
             steady.put(node, troubled);
         }
         steady.values().removeIf(process -> !process.isAlive());
-        disks.done(accident, true, nodes.directories());
+        disks.done(accident, true, nodes.hosts().directories());
         totals.add(accidents.kind(accident), accidents.count());
     }
 
@@ -247,14 +249,14 @@ final class Session implements AutoCloseable {
                     + "'; " + FailureDiagnostics.lastWords(nodes, troubleOfDisk.node()));
         }
         if (!isSlow && process.isAlive()) {
-            story.add("nodes " + nodes.kill(troubleOfDisk.node()) + " are killed");
+            story.add("nodes " + nodes.hosts().kill(troubleOfDisk.node()) + " are killed");
         }
     }
 
     /** Starts a clone, which must exit by itself because it would vote under the same name. */
     private void startCopyOf(int node) throws IOException, InterruptedException {
         Path copy = directory.resolve("copy");
-        nodes.copy(node, copy);
+        nodes.hosts().copy(node, copy);
         if (execute(Step.of("restart " + node), Deadline.after(TIMEOUT_MILLIS)).isDone()) {
             String line = "node --data " + copy + " --address 127.0.0.1:" + (port + COPY_PORT);
             Program.Ended ended = program.run(line, Deadline.ofCommand(), true);
@@ -264,7 +266,7 @@ final class Session implements AutoCloseable {
             }
             totals.add("machines cloned", 1);
         }
-        Nodes.delete(copy);
+        FileTree.delete(copy);
     }
 
     void showStatus() throws IOException, InterruptedException {
@@ -304,12 +306,12 @@ final class Session implements AutoCloseable {
             throw new AssertionError("P20: 'kv cluster " + step.line() + "' finds copies that differ: " + ended);
         }
         if (ended.isInterrupted()) {
-            nodes.awaitEndings();
+            nodes.hosts().awaitEndings();
         }
         steady.entrySet()
                 .removeIf(
                         node -> disks.mayExit(node.getKey()) && !node.getValue().isAlive());
-        disks.done(step, ended.isDone(), nodes.directories());
+        disks.done(step, ended.isDone(), nodes.hosts().directories());
         deleteAsAdvised();
         checkNoOtherHasEnded(step, ended);
         if (ended.isDone()) {
@@ -342,7 +344,7 @@ final class Session implements AutoCloseable {
     /** Nodes started by an interrupted command are allowed to exit. */
     private void checkNoOtherHasEnded(Step step, Program.Ended ended) throws IOException {
         boolean isMeantForAll = step.verb().equals("stop");
-        Map<Integer, ProcessHandle> now = nodes.processes();
+        Map<Integer, ProcessHandle> now = nodes.hosts().processes();
         for (Map.Entry<Integer, ProcessHandle> node : steady.entrySet()) {
             boolean isMeant =
                     isMeantForAll || node.getKey() == step.node() || step.line().contains("leader");
@@ -363,7 +365,7 @@ final class Session implements AutoCloseable {
 
     /** Returns the members that may be unavailable. */
     private Set<Integer> away() throws IOException {
-        Set<Integer> there = new HashSet<>(nodes.awake());
+        Set<Integer> there = new HashSet<>(nodes.hosts().awake());
         there.retainAll(steady.keySet());
         Set<Integer> away = new HashSet<>(disks.members());
         away.removeAll(there);
@@ -374,7 +376,7 @@ final class Session implements AutoCloseable {
     private void check(Set<Integer> troubled) throws IOException, InterruptedException {
         Set<Integer> away = away();
         away.addAll(troubled);
-        if (nodes.awake().isEmpty()) {
+        if (nodes.hosts().awake().isEmpty()) {
             return; // the whole cluster is stopped
         }
         long served = afterNextRound();
@@ -395,13 +397,14 @@ final class Session implements AutoCloseable {
             served = load.afterNext();
         }
         load.awaitRounds(served, RECOVERY_MILLIS);
-        knownAddresses = nodes.all().stream().map(LocalNode::address).toList();
+        knownAddresses = nodes.nodes().stream().map(LocalNode::address).toList();
     }
 
     /** Returns whether no running node is left from which a connected client could learn the new addresses. */
     private boolean haveAllMoved() throws IOException {
-        List<String> awake = nodes.awake().stream().map(number -> "n" + number).toList();
-        return nodes.all().stream()
+        List<String> awake =
+                nodes.hosts().awake().stream().map(number -> "n" + number).toList();
+        return nodes.nodes().stream()
                 .noneMatch(node -> awake.contains(node.name()) && knownAddresses.contains(node.address()));
     }
 
@@ -440,7 +443,7 @@ final class Session implements AutoCloseable {
     }
 
     String addresses() throws IOException {
-        return nodes.all().stream().map(LocalNode::address).collect(Collectors.joining(","));
+        return nodes.nodes().stream().map(LocalNode::address).collect(Collectors.joining(","));
     }
 
     @Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Future;
 import kvstore.corruption.NodeFile;
+import kvstore.nodes.ProcessCluster;
 
 /**
  * The step {@code split-outage REPLICAS OUTAGE}, such as {@code split-outage 5 kill 2}: an outage during the first
@@ -37,7 +38,7 @@ record SplitOutage(int replicas, Step outage) {
         String command = "cluster balance";
         Future<Program.Ended> balance = session.program().begin(command);
         Deadline deadline = Deadline.ofCommand();
-        while (!balance.isDone() && shardReplicas(session.nodes()) < replicas) {
+        while (!balance.isDone() && shardReplicas(session.cluster()) < replicas) {
             if (!deadline.pause()) {
                 throw new AssertionError("P19: 'kv cluster balance' did not create the shards within " + deadline);
             }
@@ -54,10 +55,10 @@ record SplitOutage(int replicas, Step outage) {
 
     /** Uses no command, because {@link Program} runs only one at a time. */
     private void beginOutage(Session session) throws IOException, InterruptedException {
-        Nodes nodes = session.nodes();
+        ProcessCluster nodes = session.cluster();
         switch (outage.verb()) {
             case "kill" -> {
-                var unused = nodes.kill(outage.node());
+                var unused = nodes.hosts().kill(outage.node());
             }
             case "pause" -> nodes.pause(outage.node());
             case "cut" -> {
@@ -73,9 +74,10 @@ record SplitOutage(int replicas, Step outage) {
     }
 
     /** Each replica has a watermark, and each node has one replica of the metadata group. */
-    private static int shardReplicas(Nodes nodes) throws IOException {
-        return nodes.directories().stream()
-                .mapToInt(node -> NodeFile.WATERMARK.in(nodes.directory(node)).size() - 1)
+    private static int shardReplicas(ProcessCluster nodes) throws IOException {
+        return nodes.hosts().directories().stream()
+                .mapToInt(node ->
+                        NodeFile.WATERMARK.in(nodes.hosts().directory(node)).size() - 1)
                 .sum();
     }
 }

@@ -80,7 +80,8 @@ final class SuggestedCommands {
                 .map(found -> found.group(1))
                 .filter(command -> !command.startsWith("status"))
                 .forEach(commands::add);
-        for (Map.Entry<Integer, String> exit : session.nodes().exitMessages().entrySet()) {
+        for (Map.Entry<Integer, String> exit :
+                session.cluster().hosts().exitMessages().entrySet()) {
             if (exit.getValue().matches(".*'kv cluster replace( n" + exit.getKey() + ")?'.*")) {
                 commands.add("replace n" + exit.getKey());
             }

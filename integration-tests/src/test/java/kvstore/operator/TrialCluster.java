@@ -97,7 +97,7 @@ final class TrialCluster implements AutoCloseable {
     Group group() throws IOException, InterruptedException {
         Deadline deadline = Deadline.ofCommand();
         do {
-            for (LocalNode node : session.nodes().all()) {
+            for (LocalNode node : session.cluster().nodes()) {
                 Optional<Group> group = node.status().flatMap(TrialCluster::groupLedBy);
                 if (group.isPresent()) {
                     return group.get();
@@ -137,7 +137,7 @@ final class TrialCluster implements AutoCloseable {
 
     /** Returns the applied index of each replica of a group. */
     LongStream appliedIndexes(String group) throws IOException {
-        return session.nodes().all().stream()
+        return session.cluster().nodes().stream()
                 .flatMap(node -> node.status().stream())
                 .flatMap(status -> status.getGroupsList().stream())
                 .filter(replica -> replica.getGroup().equals(group))
@@ -145,7 +145,7 @@ final class TrialCluster implements AutoCloseable {
     }
 
     String addressOf(int node) throws IOException {
-        return session.nodes().find(node).orElseThrow().address();
+        return session.cluster().find(node).orElseThrow().address();
     }
 
     /** Runs {@code kv cluster status}, and checks its advice and that of the nodes that have exited. */
@@ -156,7 +156,7 @@ final class TrialCluster implements AutoCloseable {
             throw new AssertionError("P19: 'kv cluster status' does not terminate");
         }
         requireSafeAdvice(status.err());
-        for (String message : session.nodes().exitMessages().values()) {
+        for (String message : session.cluster().hosts().exitMessages().values()) {
             requireSafeAdvice(message);
         }
         return status;

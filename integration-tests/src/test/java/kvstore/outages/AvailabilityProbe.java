@@ -68,7 +68,7 @@ final class AvailabilityProbe implements Closeable {
             requests.put("put " + key, () -> client.put(key.getBytes(UTF_8), VALUE.getBytes(UTF_8)));
             requests.put("get " + key, () -> client.get(key.getBytes(UTF_8)));
             for (int node : nodes) {
-                Address address = Address.parse(PrivateNetwork.addressOf(node) + ":" + HostCluster.REDIS_PORT);
+                Address address = Address.parse(PrivateNetwork.addressOf(node) + ":" + Hosts.REDIS_PORT);
                 requests.put("SET " + key + " on n" + node, () -> RedisCall.send(address, "SET " + key + " " + VALUE));
             }
         }

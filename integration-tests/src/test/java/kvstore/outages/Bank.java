@@ -35,6 +35,8 @@ import kvstore.io.RealDisk;
 import kvstore.net.ClusterEntry;
 import kvstore.net.KvClient;
 import kvstore.net.Update;
+import kvstore.nodes.ProcessCluster;
+import kvstore.nodes.StoredEntries;
 import kvstore.production.backup.BackupDirectory;
 import kvstore.production.backup.BackupRun;
 import kvstore.production.backup.StoredBackup;
@@ -85,7 +87,7 @@ final class Bank implements Closeable {
         byte @Nullable [] get(byte[] key) throws IOException;
     }
 
-    private final NodesOfTest cluster;
+    private final ProcessCluster cluster;
     private final Path directory;
     private final KvClient client;
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -97,7 +99,7 @@ final class Bank implements Closeable {
     private volatile boolean stopped;
 
     /** @param directory receives the backups and the restored data */
-    Bank(NodesOfTest cluster, Path directory, long seed) throws IOException {
+    Bank(ProcessCluster cluster, Path directory, long seed) throws IOException {
         this.cluster = cluster;
         this.directory = Files.createDirectories(directory);
         this.client = cluster.client(Workload.PATIENT);
@@ -220,8 +222,8 @@ final class Bank implements Closeable {
                 source.restore(next);
                 next.finish();
             }
-            var unused =
-                    audit(name, NodesOfTest.contents(new LocalNode(data, self)).values());
+            var unused = audit(
+                    name, StoredEntries.contents(new LocalNode(data, self)).values());
         } catch (IOException e) {
             throw new AssertionError("cannot restore " + name, e);
         }

@@ -14,6 +14,7 @@ import kvstore.StoreOptions;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
+import kvstore.nodes.ProcessCluster;
 import kvstore.outages.Bank.Kind;
 import kvstore.production.recovery.Recovery;
 import kvstore.repeat.LongTest;
@@ -48,7 +49,7 @@ class BankTransfersIT {
 
     @Test
     void everySnapshotAndEveryRestoredBackupHasTheTotal() throws Exception {
-        try (NodesOfTest cluster = new NodesOfTest(directory.resolve("cluster"))) {
+        try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster"))) {
             cluster.add();
             try (Bank bank = new Bank(cluster, directory.resolve("bank"), Setting.seed())) {
                 Eventually.isTrue(cluster::isEven);
@@ -78,7 +79,7 @@ class BankTransfersIT {
         return faults;
     }
 
-    private void killCoordinator(NodesOfTest cluster, Bank bank) throws Exception {
+    private void killCoordinator(ProcessCluster cluster, Bank bank) throws Exception {
         LocalNode victim = anyCoordinator(cluster);
         List<LocalNode> survivors = cluster.othersThan(victim);
         int groups = 1 + Eventually.present(victim::status).getPlacement().getGroupsCount();
@@ -136,7 +137,7 @@ class BankTransfersIT {
     }
 
     /** Clients can still reach the isolated node, which does not know at first that it has been deposed. */
-    private void isolateCoordinator(NodesOfTest cluster, Bank bank) throws Exception {
+    private void isolateCoordinator(ProcessCluster cluster, Bank bank) throws Exception {
         LocalNode victim = anyCoordinator(cluster);
         for (LocalNode other : cluster.othersThan(victim)) {
             cluster.partitions().cut(victim, other);
@@ -145,7 +146,7 @@ class BankTransfersIT {
         cluster.partitions().heal();
     }
 
-    private void moveReplicas(NodesOfTest cluster) throws Exception {
+    private void moveReplicas(ProcessCluster cluster) throws Exception {
         List<LocalNode> nodes = cluster.nodes();
         if (nodes.size() == NODES) {
             cluster.add();
@@ -156,7 +157,7 @@ class BankTransfersIT {
     }
 
     /** With the logs of all nodes, a recovery finds the decision of every commit that was in progress. */
-    private void recoverFromTotalCrash(NodesOfTest cluster, Bank bank) throws Exception {
+    private void recoverFromTotalCrash(ProcessCluster cluster, Bank bank) throws Exception {
         bank.await(SOME_TRANSFERS, Kind.TRANSFER);
         cluster.killAll();
         List<Path> left = cluster.nodes().stream().map(LocalNode::directory).toList();
@@ -171,7 +172,7 @@ class BankTransfersIT {
     }
 
     /** Returns a node that leads a shard, and so coordinates the transfers whose first key is in that shard. */
-    private LocalNode anyCoordinator(NodesOfTest cluster) throws Exception {
+    private LocalNode anyCoordinator(ProcessCluster cluster) throws Exception {
         List<LocalNode> nodes = new ArrayList<>(cluster.nodes());
         Collections.shuffle(nodes, random);
         return Eventually.present(() -> nodes.stream()

@@ -14,6 +14,8 @@ import kvstore.history.Rules;
 import kvstore.net.KvClient;
 import kvstore.net.Update;
 import kvstore.net.UpdateResult;
+import kvstore.nodes.NodeNetwork;
+import kvstore.nodes.ProcessCluster;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -40,7 +42,7 @@ class ClusterRulesIT {
     private static Path directory;
 
     private static @Nullable NodeNetwork network;
-    private static NodesOfTest cluster;
+    private static ProcessCluster cluster;
 
     @RegisterExtension
     static final TestExecutionExceptionHandler EXPLAINS = (test, failure) -> {
@@ -50,7 +52,7 @@ class ClusterRulesIT {
     @BeforeAll
     static void start() throws Exception {
         network = NodeNetwork.ifAllowed(3);
-        cluster = new NodesOfTest(directory, network);
+        cluster = ProcessCluster.start(directory, network);
         Preload.into(cluster.addresses());
     }
 
@@ -59,7 +61,7 @@ class ClusterRulesIT {
     @SuppressWarnings("try")
     static void stop() throws IOException {
         try (NodeNetwork after = network;
-                NodesOfTest first = cluster) {
+                ProcessCluster first = cluster) {
             return;
         }
     }

@@ -20,6 +20,7 @@ import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.io.FileTree;
+import kvstore.nodes.ProcessCluster;
 import kvstore.ports.FreePorts;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -39,7 +40,7 @@ class DisturbedJoinIT {
 
     @Test
     void nodeJoinsAlthoughItsFirstSeedHasDied() throws Exception {
-        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+        try (ProcessCluster nodes = ProcessCluster.start(directory)) {
             var unused = nodes.cluster().members().moveLeader(Optional.of("n2"));
             ProcessHandle seed =
                     ProcessHandle.of(nodes.node("n1").pid().orElseThrow()).orElseThrow();
@@ -53,7 +54,7 @@ class DisturbedJoinIT {
 
     @Test
     void interruptedAdditionDoesNotStopANodeThatIsAlreadyAMember() throws Exception {
-        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+        try (ProcessCluster nodes = ProcessCluster.start(directory)) {
             LocalMembers members = nodes.cluster().members();
             assertThatThrownBy(() -> members.add((bytes, all) -> cancelOnceItIsAMember(nodes, "n4")))
                     .isInstanceOf(CancellationException.class);
@@ -66,7 +67,7 @@ class DisturbedJoinIT {
 
     @Test
     void replacementByANamesakeElsewhereIsNotReversed(@TempDir Path elsewhere) throws Exception {
-        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+        try (ProcessCluster nodes = ProcessCluster.start(directory)) {
             LocalNode replaced = nodes.node("n2");
             nodes.kill(replaced);
             Member namesake = memberElsewhere("n2");
@@ -85,7 +86,7 @@ class DisturbedJoinIT {
 
     @Test
     void refusedReplacementLeavesTheOtherOfTwoVotersRunning(@TempDir Path elsewhere) throws Exception {
-        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+        try (ProcessCluster nodes = ProcessCluster.start(directory)) {
             nodes.kill(nodes.node("n2"));
             try (ClusterNode namesake = ClusterNode.join(
                     elsewhere, memberElsewhere("n2"), nodes.leader().address(), "n2", StoreOptions.defaults())) {
@@ -103,7 +104,7 @@ class DisturbedJoinIT {
 
     @Test
     void runningMemberWithADirectoryElsewhereIsNotReplaced(@TempDir Path elsewhere) throws Exception {
-        try (NodesOfTest nodes = new NodesOfTest(directory);
+        try (ProcessCluster nodes = ProcessCluster.start(directory);
                 ClusterNode member = ClusterNode.join(
                         elsewhere, memberElsewhere("n4"), nodes.leader().address(), "", StoreOptions.defaults())) {
             assertThatThrownBy(() -> nodes.cluster().members().replace("n4", (bytes, all) -> {}))
@@ -115,7 +116,7 @@ class DisturbedJoinIT {
 
     @Test
     void newNodeCompletesAnInterruptedReplacement() throws Exception {
-        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+        try (ProcessCluster nodes = ProcessCluster.start(directory)) {
             String lost = interruptReplacement(nodes);
             LocalNode successor = nodes.node("n1");
 
@@ -130,7 +131,7 @@ class DisturbedJoinIT {
 
     @Test
     void resumedReplacementReturnsOnlyAfterTheOldNodeHasLeft() throws Exception {
-        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+        try (ProcessCluster nodes = ProcessCluster.start(directory)) {
             String lost = interruptReplacement(nodes);
             nodes.kill(nodes.node("n1"));
 
@@ -144,7 +145,7 @@ class DisturbedJoinIT {
 
     @Test
     void repeatedReplacementDoesNotRestartTheNewNode() throws Exception {
-        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+        try (ProcessCluster nodes = ProcessCluster.start(directory)) {
             var unused = interruptReplacement(nodes);
             long pid = nodes.node("n1").pid().orElseThrow();
 
@@ -156,7 +157,7 @@ class DisturbedJoinIT {
 
     @Test
     void newNodeCannotBeRemovedWhileItIsJoining() throws Exception {
-        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+        try (ProcessCluster nodes = ProcessCluster.start(directory)) {
             var unused = interruptReplacement(nodes);
             String id = nodes.node("n1").self().getId();
 
@@ -166,7 +167,7 @@ class DisturbedJoinIT {
 
     @Test
     void nodeOfAnUnfinishedReplacementIsRemovedOnlyByItsId() throws Exception {
-        try (NodesOfTest nodes = new NodesOfTest(directory)) {
+        try (ProcessCluster nodes = ProcessCluster.start(directory)) {
             String lost = interruptReplacement(nodes);
             LocalNode successor = nodes.node("n1");
             nodes.kill(successor);
@@ -183,7 +184,7 @@ class DisturbedJoinIT {
     }
 
     /** Shards the cluster, loses n1, and interrupts its replacement. Returns the ID of the lost node. */
-    private static String interruptReplacement(NodesOfTest nodes) throws Exception {
+    private static String interruptReplacement(ProcessCluster nodes) throws Exception {
         LocalCluster cluster = nodes.cluster();
         var unused = nodes.add();
         assertThat(RebalanceDriver.of(cluster, SHARDS).finish(progress -> {}).getEven())
@@ -205,7 +206,7 @@ class DisturbedJoinIT {
                 .build();
     }
 
-    private static void cancelOnceItIsAMember(NodesOfTest nodes, String name) {
+    private static void cancelOnceItIsAMember(ProcessCluster nodes, String name) {
         assertThatCode(() -> Eventually.isTrue(() -> nodes.nodes().stream()
                         .filter(node -> node.name().equals(name))
                         .flatMap(node -> node.status().stream())
@@ -214,7 +215,7 @@ class DisturbedJoinIT {
         throw new CancellationException();
     }
 
-    private static void cancelIfBothAreMembers(NodesOfTest nodes) {
+    private static void cancelIfBothAreMembers(ProcessCluster nodes) {
         try {
             for (LocalNode node : nodes.nodes()) {
                 List<String> names =

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.Random;
 import kvstore.history.History;
+import kvstore.nodes.ProcessCluster;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -26,7 +27,7 @@ class DividedRulesIT {
         Random random = new Random(Setting.seed());
         int clusters = Sample.of(1, 1, 20);
         for (int i = 1; i <= clusters; i++) {
-            try (NodesOfTest cluster = new NodesOfTest(directory.resolve("cluster-" + i))) {
+            try (ProcessCluster cluster = ProcessCluster.start(directory.resolve("cluster-" + i))) {
                 Preload.into(cluster.addresses());
                 cluster.add();
                 Outages outages = new Outages(cluster, random);
@@ -41,7 +42,7 @@ class DividedRulesIT {
         }
     }
 
-    private static History historyUntilEven(NodesOfTest cluster, Outages outages, String name, long seed)
+    private static History historyUntilEven(ProcessCluster cluster, Outages outages, String name, long seed)
             throws Exception {
         try (Workload clients = new Workload(name, seed, cluster::client, cluster::client);
                 TransactionClients transactions = new TransactionClients("list", seed, cluster::client);

@@ -10,6 +10,8 @@ import java.util.Random;
 import kvstore.linearizable.Event;
 import kvstore.linearizable.Linearizability;
 import kvstore.net.link.Channels;
+import kvstore.nodes.NodeNetwork;
+import kvstore.nodes.ProcessCluster;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -26,7 +28,7 @@ class EtcdOutagesIT {
     @Test
     void callsAreLinearizableWatchesAreCompleteAndLeasesNeverExpireEarly(@TempDir Path directory) throws Exception {
         try (NodeNetwork network = NodeNetwork.ifAllowed(3);
-                NodesOfTest cluster = new NodesOfTest(directory, network)) {
+                ProcessCluster cluster = ProcessCluster.start(directory, network)) {
             Preload.into(cluster.addresses());
             List<ManagedChannel> nodes = cluster.enableEtcd().stream()
                     .map(address -> Channels.toOtherProduct(address, InsecureChannelCredentials.create()))
@@ -39,7 +41,7 @@ class EtcdOutagesIT {
         }
     }
 
-    private static void check(NodesOfTest cluster, List<ManagedChannel> nodes) throws Exception {
+    private static void check(ProcessCluster cluster, List<ManagedChannel> nodes) throws Exception {
         Random random = new Random(Setting.seed());
         Outages outages = new Outages(cluster, random);
         int calls = 0;

@@ -1,6 +1,6 @@
 package kvstore.outages;
 
-import static kvstore.outages.HostCluster.runOn;
+import static kvstore.outages.Hosts.runOn;
 import static kvstore.programs.PrivateNetwork.addressOf;
 
 import java.io.IOException;
@@ -22,10 +22,10 @@ final class Firewalls {
 
     void inject(Kind kind, List<Link> links) throws IOException {
         for (Link link : links) {
-            Link toNameServer = new Link(link.from(), HostCluster.CLIENTS);
+            Link toNameServer = new Link(link.from(), Hosts.CLIENTS);
             switch (kind) {
-                case RAFT_PORT -> add(link, "tcp dport " + HostCluster.RAFT_PORT + " drop");
-                case CLIENT_PORT -> add(link, "tcp dport " + HostCluster.CLIENT_PORT + " drop");
+                case RAFT_PORT -> add(link, "tcp dport " + Hosts.RAFT_PORT + " drop");
+                case CLIENT_PORT -> add(link, "tcp dport " + Hosts.CLIENT_PORT + " drop");
                 case ALL_PACKETS -> add(link, "meta l4proto tcp drop");
                 case LARGE_PACKETS -> add(link, "meta length > " + MAX_PACKET_BYTES + " drop");
                 case OPEN_CONNECTIONS -> filterOpenConnections(link, "drop");
@@ -44,8 +44,8 @@ final class Firewalls {
     /** Drops the packets to a host's client port and Raft port at its original address, but not at any other. */
     void closeOriginalAddress(int host) throws IOException {
         filteredHosts.add(host);
-        String rule = "ip daddr " + addressOf(host) + " tcp dport { " + HostCluster.CLIENT_PORT + ", "
-                + HostCluster.RAFT_PORT + " } drop";
+        String rule = "ip daddr " + addressOf(host) + " tcp dport { " + Hosts.CLIENT_PORT + ", " + Hosts.RAFT_PORT
+                + " } drop";
         runOn(host, "nft", CHAIN + "add rule inet faults in " + rule);
     }
 
@@ -57,7 +57,7 @@ final class Firewalls {
                 .collect(Collectors.joining(", "));
         if (!ports.isEmpty()) {
             add(link, "tcp dport . tcp sport { " + ports + " } " + verdict);
-        } else if (link.from() != HostCluster.CLIENTS && link.to() != HostCluster.CLIENTS) {
+        } else if (link.from() != Hosts.CLIENTS && link.to() != Hosts.CLIENTS) {
             throw new AssertionError("two nodes have no open connection: " + link);
         }
     }

@@ -10,11 +10,12 @@ import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.nodes.ProcessCluster;
 
 /** Kills the leader during the first write after {@link #arm}. */
 final class KillAtAStep implements WriteProxy.Way {
     private final Step step;
-    private final NodesOfTest cluster;
+    private final ProcessCluster cluster;
     private final LocalNode leader;
     private final AtomicBoolean armed = new AtomicBoolean();
 
@@ -25,7 +26,7 @@ final class KillAtAStep implements WriteProxy.Way {
         DONE_BUT_NOT_ANSWERED
     }
 
-    KillAtAStep(Step step, NodesOfTest cluster, LocalNode leader) {
+    KillAtAStep(Step step, ProcessCluster cluster, LocalNode leader) {
         this.step = step;
         this.cluster = cluster;
         this.leader = leader;

@@ -18,6 +18,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.net.KvClient;
+import kvstore.nodes.ProcessCluster;
+import kvstore.nodes.StoredEntries;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -70,12 +72,12 @@ class KilledNodesIT {
     /** A fault injected into the nodes. */
     @FunctionalInterface
     private interface Outage {
-        void of(NodesOfTest cluster) throws IOException, InterruptedException;
+        void of(ProcessCluster cluster) throws IOException, InterruptedException;
     }
 
     private void writeWhile(Outage outage) throws Exception {
         ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
-        try (NodesOfTest cluster = new NodesOfTest(directory);
+        try (ProcessCluster cluster = ProcessCluster.start(directory);
                 KvClient client = cluster.client()) {
             acknowledged.putAll(Preload.into(cluster.addresses()));
             List<Future<?>> writers = new ArrayList<>();
@@ -96,7 +98,7 @@ class KilledNodesIT {
 
             System.out.println(acknowledged.size() + " writes were acknowledged");
             for (LocalNode node : cluster.nodes()) {
-                assertThat(difference(NodesOfTest.contents(node)))
+                assertThat(difference(StoredEntries.contents(node)))
                         .as("%s, beside %d entries that were acknowledged", node.name(), acknowledged.size())
                         .isEmpty();
             }

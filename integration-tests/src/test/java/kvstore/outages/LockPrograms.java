@@ -14,6 +14,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import kvstore.cli.cluster.LocalNode;
+import kvstore.nodes.NodeNetwork;
+import kvstore.nodes.ProcessCluster;
+import kvstore.nodes.Signals;
 import kvstore.programs.ShortLivedJvm;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +30,7 @@ final class LockPrograms implements Closeable {
     private static final int LONGEST_DELAY_MILLIS = 600;
     private static final long TIMEOUT_SECONDS = 120;
 
-    private final NodesOfTest cluster;
+    private final ProcessCluster cluster;
     private final @Nullable NodeNetwork network;
     private final LockReports reports;
     private final Random random;
@@ -42,7 +45,7 @@ final class LockPrograms implements Closeable {
      * @param network has an address for each program after those of the nodes; if {@code null}, programs are only
      *     paused
      */
-    LockPrograms(NodesOfTest cluster, @Nullable NodeNetwork network, Random random, LockReports reports)
+    LockPrograms(ProcessCluster cluster, @Nullable NodeNetwork network, Random random, LockReports reports)
             throws IOException {
         this.cluster = cluster;
         this.network = network;
@@ -118,11 +121,11 @@ final class LockPrograms implements Closeable {
     private void pause(int program) throws IOException, InterruptedException {
         reports.add("pause program" + program);
         long process = programs.get(program).pid();
-        NodesOfTest.signal("-STOP", process);
+        Signals.signal("-STOP", process);
         try {
             TimeUnit.MILLISECONDS.sleep(ShortOutages.longerThanALock(random));
         } finally {
-            NodesOfTest.signal("-CONT", process);
+            Signals.signal("-CONT", process);
         }
         pauses.incrementAndGet();
     }

@@ -11,6 +11,8 @@ import kvstore.history.Call;
 import kvstore.history.History;
 import kvstore.history.Rules;
 import kvstore.history.Violation;
+import kvstore.nodes.NodeNetwork;
+import kvstore.nodes.ProcessCluster;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
@@ -50,7 +52,7 @@ class LockRulesIT {
     @SuppressWarnings("try") // the network is a resource only so that it is closed last
     void aLockIsNeverHeldTwice() throws Exception {
         try (NodeNetwork network = NodeNetwork.ifAllowed(LockPrograms.networks(3));
-                NodesOfTest cluster = new NodesOfTest(directory, network);
+                ProcessCluster cluster = ProcessCluster.start(directory, network);
                 LockReports reports = new LockReports(FILE);
                 LockPrograms programs = new LockPrograms(cluster, network, new Random(random.nextLong()), reports)) {
             Preload.into(cluster.addresses());
@@ -70,7 +72,7 @@ class LockRulesIT {
     }
 
     /** Other clients use the cluster concurrently. */
-    private void checkHistory(NodesOfTest cluster, ShortOutages outages, LockPrograms programs, LockReports reports)
+    private void checkHistory(ProcessCluster cluster, ShortOutages outages, LockPrograms programs, LockReports reports)
             throws IOException, InterruptedException {
         String name = "h" + outages.count();
         try (Workload clients = new Workload(name, random.nextLong(), cluster::client, cluster::client, PAUSE)) {

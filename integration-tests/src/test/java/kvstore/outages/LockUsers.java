@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import kvstore.cluster.recipes.Lease;
 import kvstore.cluster.recipes.Lock;
 import kvstore.net.ClusterStore;
+import kvstore.nodes.ProcessCluster;
 
 /**
  * Clients that compete for one lock. Occasionally the holder fails, and the next one must wait for the TTL to expire.
@@ -29,7 +30,7 @@ final class LockUsers implements Outages.Clients, AutoCloseable {
     private static final int LOCKS_IN_A_LIFE = 10;
     private static final long TIMEOUT_SECONDS = 120;
 
-    private final NodesOfTest cluster;
+    private final ProcessCluster cluster;
     private final byte[] name;
     private final ExecutorService threads = Executors.newFixedThreadPool(PROGRAMS);
     private final List<Future<?>> programs = new ArrayList<>();
@@ -37,7 +38,7 @@ final class LockUsers implements Outages.Clients, AutoCloseable {
     private final AtomicInteger taken = new AtomicInteger();
     private volatile boolean enough;
 
-    LockUsers(NodesOfTest cluster, String name) {
+    LockUsers(ProcessCluster cluster, String name) {
         this.cluster = cluster;
         this.name = name.getBytes(UTF_8);
         for (int program = 0; program < PROGRAMS; program++) {

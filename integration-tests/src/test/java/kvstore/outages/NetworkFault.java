@@ -1,6 +1,6 @@
 package kvstore.outages;
 
-import static kvstore.outages.HostCluster.CLIENTS;
+import static kvstore.outages.Hosts.CLIENTS;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -128,8 +128,8 @@ record NetworkFault(Kind kind, Scope scope, Direction direction) {
     /** Returns a regular expression for the cause that {@code kv cluster status} must name if there is no quorum. */
     String cause() {
         return switch (kind) {
-            case RAFT_PORT -> "cannot reach.*" + HostCluster.RAFT_PORT;
-            case CLIENT_PORT -> "cannot reach.*" + HostCluster.CLIENT_PORT;
+            case RAFT_PORT -> "cannot reach.*" + Hosts.RAFT_PORT;
+            case CLIENT_PORT -> "cannot reach.*" + Hosts.CLIENT_PORT;
             case LARGE_PACKETS -> "MTU";
             default -> "cannot reach";
         };

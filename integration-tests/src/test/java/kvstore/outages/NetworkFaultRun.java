@@ -3,6 +3,7 @@ package kvstore.outages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,16 +11,22 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import kvstore.cluster.node.NodeClient;
+import kvstore.cluster.node.NodeName;
 import kvstore.cluster.requests.ClusterLimits;
+import kvstore.cluster.v1.GroupStatus;
 import kvstore.history.History;
 import kvstore.net.KvClient;
+import kvstore.nodes.ProcessCluster;
 import kvstore.programs.ChildProcess;
 import kvstore.programs.PrivateNetwork;
 import kvstore.repeat.Setting;
+import kvstore.waiting.Eventually;
 import kvstore.waiting.Overload;
 
 /** The part of {@link NetworkFaultsIT} that runs inside the private network: one cluster, its clients and its faults. */
@@ -49,12 +56,12 @@ final class NetworkFaultRun {
         }
     }
 
-    private final HostCluster cluster;
+    private final ProcessCluster cluster;
     private final AvailabilityProbe probe;
     private final Firewalls firewalls = new Firewalls();
     private final List<NetworkFault> violations = new ArrayList<>();
 
-    private NetworkFaultRun(HostCluster cluster, AvailabilityProbe probe) {
+    private NetworkFaultRun(ProcessCluster cluster, AvailabilityProbe probe) {
         this.cluster = cluster;
         this.probe = probe;
     }
@@ -73,9 +80,10 @@ final class NetworkFaultRun {
     private static void run(Scenario scenario, Path data, Path logs) throws Exception {
         long seed = Setting.seed();
         print("%s, seed %d, logs in %s", scenario, seed, logs);
-        HostCluster cluster = HostCluster.start(scenario.nodes(), data, logs);
+        ProcessCluster cluster = Hosts.startNodes(scenario.nodes(), data, logs);
         if (scenario == Scenario.SHARDED) {
-            cluster.shard();
+            ChildProcess.require(Hosts.kv("cluster", "balance", "--connect", cluster.addresses())
+                    .toArray(String[]::new));
         }
         try (AvailabilityProbe probe = new AvailabilityProbe(cluster.client(RULE), scenario == Scenario.SHARDED);
                 Workload clients = new Workload("h", seed, cluster::client, cluster::client, PAUSE);
@@ -83,7 +91,7 @@ final class NetworkFaultRun {
                         new TransactionClients("list", seed, cluster::client, PROBE_INTERVAL)) {
             transactions.awaitFirstWrite();
             NetworkFaultRun run = new NetworkFaultRun(cluster, probe);
-            run.awaitWrites(cluster.nodes(), RULE);
+            run.awaitWrites(run.nodes(), RULE);
             run.awaitHealthyStatus();
             switch (scenario) {
                 case FIXED -> run.checkFixedFaults();
@@ -111,9 +119,9 @@ final class NetworkFaultRun {
 
     /** Heartbeats and probes share one queue with entries that each need over four seconds to reach a follower. */
     private void checkSlowLink() throws Exception {
-        long term = cluster.term();
-        int leader = cluster.leader();
-        HostCluster.runOn(leader, "sh", "-c", "tc qdisc add dev eth0 root tbf rate 2mbit burst 16k latency 100ms");
+        long term = firstGroup().getTerm();
+        int leader = leader();
+        Hosts.runOn(leader, "sh", "-c", "tc qdisc add dev eth0 root tbf rate 2mbit burst 16k latency 100ms");
         Random random = new Random(Setting.seed());
         try (KvClient client = cluster.client(Workload.PATIENT)) {
             for (int i = 0; i < 3; i++) {
@@ -124,20 +132,22 @@ final class NetworkFaultRun {
                 print("the largest put took %.1f s", secondsSince(start));
             }
         }
-        HostCluster.runOn(leader, "sh", "-c", "tc qdisc delete dev eth0 root");
-        assertThat(cluster.term()).as("the term, which an election raises").isEqualTo(term);
+        Hosts.runOn(leader, "sh", "-c", "tc qdisc delete dev eth0 root");
+        assertThat(firstGroup().getTerm())
+                .as("the term, which an election raises")
+                .isEqualTo(term);
     }
 
     /** No process restarts, so each node and client still knows the old addresses. */
     private void checkNewAddresses() throws Exception {
-        for (int node : cluster.nodes()) {
+        for (int node : nodes()) {
             String address = PrivateNetwork.addressOf(100 + node);
-            HostCluster.runOn(node, "ip", "address", "add", address + "/24", "dev", "eth0");
+            Hosts.runOn(node, "ip", "address", "add", address + "/24", "dev", "eth0");
             NameServer.changeAddress(node, address);
             firewalls.closeOriginalAddress(node);
         }
-        print("all addresses changed; writes resumed after %.1f s", awaitWrites(cluster.nodes(), RULE));
-        print("    longest later wait: %.1f s", hold(cluster.nodes(), RULE));
+        print("all addresses changed; writes resumed after %.1f s", awaitWrites(nodes(), RULE));
+        print("    longest later wait: %.1f s", hold(nodes(), RULE));
     }
 
     /** Draws without replacement, so that a long run covers all faults. */
@@ -160,17 +170,17 @@ final class NetworkFaultRun {
 
     /** Injects and heals one fault. The run continues after a violation, unless healing does not restore the cluster. */
     private void check(NetworkFault fault, Duration bound) throws Exception {
-        if (fault.servingNodes(cluster.leader(), cluster.nodes()).isEmpty()) {
+        if (fault.servingNodes(leader(), nodes()).isEmpty()) {
             awaitHealthyStatus(); // otherwise it might still report the previous fault
         }
-        int leader = cluster.leader();
-        List<Integer> serving = fault.servingNodes(leader, cluster.nodes());
+        int leader = leader();
+        List<Integer> serving = fault.servingNodes(leader, nodes());
         print("%s, while n%d leads", fault, leader);
         try {
-            firewalls.inject(fault.kind(), fault.links(leader, cluster.nodes()));
+            firewalls.inject(fault.kind(), fault.links(leader, nodes()));
             if (fault.kind().isDns()) { // a name is resolved only for a new connection
                 hold(serving, bound);
-                firewalls.resetOpenConnections(fault.links(leader, cluster.nodes()));
+                firewalls.resetOpenConnections(fault.links(leader, nodes()));
             }
             if (serving.isEmpty()) {
                 print("    status named the cause after %.1f s", awaitDiagnosis(fault));
@@ -183,7 +193,7 @@ final class NetworkFaultRun {
             print("    VIOLATION: %s", violation);
         }
         firewalls.heal();
-        print("    healed; all nodes served after %.1f s", awaitWrites(cluster.nodes(), RULE));
+        print("    healed; all nodes served after %.1f s", awaitWrites(nodes(), RULE));
     }
 
     /** Returns the seconds until all requests of the probe had succeeded. */
@@ -198,7 +208,7 @@ final class NetworkFaultRun {
             }
         } while (overload.allowsRetry());
         throw new AssertionError("requests failed for %d s although a quorum can communicate (%s):%n%s%n%s"
-                .formatted(bound.toSeconds(), overload, String.join("\n", failures), describe(cluster.status())));
+                .formatted(bound.toSeconds(), overload, String.join("\n", failures), describe(status())));
     }
 
     /** Keeps probing for a while, and returns the longest wait in seconds. */
@@ -214,7 +224,7 @@ final class NetworkFaultRun {
 
     private double awaitDiagnosis(NetworkFault fault) throws Exception {
         long start = System.nanoTime();
-        var unused = probe.failuresAfter(HOLD, cluster.nodes()); // sends the large packets
+        var unused = probe.failuresAfter(HOLD, nodes()); // sends the large packets
         Predicate<String> namesCause = Pattern.compile(fault.cause()).asPredicate();
         awaitStatus(
                 start,
@@ -231,7 +241,7 @@ final class NetworkFaultRun {
         Overload overload = new Overload();
         long start = startNanos;
         while (true) {
-            ChildProcess status = cluster.status();
+            ChildProcess status = status();
             if (secondsSince(start) > RULE.toSeconds()) {
                 if (!overload.allowsRetry()) {
                     throw new AssertionError("status did not " + expectation + " in time; now " + describe(status));
@@ -258,5 +268,27 @@ final class NetworkFaultRun {
     private static void print(String format, Object... arguments) {
         System.out.println(
                 "%tT %s".formatted(System.currentTimeMillis(), String.format(Locale.ROOT, format, arguments)));
+    }
+
+    private List<Integer> nodes() throws IOException {
+        return List.copyOf(cluster.hosts().directories());
+    }
+
+    private ChildProcess status() throws IOException {
+        List<String> command = Hosts.kv("--plain", "cluster", "status", "--connect", cluster.addresses());
+        return ChildProcess.run(new ProcessBuilder(command), Workload.PATIENT);
+    }
+
+    /** Returns the leader of the first group, waiting for an election if necessary. */
+    private int leader() throws Exception {
+        return Eventually.present(() -> Optional.of(firstGroup().getLeader())
+                .filter(id -> !id.isEmpty())
+                .map(id -> Integer.parseInt(NodeName.of(id).substring(1))));
+    }
+
+    private GroupStatus firstGroup() throws IOException {
+        try (NodeClient node = new NodeClient(cluster.node("n1").address())) {
+            return node.status(Workload.PATIENT).getGroups(0);
+        }
     }
 }

@@ -72,7 +72,7 @@ class NetworkFaultsIT {
         Path logs = Path.of("target", "network-" + scenario.name().toLowerCase(Locale.ROOT));
         List<String> java =
                 ChildProcess.java(NetworkFaultRun.class, scenario.name(), directory.toString(), logs.toString());
-        java.addAll(1, List.of(HostCluster.SHORT_DNS_CACHE, "-XX:-UsePerfData"));
+        java.addAll(1, List.of(Hosts.SHORT_DNS_CACHE, "-XX:-UsePerfData"));
         for (Setting setting : Setting.values()) {
             setting.text().ifPresent(value -> java.add(1, "-D" + setting.property() + "=" + value));
         }

@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kvstore.cli.cluster.LocalNode;
 import kvstore.net.KvClient;
+import kvstore.nodes.ProcessCluster;
+import kvstore.nodes.StoredEntries;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import org.junit.jupiter.api.Test;
@@ -41,7 +43,7 @@ class NewNodeIT {
     void nodeJoinsAndAnotherLeavesDuringWrites() throws Exception {
         int before = Sample.of(500, 5_000, 100_000); // 5 MB, 50 MB, or 1 GB
         ExecutorService threads = Executors.newFixedThreadPool(2);
-        try (NodesOfTest cluster = new NodesOfTest(directory);
+        try (ProcessCluster cluster = ProcessCluster.start(directory);
                 KvClient client = cluster.client();
                 KvClient other = cluster.client()) {
             write(client, 0, before);
@@ -61,7 +63,7 @@ class NewNodeIT {
             cluster.awaitSameLog();
             assertThat(cluster.checksums()).hasSize(1);
             cluster.stop();
-            assertThat(NodesOfTest.count(added)).isEqualTo(written + 1); // plus the probe's key
+            assertThat(StoredEntries.count(added)).isEqualTo(written + 1); // plus the probe's key
             latencies.check();
         } finally {
             threads.shutdownNow();

@@ -3,44 +3,47 @@ package kvstore.outages;
 import java.io.IOException;
 import java.util.List;
 import kvstore.cli.cluster.LocalNode;
+import kvstore.nodes.NodeNetwork;
+import kvstore.nodes.ProcessCluster;
+import kvstore.nodes.Signals;
 
 /** A node fault injected while clients are running. */
 enum Outage {
     /** The process is killed and restarted. */
     KILLED {
         @Override
-        void begin(NodesOfTest cluster, LocalNode node) throws IOException, InterruptedException {
+        void begin(ProcessCluster cluster, LocalNode node) throws IOException, InterruptedException {
             cluster.kill(node);
         }
 
         @Override
-        void end(NodesOfTest cluster, LocalNode node) throws IOException, InterruptedException {
+        void end(ProcessCluster cluster, LocalNode node) throws IOException, InterruptedException {
             cluster.restart(node);
         }
     },
     /** The process is paused for a while, and is unaware of that when it resumes. */
     PAUSED {
         @Override
-        void begin(NodesOfTest cluster, LocalNode node) throws IOException, InterruptedException {
-            NodesOfTest.pause(node);
+        void begin(ProcessCluster cluster, LocalNode node) throws IOException, InterruptedException {
+            Signals.pause(node);
         }
 
         @Override
-        void end(NodesOfTest cluster, LocalNode node) throws IOException, InterruptedException {
-            NodesOfTest.resume(node);
+        void end(ProcessCluster cluster, LocalNode node) throws IOException, InterruptedException {
+            Signals.resume(node);
         }
     },
     /** The node is reachable by clients but not by the other nodes. */
     CUT_OFF {
         @Override
-        void begin(NodesOfTest cluster, LocalNode node) throws IOException {
+        void begin(ProcessCluster cluster, LocalNode node) throws IOException {
             for (LocalNode other : cluster.othersThan(node)) {
                 cluster.network().cut(node.name(), other.name());
             }
         }
 
         @Override
-        void end(NodesOfTest cluster, LocalNode node) throws IOException {
+        void end(ProcessCluster cluster, LocalNode node) throws IOException {
             for (LocalNode other : cluster.othersThan(node)) {
                 cluster.network().heal(node.name(), other.name());
             }
@@ -49,12 +52,12 @@ enum Outage {
     /** The node is reachable by only one of the other nodes. */
     HALF_CUT_OFF {
         @Override
-        void begin(NodesOfTest cluster, LocalNode node) throws IOException {
+        void begin(ProcessCluster cluster, LocalNode node) throws IOException {
             cluster.network().cut(node.name(), cluster.othersThan(node).get(0).name());
         }
 
         @Override
-        void end(NodesOfTest cluster, LocalNode node) throws IOException {
+        void end(ProcessCluster cluster, LocalNode node) throws IOException {
             cluster.network().heal(node.name(), cluster.othersThan(node).get(0).name());
         }
     };
@@ -62,7 +65,11 @@ enum Outage {
     /** The outages that need no {@link NodeNetwork}. */
     static final List<Outage> OF_PROCESSES = List.of(KILLED, PAUSED);
 
-    abstract void begin(NodesOfTest cluster, LocalNode node) throws IOException, InterruptedException;
+    static List<Outage> possibleIn(ProcessCluster cluster) {
+        return cluster.hasNetwork() ? List.of(values()) : OF_PROCESSES;
+    }
 
-    abstract void end(NodesOfTest cluster, LocalNode node) throws IOException, InterruptedException;
+    abstract void begin(ProcessCluster cluster, LocalNode node) throws IOException, InterruptedException;
+
+    abstract void end(ProcessCluster cluster, LocalNode node) throws IOException, InterruptedException;
 }

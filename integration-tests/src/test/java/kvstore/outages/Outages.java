@@ -8,15 +8,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import kvstore.cli.cluster.LocalNode;
+import kvstore.nodes.ProcessCluster;
 
 /** A random sequence of outages. */
 final class Outages {
-    private final NodesOfTest cluster;
+    private final ProcessCluster cluster;
     private final Random random;
     private final List<Outage> left = new ArrayList<>();
     private final Map<Outage, Integer> done = new EnumMap<>(Outage.class);
 
-    Outages(NodesOfTest cluster, Random random) {
+    Outages(ProcessCluster cluster, Random random) {
         this.cluster = cluster;
         this.random = random;
     }
@@ -39,7 +40,7 @@ final class Outages {
     /** Injects a fault into a node, usually the leader, until the clients make progress without it. */
     void next(Clients clients) throws IOException, InterruptedException {
         if (left.isEmpty()) {
-            left.addAll(cluster.possibleOutages());
+            left.addAll(Outage.possibleIn(cluster));
             Collections.shuffle(left, random);
         }
         Outage outage = left.remove(0);

@@ -22,6 +22,7 @@ import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.GroupStatus.Role;
 import kvstore.net.KvClient;
 import kvstore.net.Slots;
+import kvstore.nodes.ProcessCluster;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ class ReturningLeaderIT {
 
     @Test
     void returningLeaderLearnsTheNewVotersAndAPartitionLosesNoWrite(@TempDir Path directory) throws Exception {
-        try (NodesOfTest cluster = new NodesOfTest(directory)) {
+        try (ProcessCluster cluster = ProcessCluster.start(directory)) {
             String shard = shardAcrossFiveNodes(cluster);
             Preload.into(cluster.addresses());
             LocalNode returning = Eventually.present(() -> isolateLeaderWithAWrite(cluster, shard));
@@ -65,7 +66,7 @@ class ReturningLeaderIT {
     }
 
     /** Returns the shard that owns {@link #KEY}. */
-    private static String shardAcrossFiveNodes(NodesOfTest cluster) throws Exception {
+    private static String shardAcrossFiveNodes(ProcessCluster cluster) throws Exception {
         cluster.add();
         cluster.add();
         setReplicas(cluster, "", "3"); // the first setting raises the format, which needs all nodes
@@ -79,7 +80,7 @@ class ReturningLeaderIT {
     }
 
     /** Returns the isolated node; empty if it lost its leadership before the write arrived. */
-    private static Optional<LocalNode> isolateLeaderWithAWrite(NodesOfTest cluster, String shard) throws Exception {
+    private static Optional<LocalNode> isolateLeaderWithAWrite(ProcessCluster cluster, String shard) throws Exception {
         LocalNode leader = leaderAmong(cluster.nodes(), shard);
         String value = UUID.randomUUID().toString();
         try (NodeClient admin = new NodeClient(leader.address());
@@ -111,7 +112,7 @@ class ReturningLeaderIT {
     }
 
     /** Raises the replication factor, and returns the leader's status once the shard has all its voters. */
-    private static GroupStatus grow(NodesOfTest cluster, String shard) throws Exception {
+    private static GroupStatus grow(ProcessCluster cluster, String shard) throws Exception {
         setReplicas(cluster, "3", Integer.toString(REPLICAS));
         return Eventually.present(() -> replica(leaderAmong(cluster.nodes(), shard), shard)
                 .filter(status ->
@@ -119,7 +120,7 @@ class ReturningLeaderIT {
     }
 
     /** @param minority a majority of the former voters */
-    private static void assertPartitionLosesNoWrite(NodesOfTest cluster, String shard, List<LocalNode> minority)
+    private static void assertPartitionLosesNoWrite(ProcessCluster cluster, String shard, List<LocalNode> minority)
             throws Exception {
         List<LocalNode> majority = cluster.nodes().stream()
                 .filter(node -> !minority.contains(node))
@@ -144,7 +145,7 @@ class ReturningLeaderIT {
         Eventually.isTrue(() -> cluster.problems().isEmpty());
     }
 
-    private static void setReplicas(NodesOfTest cluster, String expected, String value) throws Exception {
+    private static void setReplicas(ProcessCluster cluster, String expected, String value) throws Exception {
         ChangeSettingRequest request = ChangeSettingRequest.newBuilder()
                 .setName(PlacementSettings.REPLICAS)
                 .setExpected(ByteString.copyFromUtf8(expected))
@@ -156,7 +157,7 @@ class ReturningLeaderIT {
                         .equals(leader.changeSetting(request).getSettingsMap().get(request.getName())));
     }
 
-    private static void askUntil(NodesOfTest cluster, ClusterNodes.Question<Boolean> question) throws Exception {
+    private static void askUntil(ProcessCluster cluster, ClusterNodes.Question<Boolean> question) throws Exception {
         Eventually.isTrue(() -> {
             try (NodeClient leader = new NodeClient(cluster.leader().address())) {
                 return question.ask(leader);

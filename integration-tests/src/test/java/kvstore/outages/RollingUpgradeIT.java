@@ -30,6 +30,7 @@ import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.RealDisk;
 import kvstore.net.CrossSlotException;
 import kvstore.net.KvClient;
+import kvstore.nodes.ExplainedFailure;
 import kvstore.ports.FreePorts;
 import kvstore.programs.Programs;
 import kvstore.programs.ShortLivedJvm;

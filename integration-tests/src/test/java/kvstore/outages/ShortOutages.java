@@ -10,13 +10,14 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import kvstore.cli.cluster.LocalNode;
+import kvstore.nodes.ProcessCluster;
 
 /** Outages in as quick a succession as a cluster can tolerate. Half hit the leader, and half another node. */
 final class ShortOutages {
     private static final int LONGEST_BREAK_MILLIS = 300;
     private static final int SHORTEST_CUT_MILLIS = 300;
 
-    private final NodesOfTest cluster;
+    private final ProcessCluster cluster;
     private final Random random;
     private final LockReports reports;
     private final List<Next> left = new ArrayList<>();
@@ -25,7 +26,7 @@ final class ShortOutages {
 
     private record Next(Outage outage, boolean ofLeader) {}
 
-    ShortOutages(NodesOfTest cluster, Random random, LockReports reports) {
+    ShortOutages(ProcessCluster cluster, Random random, LockReports reports) {
         this.cluster = cluster;
         this.random = random;
         this.reports = reports;
@@ -60,7 +61,7 @@ final class ShortOutages {
 
     /** Schedules equal numbers of kills, pauses and partitions, counting both kinds of partition together. */
     private void shuffleAll() {
-        for (Outage outage : cluster.possibleOutages()) {
+        for (Outage outage : Outage.possibleIn(cluster)) {
             for (int i = Outage.OF_PROCESSES.contains(outage) ? 2 : 1; i > 0; i--) {
                 left.add(new Next(outage, true));
                 left.add(new Next(outage, false));

@@ -1,4 +1,4 @@
-package kvstore.outages;
+package kvstore.nodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A network namespace for each node, all on one virtual switch, so that two nodes can be partitioned while everything
  * else reaches both. It exists only in memory, and disappears when this process exits or is killed.
  */
-final class NodeNetwork implements Closeable {
+public final class NodeNetwork implements Closeable {
     /** An unused MAC address: frames sent to it are silently dropped. */
     private static final String NOBODY = "02:00:00:00:00:00";
 
@@ -29,7 +29,7 @@ final class NodeNetwork implements Closeable {
     private final Process hub;
 
     /** @throws IOException if this machine does not allow it, or has no tools for it */
-    NodeNetwork(int size) throws IOException {
+    public NodeNetwork(int size) throws IOException {
         hub = separate();
         try {
             String card = "kvtest" + ThreadLocalRandom.current().nextInt(10_000);
@@ -67,7 +67,7 @@ final class NodeNetwork implements Closeable {
     }
 
     /** Returns {@code null} if this machine does not permit it; nodes then cannot be partitioned. */
-    static @Nullable NodeNetwork ifAllowed(int size) {
+    public static @Nullable NodeNetwork ifAllowed(int size) {
         try {
             return new NodeNetwork(size);
         } catch (IOException e) {
@@ -118,12 +118,12 @@ final class NodeNetwork implements Closeable {
     }
 
     /** @param node its name, such as {@code n1} */
-    String addressOf(String node) {
+    public String addressOf(String node) {
         return prefix + node.substring(1);
     }
 
     /** Wraps a command to run in the network namespace of the node whose directory it is given. */
-    List<String> inNetworkOfNode(List<String> program) {
+    public List<String> inNetworkOfNode(List<String> program) {
         StringBuilder script = new StringBuilder(
                 "for word; do case $last in --data) node=${word##*/};; esac; last=$word; done; case $node in ");
         for (int i = 0; i < nodes.size(); i++) {
@@ -140,20 +140,20 @@ final class NodeNetwork implements Closeable {
     }
 
     /** Wraps a command to run in a node's network namespace. */
-    List<String> inNetworkOf(String node, List<String> program) {
+    public List<String> inNetworkOf(String node, List<String> program) {
         List<String> command = new ArrayList<>(List.of("nsenter", "--target", pid(networkOf(node)), "--net"));
         command.addAll(program);
         return command;
     }
 
     /** Drops traffic between two nodes in both directions. */
-    void cut(String one, String other) throws IOException {
+    public void cut(String one, String other) throws IOException {
         lose(one, other);
         lose(other, one);
     }
 
     /** Drops traffic in one direction only. */
-    void lose(String from, String to) throws IOException {
+    public void lose(String from, String to) throws IOException {
         inside(
                 networkOf(from),
                 "ip",
@@ -168,13 +168,13 @@ final class NodeNetwork implements Closeable {
                 "permanent");
     }
 
-    void heal(String one, String other) throws IOException {
+    public void heal(String one, String other) throws IOException {
         deliver(one, other);
         deliver(other, one);
     }
 
     /** Undoes {@link #lose}. */
-    void deliver(String from, String to) throws IOException {
+    public void deliver(String from, String to) throws IOException {
         inside(networkOf(from), "ip", "neighbour", "delete", addressOf(to), "dev", "card");
     }
 

@@ -1,4 +1,4 @@
-package kvstore.outages;
+package kvstore.nodes;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -19,7 +19,7 @@ import kvstore.cluster.v1.NodeStatus;
  * A failure with the nodes' diagnostics at that moment: their state, log tails and blocked threads. A CI run keeps only
  * its output, and the next test restarts the nodes.
  */
-final class ExplainedFailure extends AssertionError {
+public final class ExplainedFailure extends AssertionError {
     private static final long serialVersionUID = 1;
 
     private static final int LAST_LINES = 40;
@@ -35,7 +35,7 @@ final class ExplainedFailure extends AssertionError {
     }
 
     /** Returns the failure itself if it already has diagnostics, because the nodes' state has changed since. */
-    static ExplainedFailure of(Throwable failure, List<LocalNode> nodes) {
+    public static ExplainedFailure of(Throwable failure, List<LocalNode> nodes) {
         return failure instanceof ExplainedFailure known
                 ? known
                 : new ExplainedFailure(
