@@ -59,8 +59,16 @@ public interface Disk {
         return Optional.empty();
     }
 
-    /** Creates an empty file and opens it for appending. Fails if the file exists. */
+    /**
+     * Creates an empty file and opens it for appending. Fails if the file exists. Only the owner may access the file,
+     * if the file system supports permissions.
+     */
     AppendFile create(Path file) throws IOException;
+
+    /** Like {@link #create}, but with the process's default permissions, for a file that is no secret. */
+    default AppendFile createPublic(Path file) throws IOException {
+        return create(file);
+    }
 
     /** Like {@link #create}, but only the owner may read the file, if the file system supports permissions. */
     default AppendFile createPrivate(Path file) throws IOException {

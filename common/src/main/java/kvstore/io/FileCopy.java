@@ -8,6 +8,7 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Set;
 
 /** Creates independent copies of files. */
 final class FileCopy {
@@ -39,7 +40,8 @@ final class FileCopy {
 
     private static void transfer(Path existing, Path copy) throws IOException {
         try (FileChannel source = FileChannel.open(existing, StandardOpenOption.READ);
-                FileChannel target = FileChannel.open(copy, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                FileChannel target = FileChannel.open(
+                        copy, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), OwnerOnly.file(copy))) {
             long size = source.size();
             for (long done = 0; done < size; ) {
                 long more = source.transferTo(done, size - done, target);

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /**
  * A disk that forwards calls to a delegate. Subclasses override the calls that they intercept. Methods that have a
- * default implementation, such as {@link #copy} and {@link #createPrivate}, keep it, so that subclasses also intercept
+ * default implementation, such as {@link #copy} and {@link #createPublic}, keep it, so that subclasses also intercept
  * the calls of which they consist. A subclass that needs the delegate's own implementation must forward them itself.
  */
 public abstract class ForwardingDisk implements Disk {

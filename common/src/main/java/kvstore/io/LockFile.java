@@ -15,6 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
@@ -124,7 +125,7 @@ final class LockFile implements Closeable {
         Path realPath = realPath(file);
         LockEntry entry = enter(file, realPath);
         try {
-            FileChannel channel = FileChannel.open(realPath, options);
+            FileChannel channel = FileChannel.open(realPath, Set.of(options), OwnerOnly.file(realPath));
             boolean shared = !List.of(options).contains(StandardOpenOption.WRITE);
             LockFile locked = new LockFile(entry, channel, tryLock(file, realPath, channel, shared));
             if (!shared) { // without a writable descriptor, the entry would appear abandoned

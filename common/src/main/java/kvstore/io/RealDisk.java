@@ -17,14 +17,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileAttribute;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +66,7 @@ public final class RealDisk implements Disk {
 
     private static void createDirectory(Path directory) throws IOException {
         try {
-            Files.createDirectory(directory, ownerOnly(directory, "rwx------"));
+            Files.createDirectory(directory, OwnerOnly.directory(directory));
         } catch (FileAlreadyExistsException e) {
             if (!Files.isDirectory(directory)) {
                 throw new FileSystemException(directory.toString(), null, "is a file, not a directory");
@@ -164,14 +161,14 @@ public final class RealDisk implements Disk {
     }
 
     @Override
-    public AppendFile create(Path file) throws IOException {
+    public AppendFile createPublic(Path file) throws IOException {
         Files.createFile(file);
         return opened(file, new RealAppendFile(file));
     }
 
     @Override
-    public AppendFile createPrivate(Path file) throws IOException {
-        Files.createFile(file, ownerOnly(file, "rw-------"));
+    public AppendFile create(Path file) throws IOException {
+        Files.createFile(file, OwnerOnly.file(file));
         return opened(file, new RealAppendFile(file));
     }
 
@@ -334,16 +331,5 @@ public final class RealDisk implements Disk {
         if (!Files.exists(file)) {
             throw new NoSuchFileException(file.toString());
         }
-    }
-
-    /**
-     * Returns owner-only permissions, if supported. To give a store's directory other permissions, create it
-     * beforehand.
-     */
-    private static FileAttribute<?>[] ownerOnly(Path path, String rights) {
-        Set<String> views = path.getFileSystem().supportedFileAttributeViews();
-        return views.contains("posix")
-                ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(rights))}
-                : new FileAttribute<?>[0];
     }
 }

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -214,6 +215,19 @@ class RealDiskTest {
         assertThat(disk.isDirectory(deep)).isTrue();
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(deep)))
                 .isEqualTo("rwx------");
+    }
+
+    @Test
+    void newFilesHaveOwnerOnlyPermissions() throws IOException {
+        disk.create(directory.resolve("log")).close();
+        disk.copy(directory.resolve("log"), directory.resolve("copy"));
+        disk.lock(directory.resolve("LOCK")).close();
+
+        for (String name : List.of("log", "copy", "LOCK")) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve(name))))
+                    .as(name)
+                    .isEqualTo("rw-------");
+        }
     }
 
     @Test

@@ -37,7 +37,7 @@ final class NewPassword {
             throw new IllegalArgumentException(
                     "there is " + file + " already; name a new file, so that no password is lost");
         }
-        AppendFile out = RealDisk.instance().createPrivate(file);
+        AppendFile out = RealDisk.instance().create(file);
         try (out) {
             byte[] password = maker.make().getBytes(StandardCharsets.US_ASCII);
             out.append(password, 0, password.length);

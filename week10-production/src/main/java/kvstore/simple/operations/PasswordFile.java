@@ -59,7 +59,7 @@ public record PasswordFile(Disk disk, Path directory) {
         if (disk.exists(temporary)) {
             disk.delete(temporary); // left by a crash
         }
-        try (AppendFile file = disk.createPrivate(temporary)) {
+        try (AppendFile file = disk.create(temporary)) {
             file.append(text, 0, text.length);
             file.force();
         }

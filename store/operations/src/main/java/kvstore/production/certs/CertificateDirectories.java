@@ -157,7 +157,7 @@ public final class CertificateDirectories {
             disk.delete(next);
         }
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-        try (AppendFile file = name.endsWith(".key") ? disk.createPrivate(next) : disk.create(next)) {
+        try (AppendFile file = name.endsWith(".key") ? disk.create(next) : disk.createPublic(next)) {
             file.append(bytes, 0, bytes.length);
             file.force();
         }
