@@ -117,7 +117,7 @@ class ApplicationBuildsIT {
                 new CertificateDirectories(directory.resolve("certs"), RealDisk.instance(), Clock.systemUTC());
         certificates.begin();
         Path node = certificates.forNode(List.of("shop_kv"), Duration.ofDays(365));
-        Path user = certificates.forUser("shop", Duration.ofDays(365));
+        Path user = certificates.forUser("admin", Duration.ofDays(365));
         Protection optionalTls =
                 Protection.of(Encryption.with(Certificates.in(node)).andPlain());
         try (KeyValueStore store = StorageEngine.named("map").open(directory.resolve("data"), StoreOptions.defaults());

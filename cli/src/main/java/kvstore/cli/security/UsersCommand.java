@@ -99,7 +99,12 @@ public final class UsersCommand extends CommandGroup {
                 if (!confirmation.isGivenFor(context, settings)) {
                     return ExitStatus.USAGE;
                 }
-                password.deliver(context, name, () -> new Users(settings).add(wanted));
+                Users users = new Users(settings);
+                if (!users.acceptsCertificates(name)) {
+                    context.note("kv: an earlier user " + name + " was removed, so this one logs in only with a"
+                            + " password; for a certificate, choose another name");
+                }
+                password.deliver(context, name, () -> users.add(wanted));
                 return ExitStatus.DONE;
             });
         }
@@ -190,7 +195,8 @@ public final class UsersCommand extends CommandGroup {
 
     @Command(
             name = "remove",
-            description = "Removes a user. The user's keys are kept.",
+            description =
+                    "Removes a user, and permanently revokes all certificates for that name. The user's keys are kept.",
             footer = {"", "Example: kv users remove shop"})
     @Uses(CLUSTER)
     static final class Remove extends Subcommand {
@@ -208,7 +214,9 @@ public final class UsersCommand extends CommandGroup {
         public Integer call() throws IOException, InterruptedException {
             if (!confirmation.isGiven(
                     context,
-                    "The passwords of " + Escaping.visible(name) + " will be revoked, also for connected clients")) {
+                    "The passwords of " + Escaping.visible(name)
+                            + " will be revoked, also for connected clients, and no"
+                            + " certificate for that name will be accepted again")) {
                 return ExitStatus.USAGE;
             }
             return run(context, users -> {

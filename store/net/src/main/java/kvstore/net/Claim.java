@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** The credentials that a caller has presented. A {@link Guard} decides what they authorize. */
 public sealed interface Claim {
@@ -22,8 +24,13 @@ public sealed interface Claim {
     /** The admin certificate. It always has all permissions, so the owner of the CA is never locked out. */
     Claim ADMIN = new Certificate("admin");
 
-    /** Returns the caller's name for logging. */
+    /** Returns the name that the caller claims. Logs and messages use {@link #loggedName}. */
     String name();
+
+    /** Returns the caller's name, or a placeholder if the name might be a secret. */
+    default String loggedName() {
+        return name();
+    }
 
     /** Returns the claim that applies once the caller has supplied a password. */
     static Claim withPassword(Claim before, String user, String password) {
@@ -51,8 +58,56 @@ public sealed interface Claim {
     /** A verified client certificate. */
     record Certificate(String name) implements Claim {}
 
-    /** An unverified password. It may become invalid while the connection is open. */
-    record Password(String name, ByteString digest) implements Claim {
+    /**
+     * An unverified password. It may become invalid while the connection is open. A client that swaps its arguments
+     * sends the password as the name, so the name is logged only after a guard has found such a user.
+     */
+    final class Password implements Claim {
+        private final String name;
+        private final ByteString digest;
+        private volatile boolean isNameConfirmed;
+
+        private Password(String name, ByteString digest) {
+            this.name = name;
+            this.digest = digest;
+        }
+
+        @Override
+        public String name() {
+            return name;
+        }
+
+        public ByteString digest() {
+            return digest;
+        }
+
+        /** Records that a user of this name exists. */
+        public void confirmName() {
+            if (!isNameConfirmed) { // avoids a volatile write for every request
+                isNameConfirmed = true;
+            }
+        }
+
+        @Override
+        public String loggedName() {
+            return isNameConfirmed ? name : "an unknown user";
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Password that && name.equals(that.name) && digest.equals(that.digest);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(name, digest);
+        }
+
+        @Override
+        public String toString() {
+            return loggedName();
+        }
+
         /** Returns the SHA-256 digest. Passwords are long and random, so a fast hash is sufficient. */
         public static ByteString digestOf(String password) {
             try {

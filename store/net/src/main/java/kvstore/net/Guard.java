@@ -17,14 +17,15 @@ public interface Guard {
     String HEALTH = "grpc.health.v1.Health/";
 
     /**
-     * The guard of a server without user accounts. With TLS, any certificate signed by the server's CA has full access.
+     * The guard of a server without user accounts. With TLS, it admits only the admin and node certificates: a user's
+     * certificate has the rights that a cluster grants it, and none elsewhere.
      */
     Guard WITHOUT_USERS = (caller, call) -> {
-        boolean isStranger = caller.claim() instanceof Claim.Anonymous || caller.claim() instanceof Claim.Password;
-        if (isStranger && !call.startsWith(HEALTH)) {
+        if (caller.isUser() && !call.startsWith(HEALTH)) {
             throw new RefusedException(
                     Reason.DENIED,
-                    "this server has no users, and asks for a certificate; give one with --certs, such as certs/admin");
+                    "this server has no users, and asks for a certificate of the admin or a node; give one with"
+                            + " --certs, such as certs/admin");
         }
     };
 

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import kvstore.cluster.v1.UserSetting;
 import kvstore.net.Claim;
 import kvstore.production.certs.CertificateDirectories;
@@ -24,6 +25,12 @@ import kvstore.production.certs.CertificateDirectories;
  */
 public record User(Rights rights, List<ByteString> passwords) {
     static final String SETTING = "user/";
+
+    /**
+     * The prefix of the setting that marks a name whose user was removed. A certificate cannot be revoked, and has only
+     * the name, so no certificate authenticates a later user of that name.
+     */
+    static final String REMOVED = "removed/";
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._@:-]{0,63}");
     private static final Set<String> RESERVED =
@@ -86,6 +93,14 @@ public record User(Rights rights, List<ByteString> passwords) {
             }
         }
         return users;
+    }
+
+    /** Returns the names that are marked as {@link #REMOVED}. */
+    static Set<String> removedIn(Map<String, ByteString> settings) {
+        return settings.keySet().stream()
+                .filter(setting -> setting.startsWith(REMOVED))
+                .map(setting -> setting.substring(REMOVED.length()))
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     static User parse(String name, ByteString value) throws IOException {

@@ -35,9 +35,9 @@ public final class UserGuard implements Guard {
     private volatile Supplier<Map<String, ByteString>> settings = Map::of;
     private volatile BooleanSupplier areCurrent = () -> false;
     private volatile BooleanSupplier areRecent = () -> false;
-    private volatile Known known = new Known(Map.of(), Map.of());
+    private volatile Known known = new Known(Map.of(), Map.of(), Set.of());
 
-    private record Known(Map<String, ByteString> settings, Map<String, User> users) {}
+    private record Known(Map<String, ByteString> settings, Map<String, User> users, Set<String> removed) {}
 
     /**
      * Sets the source of the user records. Until then, only nodes and the admin are admitted.
@@ -113,31 +113,42 @@ public final class UserGuard implements Guard {
         }
         throw denied(
                 claim instanceof Claim.Password
-                        ? "there is no user " + claim.name()
-                                + " with this password; 'kv users password' makes a new one"
+                        ? "there is no user with this name and password; 'kv users password' makes a new one"
                         : "the certificate is for " + claim.name() + ", who is no user of this cluster; "
                                 + User.howToAdd(claim.name()));
     }
 
     /** Returns the user that a password or certificate authenticates, according to this node's replica. */
     private @Nullable User find(Claim claim) throws RefusedException {
-        User user = users().get(claim.name());
-        return user != null && claim instanceof Claim.Password password && !user.has(password) ? null : user;
+        Known now = known();
+        if (claim instanceof Claim.Password password) {
+            User user = now.users.get(claim.name());
+            if (user == null) {
+                return null;
+            }
+            password.confirmName();
+            return user.has(password) ? user : null;
+        }
+        if (now.removed.contains(claim.name())) {
+            throw denied("the certificates for " + claim.name() + " were revoked when that user was removed; log in"
+                    + " with a password, or with a certificate for another name");
+        }
+        return now.users.get(claim.name());
     }
 
     @SuppressWarnings("ReferenceEquality") // each change creates a new map; this runs for every request
-    private Map<String, User> users() throws RefusedException {
+    private Known known() throws RefusedException {
         Map<String, ByteString> now = settings.get();
         Known last = known;
         if (last.settings != now) {
             try {
-                last = new Known(now, Map.copyOf(User.allIn(now)));
+                last = new Known(now, Map.copyOf(User.allIn(now)), User.removedIn(now));
             } catch (IOException e) {
                 throw denied("the cluster's users cannot be read: " + e.getMessage());
             }
             known = last;
         }
-        return last.users;
+        return last;
     }
 
     private static RefusedException denied(String why) {
@@ -145,7 +156,7 @@ public final class UserGuard implements Guard {
     }
 
     public boolean hasUsers() throws RefusedException {
-        return !users().isEmpty();
+        return !known().users.isEmpty();
     }
 
     @Override

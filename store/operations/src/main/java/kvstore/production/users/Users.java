@@ -61,7 +61,16 @@ public final class Users {
         });
     }
 
+    /** Returns whether a certificate can authenticate a user of this name. */
+    public boolean acceptsCertificates(String name) throws IOException {
+        return !settings.all().containsKey(User.REMOVED + name);
+    }
+
+    /** Removes a user. The name is marked first, so that an interrupted removal never leaves it free and unmarked. */
     public void remove(String name) throws IOException {
+        if (settings.all().containsKey(User.SETTING + name)) {
+            settings.change(User.REMOVED + name, before -> ByteString.copyFromUtf8("1"));
+        }
         change(name, before -> ByteString.EMPTY);
     }
 

@@ -83,7 +83,7 @@ class CertificatesTest {
 
     @Test
     void aClientWithACertificateOfTheAuthorityMayDoEverythingAtASingleServer() throws IOException {
-        try (KvClient client = KvClient.connect(serve(node()), login(authority.forUser("anybody", YEAR)))) {
+        try (KvClient client = KvClient.connect(serve(node()), login(authority.forUser("admin", YEAR)))) {
             client.put(new byte[] {1}, new byte[3 << 20]);
 
             assertThat(client.get(new byte[] {1})).hasSize(3 << 20);
@@ -94,10 +94,10 @@ class CertificatesTest {
     void bothSidesHearWhyAClientIsRefused() throws IOException {
         String address = serve(node());
         Map<String, Identity> faults = Map.of(
-                "has expired on", later(-2).forUser("a", YEAR),
-                "is not valid before", later(1).forUser("a", YEAR),
+                "has expired on", later(-2).forUser("admin", YEAR),
+                "is not valid before", later(1).forUser("admin", YEAR),
                 "is from another authority",
-                        CertificateAuthority.create(Clock.systemUTC()).forUser("a", YEAR),
+                        CertificateAuthority.create(Clock.systemUTC()).forUser("admin", YEAR),
                 "must have O=kvstore", authority.issue(new X500Name("O=Payroll,CN=admin"), YEAR),
                 "has another purpose", onlyFor(KeyPurposeId.id_kp_serverAuth));
 
@@ -111,14 +111,14 @@ class CertificatesTest {
 
     @Test
     void bothSidesHearWhyAServerIsRefused() throws Exception {
-        Login login = login(authority.forUser("a", YEAR));
+        Login login = login(authority.forUser("admin", YEAR));
         Map<String, Identity> faults = Map.of(
                 "has expired on", later(-2).forNode(List.of(HOST), YEAR),
                 "is from another authority",
                         CertificateAuthority.create(Clock.systemUTC()).forNode(List.of(HOST), YEAR),
                 "is for kv1.test, 10.0.0.1, and not for 127.0.0.1",
                         authority.forNode(List.of("kv1.test", "10.0.0.1"), YEAR),
-                "has another purpose", authority.forUser("a", YEAR));
+                "has another purpose", authority.forUser("admin", YEAR));
 
         for (Map.Entry<String, Identity> fault : faults.entrySet()) {
             String address = serve(fault.getValue());
@@ -146,7 +146,7 @@ class CertificatesTest {
     void tlsClientReportsAPlaintextServer() throws IOException {
         String address = serve(Encryption.NONE);
 
-        assertThatThrownBy(() -> KvClient.connect(address, login(authority.forUser("a", YEAR)))
+        assertThatThrownBy(() -> KvClient.connect(address, login(authority.forUser("admin", YEAR)))
                         .close())
                 .hasMessageContaining("the server has no certificates");
     }
@@ -162,6 +162,15 @@ class CertificatesTest {
     }
 
     @Test
+    void userCertificateOpensNoServerThatHasNoUsers() throws IOException {
+        String address = serve(node());
+        Login login = login(authority.forUser("shop", YEAR));
+
+        assertThatThrownBy(() -> KvClient.connect(address, login).close())
+                .hasMessageContaining("a certificate of the admin or a node");
+    }
+
+    @Test
     void aPasswordIsNeverSentWithoutTls() {
         assertThatThrownBy(() -> Login.NONE.withPassword("shop", "secret")).hasMessageContaining("only sent over TLS");
     }
@@ -169,12 +178,12 @@ class CertificatesTest {
     @Test
     void aRenewedCertificateServesNewConnectionsAndOpenOnesStay() throws IOException {
         String address = serve(Encryption.with(Certificates.in(save("node", node()), DISK, nanos::get)));
-        Login login = login(authority.forUser("a", YEAR));
+        Login login = login(authority.forUser("admin", YEAR));
         try (KvClient early = KvClient.connect(address, login)) {
             save("node", authority.forNode(List.of("renewed.test"), YEAR));
             aMinutePasses();
 
-            assertThatThrownBy(() -> KvClient.connect(address, login(authority.forUser("b", YEAR)))
+            assertThatThrownBy(() -> KvClient.connect(address, login(authority.forUser("admin", YEAR)))
                             .close())
                     .hasMessageContaining("is for renewed.test");
             assertThat(early.get(new byte[] {1})).isNull();
@@ -208,7 +217,7 @@ class CertificatesTest {
         String address = serve(Encryption.with(Certificates.in(files)));
 
         for (CertificateAuthority signer : List.of(authority, next)) {
-            try (KvClient client = KvClient.connect(address, login(signer.forUser("a", YEAR)))) {
+            try (KvClient client = KvClient.connect(address, login(signer.forUser("admin", YEAR)))) {
                 assertThat(client.get(new byte[] {1})).isNull();
             }
         }
@@ -281,7 +290,7 @@ class CertificatesTest {
 
     private Identity onlyFor(KeyPurposeId purpose) throws IOException {
         Extension usage = new Extension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purpose).getEncoded());
-        return authority.issue(new X500Name("O=kvstore,CN=a"), YEAR, usage);
+        return authority.issue(new X500Name("O=kvstore,CN=admin"), YEAR, usage);
     }
 
     private Login login(Identity identity) throws IOException {

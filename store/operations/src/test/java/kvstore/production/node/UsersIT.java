@@ -152,7 +152,8 @@ class UsersIT {
 
             change(users -> users.dropOldPassword("turn"));
 
-            assertThatThrownBy(() -> old.get(bytes("turn:1"))).hasMessageContaining("no user turn with this password");
+            assertThatThrownBy(() -> old.get(bytes("turn:1")))
+                    .hasMessageContaining("no user with this name and password");
             cluster.client(cluster.nobody().withPassword("turn", next)).close();
         }
     }
