@@ -72,7 +72,7 @@ public final class Kv {
         root.setParameterExceptionHandler(new UsageErrors(context));
         root.setExitCodeExceptionMapper(Failures::status);
         root.setExecutionStrategy(parsed -> run(parsed, context));
-        root.setExecutionExceptionHandler((failure, command, parsed) -> report(failure, parsed, context));
+        root.setExecutionExceptionHandler((failure, command, parsed) -> report(failure, context));
         return root;
     }
 
@@ -83,21 +83,15 @@ public final class Kv {
         for (String warning : IgnoredFlags.warnings(parsed, context.environment())) {
             context.note("kv: " + warning);
         }
-        CommandLine.RunLast command = new CommandLine.RunLast();
-        return isRoot()
-                ? new RootCommands(context, parsed).run(() -> command.execute(parsed))
-                : command.execute(parsed);
-    }
-
-    private static int report(Exception failure, ParseResult parsed, CommandContext context) {
-        int status = Failures.report(context.environment().err(), failure, context.flags().verbose);
-        if (status == ExitStatus.IO_ERROR && !isRoot()) {
-            new RootCommands(context, parsed).explainFailure();
+        try {
+            new RootGuard(context, parsed).check();
+        } catch (IOException e) {
+            return report(e, context);
         }
-        return status;
+        return new CommandLine.RunLast().execute(parsed);
     }
 
-    private static boolean isRoot() {
-        return "root".equals(System.getProperty("user.name"));
+    private static int report(Exception failure, CommandContext context) {
+        return Failures.report(context.environment().err(), failure, context.flags().verbose);
     }
 }

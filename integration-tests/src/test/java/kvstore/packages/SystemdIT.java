@@ -121,6 +121,23 @@ class SystemdIT {
         assertThat(guest(1).run("kv --connect 127.0.0.1:7401 get shop:1")).contains("apples");
     }
 
+    /** Root creates the node, first in the package's directory, and then in one that the service has owned. */
+    @Test
+    void serviceOwnsTheFilesThatRootHasCreated() throws Exception {
+        boot(1, CURRENT);
+        String create =
+                "kv service new --address 127.0.0.1; find /var/lib/kvstore ! -user kvstore -printf 'root has %p'";
+
+        assertThat(guest(1).run(create)).doesNotContain("root has");
+        guest(1).run("systemctl stop kvstore");
+        assertThat(guest(1).run("! kv node --check --data /var/lib/kvstore 2>&1"))
+                .contains("sudo -u kvstore");
+        guest(1).run("sudo -u kvstore kv node --check --data /var/lib/kvstore");
+
+        guest(1).run("rm /etc/kvstore/node.conf; find /var/lib/kvstore -mindepth 1 -delete");
+        assertThat(guest(1).run(create)).doesNotContain("root has");
+    }
+
     private static void assertReloads(Guest guest, String unit, String outcome) throws Exception {
         String before = guest.run(MAIN_PID + unit);
         guest.run(command("systemctl reload").replace("kvstore", unit));

@@ -15,8 +15,6 @@ import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.terminal.Suggestion;
-import kvstore.io.Disk;
-import kvstore.io.RealDisk;
 import kvstore.net.Login;
 import kvstore.net.link.Certificates;
 import kvstore.production.node.SecurityWarnings;
@@ -127,7 +125,6 @@ public final class StoreFlags {
     public boolean verbose;
 
     private final Environment environment;
-    private Disk disk = RealDisk.instance();
 
     public StoreFlags(Environment environment) {
         this.environment = environment;
@@ -243,13 +240,8 @@ public final class StoreFlags {
         return Path.of(directory());
     }
 
-    /** Replaces the disk of the {@link #storeOptions}. */
-    public void useDisk(Disk replacement) {
-        disk = replacement;
-    }
-
     public StoreOptions storeOptions() {
-        return tuning.applyTo(StoreOptions.defaults().withDisk(disk).withDurability(durabilityOr("sync")));
+        return tuning.applyTo(StoreOptions.defaults().withDurability(durabilityOr("sync")));
     }
 
     /** Returns the durability mode from the flag, the environment, or the given default. */

@@ -2,19 +2,19 @@ package kvstore.cli.service;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
-import java.util.Optional;
-import kvstore.cli.owner.UserDirectory;
+import kvstore.io.RealDisk;
 import kvstore.net.link.Certificates;
 
 /**
- * The directories that the package installs, and their permissions. The service user owns the data directory and its
- * group owns the configuration directory; ownership is copied from those, so no names are hard-coded.
+ * The directories that the package installs, and their permissions. Root and the service's group own the
+ * configuration directory; ownership is copied from there, so no names are hard-coded.
  *
  * @param root the file system root; a different directory in tests
  */
@@ -72,13 +72,18 @@ record Installation(Path root) {
     }
 
     /**
-     * Transfers ownership of the files that root has written, such as a new node's files or restored data, to the
-     * service user. Systemd does this only if the directory itself has a different owner.
+     * Makes the data directory root's, so that the service user cannot redirect root's writes. At the next start,
+     * systemd finds that the unit's {@code StateDirectory} has the wrong owner, and transfers it with all its files.
      */
-    void giveDataToTheNode() throws IOException {
-        Optional<UserDirectory> directory = UserDirectory.at(data());
-        if (directory.isPresent()) {
-            directory.get().transferAll();
+    void takeDataDirectory() throws IOException {
+        Files.setOwner(Files.createDirectories(data()), Files.getOwner(configuration()));
+        Files.setPosixFilePermissions(data(), PosixFilePermissions.fromString("rwx------"));
+        for (String name : RealDisk.instance().list(data())) {
+            Path entry = data().resolve(name);
+            if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                    && (Files.isSymbolicLink(entry) || (Integer) Files.getAttribute(entry, "unix:nlink") > 1)) {
+                throw new IOException(entry + " is a link, which root does not follow; remove it");
+            }
         }
     }
 }

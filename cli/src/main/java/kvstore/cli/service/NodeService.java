@@ -11,7 +11,6 @@ import kvstore.cli.cluster.ClusterBootstrap;
 import kvstore.cli.cluster.ConnectedNodes;
 import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.cluster.RestartChecks;
-import kvstore.cli.owner.UserDirectory;
 import kvstore.cli.server.LoopbackName;
 import kvstore.cli.terminal.Environment;
 import kvstore.cluster.members.BindAddress;
@@ -75,7 +74,7 @@ public final class NodeService {
                             + " or, to create a new cluster, delete " + settings.file());
         }
         if (!hasNode()) {
-            var unused = UserDirectory.withoutLinks(installation.data());
+            installation.takeDataDirectory();
         }
         ClusterBootstrap.in(installation.data(), plan.name(), plan.place());
         start(optionsOf(plan), plan);
@@ -142,7 +141,6 @@ public final class NodeService {
             installation.copyCertificates(plan.certificates().get());
         }
         Files.createDirectories(installation.data());
-        installation.giveDataToTheNode();
         settings.write(options);
         if (!options.contains("--listen") && listenOptions().isEmpty()) {
             LoopbackName.warning(Address.parse(plan.place().getAddress()).host(), "--listen")

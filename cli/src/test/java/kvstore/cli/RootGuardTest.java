@@ -1,0 +1,117 @@
+package kvstore.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import kvstore.cli.terminal.ExitStatus;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Root's commands in the directory of a user without an account. In a command, {@code @} is that directory. */
+@Timeout(120)
+@EnabledIfSystemProperty(named = "user.name", matches = "root")
+class RootGuardTest {
+    private static final int USER = 54_321;
+    private static final String ADVICE = "'sudo -u \\#" + USER + "'";
+
+    @TempDir
+    private Path directory;
+
+    private Path users;
+    private Path roots;
+
+    @BeforeEach
+    void createDirectory() throws IOException {
+        users = giveAway(Files.createDirectory(directory.resolve("users")));
+        roots = directory.resolve("roots");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "",
+                "put a 1",
+                "get a",
+                "export -",
+                "verify",
+                "upgrade",
+                "doctor",
+                "serve --port 0",
+                "follow 127.0.0.1:1",
+                "node --check",
+                "cluster stop --data @",
+                "users list --data @",
+                "restore backups --data @",
+                "etcd import etcd.db --data @"
+            })
+    void commandInAnotherUsersDirectoryIsRefused(String line) {
+        assertRefused(new Run(users), line);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"checkpoint @", "doctor @", "inspect @", "cluster recover --from @", "certs create a --dir @"})
+    void otherArgumentsThatNameDataAreCheckedToo(String line) {
+        assertRefused(new Run(roots), line);
+    }
+
+    @Test
+    void anotherUsersStoreInRootsDirectoryIsRefused() throws IOException {
+        Run run = new Run(roots);
+        assertThat(run.kv("put", "a", "1")).isZero();
+        giveAway(roots.resolve("STORE"));
+
+        assertRefused(run, "get a");
+    }
+
+    @Test
+    void rootsStoreInAnotherUsersDirectoryMustBeTransferredFirst() throws IOException {
+        Run run = new Run(roots);
+        assertThat(run.kv("put", "a", "1")).isZero();
+        giveAway(roots);
+
+        assertRefused(run, "get a");
+        assertThat(run.errors()).contains("chown -R");
+    }
+
+    @Test
+    void anotherUsersLinkIsNotFollowed() throws IOException {
+        Path link = giveAway(Files.createSymbolicLink(directory.resolve("link"), Files.createDirectory(roots)));
+        Run run =
+                new Run(Files.createSymbolicLink(directory.resolve("own"), link).resolve("new"));
+
+        assertThat(run.kv("put", "a", "1")).isEqualTo(ExitStatus.IO_ERROR);
+
+        assertThat(run.errors()).contains("which root does not follow");
+        assertThat(roots).isEmptyDirectory();
+    }
+
+    @Test
+    void helpNeedsNoAccess() {
+        assertThat(new Run(users).kv("put", "--help")).isZero();
+    }
+
+    private void assertRefused(Run run, String line) {
+        String[] words = Stream.of(line.split(" ", -1))
+                .filter(word -> !word.isEmpty())
+                .map(word -> word.replace("@", users.toString()))
+                .toArray(String[]::new);
+
+        assertThat(run.kv(words)).as(run.errors()).isEqualTo(ExitStatus.IO_ERROR);
+        assertThat(run.errors()).contains(ADVICE);
+        assertThat(users).isEmptyDirectory();
+    }
+
+    private static Path giveAway(Path path) throws IOException {
+        return Files.setAttribute(path, "unix:uid", USER, LinkOption.NOFOLLOW_LINKS);
+    }
+}
