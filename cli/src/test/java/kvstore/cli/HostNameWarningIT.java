@@ -23,7 +23,7 @@ class HostNameWarningIT {
     private Path directory;
 
     @ParameterizedTest
-    @ValueSource(strings = {"node --new --address kv1:", "serve --host kv1 --port "})
+    @ValueSource(strings = {"node --insecure --new --address kv1:", "serve --insecure --host kv1 --port "})
     void serverWarnsIfItsNameResolvesToLoopbackAndBindsNothingElse(String arguments) throws Exception {
         int port = FreePorts.firstOf(201);
         Path log = directory.resolve("log");

@@ -69,8 +69,8 @@ class ServerSecurityTest {
                 "node --new --address 127.0.0.1:7401 --listen [%s]",
                 "node --new --log-address [%s]:7601"
             })
-    void packagedServerBeyondLoopbackNeedsCertificates(String line) {
-        Run run = packaged();
+    void serverBeyondLoopbackNeedsCertificates(String line) {
+        Run run = checkout();
 
         assertThat(run.kv(line.formatted(EXPOSED).split(" ", -1))).isEqualTo(ExitStatus.USAGE);
         assertThat(run.errors()).contains(REFUSAL, "--certs", "--insecure");
@@ -78,33 +78,34 @@ class ServerSecurityTest {
     }
 
     @Test
-    void packagedNodeChecksItsRememberedAddress() throws IOException {
+    void nodeChecksItsRememberedAddress() throws IOException {
         Member place = Member.newBuilder()
                 .setAddress("[" + EXPOSED + "]:7401")
                 .setLogAddress("[" + EXPOSED + "]:7601")
                 .build();
         ClusterBootstrap.in(directory.resolve("data"), Optional.empty(), place);
-        Run run = packaged();
+        Run run = checkout();
 
         assertThat(run.kv("node", "--no-certs")).isEqualTo(ExitStatus.USAGE);
         assertThat(run.errors()).contains(REFUSAL);
     }
 
     @Test
-    void packagedNodeChecksItsRememberedBindAddress() throws IOException {
+    void nodeChecksItsRememberedBindAddress() throws IOException {
         PersistentOption.LISTEN.write(Files.createDirectory(directory.resolve("data")), "[" + EXPOSED + "]");
-        Run run = packaged();
+        Run run = checkout();
 
         assertThat(run.kv("node")).isEqualTo(ExitStatus.USAGE);
         assertThat(run.errors()).contains(REFUSAL);
     }
 
-    @Test
-    void clientCertificatesDoNotSatisfyTheGuard() throws IOException {
-        Run run = packaged().variable("KV_CERTS", nodeCertificates(EXPOSED).toString());
+    @ParameterizedTest
+    @ValueSource(strings = {"serve --port 0", "node"})
+    void serverDoesNotSilentlyIgnoreCertificatesInTheEnvironment(String line) throws IOException {
+        Run run = checkout().variable("KV_CERTS", nodeCertificates("127.0.0.1").toString());
 
-        assertThat(run.kv("serve", "--port", "0", "--host", EXPOSED)).isEqualTo(ExitStatus.USAGE);
-        assertThat(run.errors()).contains(REFUSAL);
+        assertThat(run.kv(line.split(" ", -1))).isEqualTo(ExitStatus.USAGE);
+        assertThat(run.errors()).contains("KV_CERTS", "--certs", "--no-certs");
     }
 
     @ParameterizedTest
@@ -116,7 +117,7 @@ class ServerSecurityTest {
                 "node --address=127.0.0.1"
             })
     void loopbackOrInsecurePassesTheGuard(String line) {
-        Run run = packaged();
+        Run run = checkout();
 
         run.kv(line.formatted(EXPOSED).split(" ", -1));
 
@@ -125,20 +126,11 @@ class ServerSecurityTest {
 
     @Test
     void certificatesPassTheGuard() throws IOException {
-        Run run = packaged();
+        Run run = checkout();
 
         run.kv("node", "--listen", "[" + EXPOSED + "]", "--certs=" + nodeCertificates("127.0.0.1"));
 
         assertThat(run.errors()).contains(NO_NODE).hasLineCount(1);
-    }
-
-    @Test
-    void checkoutHasNoGuard() {
-        Run run = checkout();
-
-        run.kv("node", "--listen", "[" + EXPOSED + "]");
-
-        assertThat(run.errors()).contains(NO_NODE);
     }
 
     @Test

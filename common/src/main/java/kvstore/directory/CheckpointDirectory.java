@@ -34,8 +34,7 @@ public final class CheckpointDirectory {
     public static CheckpointDirectory create(Path path, DataDirectory store) throws IOException {
         Path absolute = path.toAbsolutePath().normalize();
         String name = String.valueOf(absolute.getFileName());
-        if (store.path().toAbsolutePath().normalize().equals(absolute.getParent())
-                && (FileNames.isData(name) || FileNames.isLeftOver(name))) {
+        if (store.path().toAbsolutePath().normalize().equals(absolute.getParent()) && isCopied(name)) {
             throw new FileSystemException(
                     path.toString(), null, "the store itself uses this name; choose another one for the copy");
         }
@@ -60,6 +59,10 @@ public final class CheckpointDirectory {
         }
     }
 
+    private static boolean isCopied(String name) {
+        return FileNames.isData(name) || FileNames.isLeftOver(name) || name.equals(FileNames.TLS);
+    }
+
     /**
      * Deletes the files unless {@code STORE} exists, in which case the checkpoint is complete and only the directory
      * fsync failed.
@@ -68,7 +71,7 @@ public final class CheckpointDirectory {
         try {
             List<String> names = disk.list(path);
             for (String name : names) {
-                if (!names.contains(FileNames.STORE) && (FileNames.isData(name) || FileNames.isLeftOver(name))) {
+                if (!names.contains(FileNames.STORE) && isCopied(name)) {
                     disk.delete(path.resolve(name));
                 }
             }

@@ -127,6 +127,9 @@ public final class DataDirectory implements Closeable {
         if (disk.exists(file(FileNames.CLOCK))) {
             disk.copy(file(FileNames.CLOCK), copy.resolve(FileNames.CLOCK));
         }
+        if (TlsMarker.isIn(path, disk)) {
+            TlsMarker.create(copy, disk);
+        }
         claim(copy, new StoreFile(engine, format), disk);
     }
 

@@ -26,6 +26,9 @@ public final class FileNames {
     /** Lists the tables, from week 3 on. */
     public static final String MANIFEST = "MANIFEST";
 
+    /** Present if the store was last served with TLS; see {@link TlsMarker}. */
+    public static final String TLS = "TLS";
+
     private static final String TEMPORARY = ".tmp";
     private static final Pattern SEALED_LOG = Pattern.compile("wal_(0|[1-9][0-9]{0,17})\\.log");
     private static final Pattern TABLE = Pattern.compile("sstable_(0|[1-9][0-9]{0,17})\\.db");

@@ -77,7 +77,7 @@ class NodeIT {
     @Test
     void aNodeThatListensEverywhereIsKnownByAnAddressThatOthersCanReach() throws Exception {
         start("n1", "", "--new --address " + address(0));
-        start("n2", "", "--join " + address(0) + " --address 0.0.0.0:" + (port + 1));
+        start("n2", "", "--join " + address(0) + " --insecure --address 0.0.0.0:" + (port + 1));
         awaitLine("n2", "listens on");
 
         KvProcess.Ended status = new KvProcess(directory).kv("cluster", "status", "--connect", address(0));

@@ -31,6 +31,7 @@ import kvstore.cli.launch.Launcher;
 import kvstore.cli.server.HangupHandler;
 import kvstore.cli.server.ServerFlags;
 import kvstore.cli.server.Systemd;
+import kvstore.cli.server.TlsChoice;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.contacts.ClusterTiming;
@@ -66,12 +67,12 @@ import picocli.CommandLine.Spec;
             "'kv cluster start'.",
             "",
             "Example, on two machines:",
-            "  kv node --data n1 --new --address 10.0.0.1:7401",
-            "  kv node --data n2 --join 10.0.0.1:7401 --address 10.0.0.2:7401",
-            "Without --certs DIR, anyone who can connect has full access: see 'kv certs'.",
+            "  kv node --data n1 --new --address 10.0.0.1 --certs certs/10.0.0.1",
+            "  kv node --data n2 --join 10.0.0.1 --address 10.0.0.2 --certs certs/10.0.0.2",
+            "An address beyond loopback needs --certs (see 'kv certs') or --insecure.",
             "",
             "In a container whose ports are published at 10.0.0.1:",
-            "  kv node --data n1 --new --address 10.0.0.1:7401 --listen 0.0.0.0"
+            "  kv node --data n1 --new --address 10.0.0.1 --listen 0.0.0.0 --certs /certs"
         })
 @Uses({LOCATION, TUNING, LISTENER})
 public final class NodeCommand extends Subcommand {
@@ -182,6 +183,9 @@ public final class NodeCommand extends Subcommand {
         server.setUpLog();
         try (StartAttempt attempt = new StartAttempt(directory, remembered, note -> server.warn(context, note))) {
             Encryption encryption = server.encryption(Optional.ofNullable(context.flags().certs));
+            if (attempt.stored().isEmpty() && !reset.contains(PersistentOption.CERTS)) {
+                TlsChoice.requireNoClientCertificates(context, encryption);
+            }
             Member self = addresses.advertised(attempt.stored(), seeds());
             addresses.hostsOf(self).forEach(host -> server.plaintext.check(context.flags(), host, encryption));
             addresses.loopbackWarnings(self).forEach(warning -> server.warn(context, warning));

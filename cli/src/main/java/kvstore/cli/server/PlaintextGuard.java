@@ -1,20 +1,16 @@
 package kvstore.cli.server;
 
 import kvstore.cli.command.StoreFlags;
-import kvstore.cli.launch.Launcher;
 import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import picocli.CommandLine.Option;
 
-/**
- * Keeps a packaged server without TLS on the loopback interface, unless {@code --insecure} is given. A checkout is not
- * restricted.
- */
+/** Keeps a server without TLS on the loopback interface, unless {@code --insecure} is given. */
 public final class PlaintextGuard {
     @Option(
             names = "--insecure",
-            description = "Without --certs: give full access to any client that can reach the machine. A packaged"
-                    + " kv needs this to listen beyond loopback.")
+            description = "Without --certs: listen beyond loopback, and give full access to any client that can reach"
+                    + " the machine.")
     boolean insecure;
 
     public boolean isDisabled(StoreFlags flags) {
@@ -27,12 +23,12 @@ public final class PlaintextGuard {
      * @throws IllegalArgumentException if the server must not start
      */
     public void check(StoreFlags flags, String host, Encryption encryption) {
-        if (Launcher.isPackaged() && encryption.certificates().isEmpty()) {
+        if (encryption.certificates().isEmpty()) {
             requireLoopback(flags, host);
         }
     }
 
-    /** Like {@link #check}, for a server that is known to be packaged and to have no certificates. */
+    /** Like {@link #check}, for a server that is known to have no certificates. */
     public void requireLoopback(StoreFlags flags, String host) {
         if (!isDisabled(flags) && !new Address(host, 0).isOnlyHere()) {
             throw new IllegalArgumentException("without certificates, any client that reaches " + host

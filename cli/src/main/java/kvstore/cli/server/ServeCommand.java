@@ -47,9 +47,9 @@ import picocli.CommandLine.Option;
             "  kv --connect 127.0.0.1:7401 get KEY",
             "With --redis-port 6379, redis-cli and Redis client libraries can connect too.",
             "",
-            "With --certs, the server requires TLS, and every certificate signed by its CA has full"
-                    + " access. Without --certs, any client that reaches the port has full access, so the server"
-                    + " listens only on loopback unless --host is given."
+            "With --certs, clients need TLS and the admin's or a node's certificate, and later starts need --certs"
+                    + " or --no-certs. Without it, every client has full access, and a --host beyond loopback needs"
+                    + " --insecure."
         })
 @Uses(
         value = {LOCATION, SETTINGS, LISTENER, MINE},
@@ -98,6 +98,9 @@ public final class ServeCommand extends Subcommand {
     @Mixin
     ServerFlags serverFlags = new ServerFlags();
 
+    @Mixin
+    TlsChoice tls = new TlsChoice();
+
     public ServeCommand(CommandContext context) {
         super(context);
     }
@@ -112,6 +115,7 @@ public final class ServeCommand extends Subcommand {
         StoreFlags flags = context.flags();
         serverFlags.setUpLog();
         Protection protection = Protection.of(serverFlags.encryption(Optional.ofNullable(flags.certs)));
+        tls.check(context, protection.encryption());
         serverFlags.plaintext.check(flags, host, protection.encryption());
         ServerFlags.keepHostOnReload(protection.encryption(), host);
         String directory = Escaping.visible(flags.directoryPath().toString());
@@ -122,8 +126,11 @@ public final class ServeCommand extends Subcommand {
                 .withKeepBytes(ByteSize.parse(keepChanges))
                 .withConfirmations(syncStandbys);
         try (HangupHandler hangup = serverFlags.reloadOnHangup(context, protection.encryption());
-                LeadingStore store =
-                        LeadingStore.open(context.open(), flags.directoryPath(), flags.storeOptions(), leading);
+                LeadingStore store = LeadingStore.open(
+                        tls.record(context.open(), flags, protection.encryption()),
+                        flags.directoryPath(),
+                        flags.storeOptions(),
+                        leading);
                 ServedStore local = new ServedStore(store, context.engine().name());
                 ReplicationEndpoint standbys = new ReplicationEndpoint(store);
                 KvServer server = KvServer.start(
