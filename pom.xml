@@ -88,6 +88,7 @@
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
     <commonmark.version>0.32.0</commonmark.version>
+    <commons-io.version>2.22.0</commons-io.version>
     <commons-rng.version>1.6</commons-rng.version>
     <errorprone.version>2.42.0</errorprone.version>
     <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
@@ -440,6 +441,11 @@
         <version>${aws-sdk.version}</version>
       </dependency>
       <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>${commons-io.version}</version>
+      </dependency>
+      <dependency>
         <groupId>de.siegmar</groupId>
         <artifactId>fastcsv</artifactId>
         <version>${fastcsv.version}</version>
@@ -727,6 +733,10 @@
               <relocation>
                 <pattern>org.HdrHistogram</pattern>
                 <shadedPattern>kvjar.org.HdrHistogram</shadedPattern>
+              </relocation>
+              <relocation>
+                <pattern>org.apache.commons.io</pattern>
+                <shadedPattern>kvjar.org.apache.commons.io</shadedPattern>
               </relocation>
               <relocation>
                 <pattern>org.apache.commons.rng</pattern>

@@ -29,7 +29,7 @@ class CommandsTest {
     @BeforeEach
     void threeCities() {
         run = new Run(temporary.resolve("data"));
-        run.input("a\t0\ncity:1\tOslo\ncity:2\tTurku\n").kv("import", "-");
+        run.input("a\t0\ncity:1\tOslo\ncity:2\tTurku\n").kv("import", "-", "--format", "lines");
     }
 
     @ParameterizedTest

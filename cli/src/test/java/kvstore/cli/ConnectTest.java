@@ -117,7 +117,7 @@ class ConnectTest {
         try (KvServer divided = KvServer.start(new DividedService(service), "127.0.0.1", 0)) {
             run.variable("KV_CONNECT", divided.address());
 
-            assertThat(run.input("a\t1\nb\t2\n").kv("import", "-"))
+            assertThat(run.input("a\t1\nb\t2\n").kv("import", "-", "--format", "lines"))
                     .as(run.errors())
                     .isZero();
 

@@ -68,8 +68,7 @@ class CsvImportTest {
     }
 
     @ParameterizedTest
-    @ValueSource(
-            strings = {"Pairs", "Pairs,", "Pairs, by key", "# a,b;c|d", "\"5 inch", "Date,2024-03-01\n,", "A\n\nB\n"})
+    @ValueSource(strings = {"Pairs", "Pairs,", "\"Pairs, by key\"", "# a,b;c|d", "\"5 inch", "Date:\n,", "A\n\nB\n"})
     void titlesAndCommentsAboveTheHeaderAreSkipped(String title) {
         assertThat(imported(title + "\nkey,value\n#a,1\n")).isEqualTo("#a\t1\n");
         assertThat(imported(title + "\r\nid;name\r\n#a;2\r\n", "--key", "id", "--value", "name"))
@@ -89,29 +88,59 @@ class CsvImportTest {
 
     @Test
     void skippedTitleIsReportedAndCountsInLineNumbers() {
-        assertThat(run.input("Pairs\n\nkey,value\n a,1\n").kv("import", "-")).isZero();
+        assertThat(run.input("Pairs\n\nkey,value\n,1\n").kv("import", "-")).isEqualTo(2);
+        assertThat(run.errors()).startsWith("kv: line 4: ");
 
-        assertThat(run.errors()).contains("line 3 is the header; 1 row above it was skipped", "line 4 has a key");
+        assertThat(run.input("Pairs\n\nkey,value\na,1\n").kv("import", "-")).isZero();
+        assertThat(run.errors()).contains("the table begins on line 3");
     }
 
     @Test
-    void rowsSkippedAboveABlankLineAreCounted() {
-        assertThat(run.input("a,1\n".repeat(90) + "\nkey,value\nz,2\n").kv("import", "-"))
-                .isZero();
+    void commentThatListsTheColumnsIsNotTheHeader() {
+        assertThat(imported("# id, key, value\nid,key,value\n1,a,b\n")).isEqualTo("a\tb\n");
+    }
 
-        assertThat(run.errors()).contains("line 92 is the header; 90 rows above it were skipped");
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'a,1\nkey,value\nz,2\n'|line 1: this may be data|--skip-lines 1|'z\t2\n'",
+                "'a,1\n\nkey,value\nz,2\n'|line 1: this may be data|--skip-lines 2|'z\t2\n'",
+                "'key,value\na,1\n b,2\n'|line 3: the key begins with a space|--skip-spaces|'a\t1\nb\t2\n'",
+                "'key,value\n b,2\n'|line 2: the key begins with a space|--no-skip-spaces|' b\t2\n'",
+                "'\"a\"\t\"b, c\"\n'|line 1: there is no column|--no-header|'a\tb, c\n'",
+                "'a\tC:\\temp\n'|line 1: there is no column|--no-header|'a\tC:\\\\temp\n'",
+                "'{t}a\tb\\tc\n'|line 1: there is no column|--format lines|'{t}a\tb\\tc\n'",
+                "'key,value\nKey,Value\n'|line 2: this row repeats the header|--no-header|'Key\tValue\nkey\tvalue\n'"
+            })
+    void ambiguousTableStoresNothingAndNamesTheOption(String file, String cause, String option, String entries) {
+        assertThat(run.input(file).kv("import", "-")).isEqualTo(2);
+
+        assertThat(run.errors()).contains(cause, option, "nothing was imported");
+        assertThat(temporary.resolve("data")).doesNotExist();
+        assertThat(imported(file, option.split(" "))).isEqualTo(entries);
     }
 
     @Test
-    void dataAboveTheHeaderIsNotSkipped() {
-        assertThat(run.input("a,1\nkey,value\nz,2\n").kv("import", "-")).isEqualTo(2);
+    void invalidRowAfterManyBatchesStoresNothing() {
+        assertThat(run.input("key,value\n" + "a,1\n".repeat(50_000) + "b,2,3\n").kv("import", "-"))
+                .isEqualTo(2);
 
-        assertThat(run.errors()).contains("line 2 names the columns, but line 1 above it may be data");
+        assertThat(run.errors()).startsWith("kv: line 50002: ");
+        assertThat(temporary.resolve("data")).doesNotExist();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {",", ";", "\t", "|"})
+    void everySeparatorGivesTheSameEntries(String separator) {
+        String file = "Paths,,\n\nVALUE,note,Key\n,,\nC:\\temp\\new,,\"a \"\"b\"\"\"\n\\N,x,c\n,,\"d\"\n";
+
+        assertThat(imported(file.replace(",", separator))).isEqualTo("a \"b\"\tC:\\\\temp\\\\new\nc\t\\\\N\nd\t\n");
     }
 
     @Test
-    void tabSeparatedLineIsNeverTakenForAHeader() {
-        assertThat(imported("key,value,\t1\nkey\tvalue\n")).isEqualTo("key\tvalue\nkey,value,\t1\n");
+    void trailingSeparatorsAddNoMember() {
+        assertThat(imported("id,n,\na,1,\n", "--key", "id")).isEqualTo("a\t{\"id\":\"a\",\"n\":\"1\"}\n");
     }
 
     @Test
@@ -127,25 +156,15 @@ class CsvImportTest {
     }
 
     @Test
-    void spacesAfterEverySeparatorAreDroppedAndReported() {
-        String file = "id, \"a,b\", name\n1, \" x\", Ann\n2,  y, Bob\n";
-
-        assertThat(run.input(file).kv("import", "-", "--key", "name", "--value", "a,b"))
-                .isZero();
-
-        assertThat(run.errors()).contains("such spaces were dropped", "--no-skip-spaces");
-        run.kv("scan");
-        assertThat(run.output()).isEqualTo("Ann\t x\nBob\ty\n");
+    void spacesAreDroppedIfTheHeaderHasThem() {
+        assertThat(imported("id, \"a,b\", name\n1, \" x\", Ann\n2,  y, Bob\n", "--key", "name", "--value", "a,b"))
+                .isEqualTo("Ann\t x\nBob\ty\n");
     }
 
     @Test
-    void keyThatKeepsALeadingSpaceIsReportedOnce() {
-        assertThat(run.input("id,name\n1,Ann\n2, Bob\n3, Cy\n").kv("import", "-", "--key", "name"))
-                .isZero();
-
-        assertThat(run.errors())
-                .contains("kv: line 3 has a key that begins with a space")
-                .hasLineCount(2);
+    void spacesInATableWithoutAHeaderAreAmbiguous() {
+        assertThat(run.input("a, 1\n").kv("import", "-", "--no-header")).isEqualTo(2);
+        assertThat(run.errors()).contains("--skip-spaces");
     }
 
     @Test
@@ -197,7 +216,7 @@ class CsvImportTest {
     void separatorIsNotGuessedAt() {
         String file = "id;a,b\n1;x\n";
 
-        assertThat(run.input(file).kv("import", "-", "--key", "id")).isEqualTo(2);
+        assertThat(run.input(file).kv("import", "-", "--no-header")).isEqualTo(2);
         assertThat(run.errors()).contains("--delimiter ';'");
         assertThat(imported(file, "--key", "id", "--value", "a,b", "--delimiter", ";"))
                 .isEqualTo("1\tx\n");

@@ -120,7 +120,7 @@ class KeyWordsTest {
 
     @Test
     void boundsOfAScanMayLookLikeOptions() {
-        run.input("-a\t1\n-h\t2\n--limit\t3\n").kv("import", "-");
+        run.input("-a\t1\n-h\t2\n--limit\t3\n").kv("import", "-", "--format", "lines");
 
         run.kv("scan", "--prefix=-h");
         assertThat(run.output()).isEqualTo("-h\t2\n");

@@ -327,7 +327,7 @@ class OneShotTest {
     @Test
     void scanShowsTheRangeThatWasAskedFor() {
         run.input("a\t1\nab\t2\nb\t3\nba\t4\nc\t5\n".getBytes(StandardCharsets.UTF_8))
-                .kv("import", "-");
+                .kv("import", "-", "--format", "lines");
 
         run.kv("scan", "--prefix", "b");
         assertThat(run.output()).isEqualTo("b\t3\nba\t4\n");

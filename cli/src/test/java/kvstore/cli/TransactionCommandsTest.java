@@ -24,7 +24,7 @@ class TransactionCommandsTest {
     @BeforeEach
     void threeKeys() {
         run = new Run(temporary.resolve("data")).variable("KV_ENGINE", "leveled");
-        run.input(ALL).kv("import", "-");
+        run.input(ALL).kv("import", "-", "--format", "lines");
     }
 
     @Test

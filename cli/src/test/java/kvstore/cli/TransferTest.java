@@ -44,7 +44,8 @@ class TransferTest {
         run.kv("scan");
 
         Run copy = new Run(temporary.resolve("copy"));
-        assertThat(copy.input(run.outputBytes()).kv("import", "-")).isZero();
+        assertThat(copy.input(run.outputBytes()).kv("import", "-", "--format", "lines"))
+                .isZero();
         copy.kv("export", "-");
         assertThat(copy.outputBytes()).isEqualTo(exported);
     }
@@ -71,7 +72,8 @@ class TransferTest {
 
     @Test
     void importReadsWindowsLineEndsBlankLinesAndAMark() {
-        run.input("\uFEFF{\"key\":\"a\",\"value\":\"1\"}\r\n\r\n  \n\nb\t2\r\n  {\"value\":\"3\",\"key\":\"c\"}")
+        run.input(
+                        "\uFEFF{\"key\":\"a\",\"value\":\"1\"}\r\n\r\n  \n\n{\"key\":\"b\",\"value\":\"2\"}\r\n  {\"value\":\"3\",\"key\":\"c\"}")
                 .kv("import", "-");
 
         assertThat(run.errors()).contains("imported 3 entries");
@@ -81,7 +83,7 @@ class TransferTest {
 
     @Test
     void badLineStopsTheImportAndReportsLineAndProgress() {
-        int status = run.input("a\t1\nb\t2\nnonsense\nc\t3\n").kv("import", "-");
+        int status = run.input("a\t1\nb\t2\nnonsense\nc\t3\n").kv("import", "-", "--format", "lines");
 
         assertThat(status).isEqualTo(2);
         assertThat(run.errors())
@@ -110,7 +112,11 @@ class TransferTest {
                 "a\tb\\"
             })
     void lineThatIsNoEntryIsRefused(String line) {
-        assertThat(run.input(line).kv("import", "-")).isEqualTo(2);
+        assertThat(
+                        line.startsWith("{")
+                                ? run.input(line).kv("import", "-")
+                                : run.input(line).kv("import", "-", "--format", "lines"))
+                .isEqualTo(2);
         assertThat(run.errors())
                 .startsWith("kv: line 1: ")
                 .contains("nothing was imported")

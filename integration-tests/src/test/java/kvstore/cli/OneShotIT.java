@@ -111,7 +111,7 @@ class OneShotIT {
             lines.append("key").append(i).append("\tvalue number ").append(i).append('\n');
         }
         KvProcess kv = new KvProcess(directory).input(lines.toString());
-        assertThat(kv.kv("import", "-").status()).isZero();
+        assertThat(kv.kv("import", "-", "--format", "lines").status()).isZero();
 
         KvProcess.Ended ended = kv.shell("{ \"$KV\" scan; echo \"status $?\" >&2; } | head -n 1");
 
@@ -134,7 +134,7 @@ class OneShotIT {
     @Test
     void exportAndImportRoundTrip() throws Exception {
         KvProcess kv = new KvProcess(directory);
-        kv.input("a\tb\\x00\\xFF\nключ\t\\\\\\n\n").kv("import", "-");
+        kv.input("a\tb\\x00\\xFF\nключ\t\\\\\\n\n").kv("import", "-", "--format", "lines");
 
         KvProcess.Ended ended = kv.shell("\"$KV\" export - | \"$KV\" --data copy import - &&"
                 + " \"$KV\" export one && \"$KV\" --data copy export two && cmp one two && wc -l < one");
@@ -147,7 +147,7 @@ class OneShotIT {
     void killedImportLeavesAPrefixOfItsLines() throws Exception {
         KvProcess kv = new KvProcess(directory);
         kv.kv("--version"); // so that the kill does not hit a build
-        Process process = kv.start("import", "-");
+        Process process = kv.start("import", "-", "--format", "lines");
         int lines = 0;
         try (OutputStream in = process.getOutputStream()) {
             Path log = directory.resolve("data/wal.log");

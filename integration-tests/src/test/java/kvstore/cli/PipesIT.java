@@ -21,8 +21,8 @@ class PipesIT {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "printf 'a\\t1\\n' | \"$KV\" import /dev/stdin",
-                "printf 'a\\t1\\n' | gzip | \"$KV\" import /dev/stdin",
+                "printf 'a\\t1\\n' | \"$KV\" import --format lines /dev/stdin",
+                "printf 'key\\tvalue\\na\\t1\\n' | \"$KV\" import /dev/stdin",
                 "mkfifo pipe; printf 'key,value\\na,1\\n' > pipe & \"$KV\" import pipe",
                 "\"$KV\" --data old put a 1; mkfifo pipe; \"$KV\" --data old export pipe & \"$KV\" import pipe"
             })

@@ -16,7 +16,7 @@ class TranslatedErrorsIT {
     void aBrokenPipeIsNoError(@TempDir Path directory) throws Exception {
         KvProcess kv = inFrench(directory);
         assertThat(kv.input("k\t" + "v".repeat(1 << 20) + "\n")
-                        .kv("import", "-")
+                        .kv("import", "-", "--format", "lines")
                         .status())
                 .isZero();
 

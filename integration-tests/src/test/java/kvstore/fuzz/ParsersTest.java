@@ -9,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Function;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.cli.inspect.FileKind;
@@ -20,7 +22,12 @@ import kvstore.cli.shell.ShellOutput;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Output;
 import kvstore.cli.terminal.Style;
+import kvstore.cli.transfer.EntryLines;
+import kvstore.cli.transfer.EntrySource;
 import kvstore.cli.transfer.Importer;
+import kvstore.cli.transfer.TextFile;
+import kvstore.cli.transfer.csv.CsvEntries;
+import kvstore.cli.transfer.csv.CsvOptions;
 import kvstore.directory.FileNames;
 import kvstore.inspect.FieldList;
 import kvstore.io.ReadFile;
@@ -89,10 +96,16 @@ public class ParsersTest {
 
     @FuzzTest(maxDuration = "5m")
     void anyBytesAsAnImport(byte[] bytes) throws IOException {
-        try (KeyValueStore store = SmallStore.empty(StorageEngine.named("map"))) {
-            new Importer(store, (entries, read) -> {}).run(new ByteArrayInputStream(bytes));
-        } catch (IllegalArgumentException e) {
-            AllowedErrors.requireMessage(e);
+        CsvOptions table =
+                new CsvOptions(Optional.empty(), true, Optional.empty(), Optional.empty(), Optional.empty(), 0);
+        for (Function<TextFile, EntrySource> format : List.<Function<TextFile, EntrySource>>of(
+                EntryLines::ofExport, EntryLines::ofScan, file -> new CsvEntries(file, table))) {
+            try (KeyValueStore store = SmallStore.empty(StorageEngine.named("map"))) {
+                TextFile file = new TextFile(new ByteArrayInputStream(bytes), false, StandardCharsets.UTF_8);
+                new Importer(store, (entries, read) -> {}).run(format.apply(file));
+            } catch (IllegalArgumentException e) {
+                AllowedErrors.requireMessage(e);
+            }
         }
     }
 

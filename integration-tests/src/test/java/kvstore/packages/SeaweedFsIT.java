@@ -134,7 +134,7 @@ class SeaweedFsIT {
                 out.write("large:" + key + "\t" + Base64.getEncoder().encodeToString(value) + "\n");
             }
         }
-        run("kv import large.tsv --connect 127.0.0.1:7401");
+        run("kv import large.tsv --format lines --connect 127.0.0.1:7401");
     }
 
     /** Returns the first page of the bucket's listing. */

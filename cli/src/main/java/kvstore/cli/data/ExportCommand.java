@@ -26,9 +26,7 @@ import picocli.CommandLine.Parameters;
         description = "Exports every entry as a line of JSON, for 'kv import'.",
         footer = {
             "",
-            "For a key that expires, ttl_ms is the remaining TTL in milliseconds, and 'kv import'"
-                    + " restarts that TTL. With --deadlines, the absolute deadline is written as expires_at_ms"
-                    + " instead, so importing an old export does not revive expired keys.",
+            "A key that expires has its deadline in expires_at_ms, so an old export revives no expired key.",
             "",
             "The file appears, or is replaced, when the export is complete. A replaced file keeps its owner and "
                     + "permissions. If FILE is a symbolic link, its target is replaced. Pipes and devices are written to "
@@ -41,7 +39,7 @@ public final class ExportCommand extends Subcommand {
     @Parameters(paramLabel = "FILE", description = "The file; - writes to standard output.")
     String file = "";
 
-    @Option(names = "--deadlines", description = "Write absolute deadlines instead of remaining TTLs.")
+    @Option(names = "--deadlines", hidden = true, description = "The default.")
     boolean deadlines;
 
     public ExportCommand(CommandContext context) {
@@ -72,10 +70,7 @@ public final class ExportCommand extends Subcommand {
         try (Cursor cursor = store.scan(KeyRange.all());
                 ProgressDisplay progress = new ProgressDisplay(context, "export", OptionalLong.empty())) {
             while (cursor.next()) {
-                out.println(
-                        deadlines
-                                ? JsonLine.encodeWithDeadline(cursor.key(), cursor.value(), cursor.expiry())
-                                : JsonLine.encode(cursor.key(), cursor.value(), cursor.timeToLive()));
+                out.println(JsonLine.encode(cursor.key(), cursor.value(), cursor.expiry()));
                 exported++;
                 if (exported % REPORT_EVERY == 0) {
                     progress.at(exported, 0);

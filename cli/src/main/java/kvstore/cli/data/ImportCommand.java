@@ -2,22 +2,32 @@ package kvstore.cli.data;
 
 import static kvstore.cli.command.FlagGroup.STORE;
 
+import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.OptionalLong;
+import java.util.zip.ZipException;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
+import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.transfer.EntrySource;
 import kvstore.cli.transfer.Importer;
 import kvstore.cli.transfer.PrefetchedSource;
+import kvstore.cli.transfer.TextFile;
+import kvstore.io.Reasons;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -25,20 +35,19 @@ import picocli.CommandLine.Parameters;
 /** {@code kv import FILE}. */
 @Command(
         name = "import",
-        description = "Imports entries from a text or CSV file.",
+        description = "Imports entries from a table or JSON lines.",
         footer = {
             "",
-            "Reads the line formats of 'kv export' and 'kv scan': a JSON object,"
-                    + " {\"key\":\"…\",\"value\":\"…\"} with key_b64 and value_b64 for bytes that are not UTF-8, or"
-                    + " key, tab, value (see 'kv scan --help' for the escapes).",
+            "Reads the JSON lines of 'kv export': {\"key\":\"…\",\"value\":\"…\"}, with key_b64 and value_b64 for"
+                    + " bytes that are not UTF-8. The output of 'kv scan' needs --format lines.",
             "",
-            "For a CSV file, choose the columns, unless they are called key and value:",
+            "For a CSV or TSV table, choose the columns, unless they are called key and value:",
             "  kv import users.csv --key id --value name",
             "  kv import users.csv --key id                 the whole row as JSON",
-            "  kv import pairs.csv --format csv --no-header",
+            "  kv import pairs.tsv --no-header",
             "",
-            "A gzip file is decompressed automatically. An invalid line or row stops the import with exit"
-                    + " status 2; the entries before it remain in the store."
+            "A file named *.gz is decompressed. Invalid or ambiguous input gives exit status 2, and nothing is"
+                    + " imported. JSON lines and --format lines from a pipe are imported up to the invalid line."
         })
 @Uses(STORE)
 public final class ImportCommand extends Subcommand {
@@ -54,35 +63,72 @@ public final class ImportCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
+        flags.check();
+        Charset encoding = flags.charset();
         boolean standardInput = file.equals("-");
-        try (InputStream in = standardInput ? context.environment().in() : open(Path.of(file))) {
-            // Start reading before opening the store, so that a wrong file name or format creates no store.
-            EntrySource entries = PrefetchedSource.of(flags.open(in, file));
-            OptionalLong size = standardInput || !Files.isRegularFile(Path.of(file))
-                    ? OptionalLong.empty()
-                    : OptionalLong.of(Files.size(Path.of(file)));
-            long imported;
-            long staying;
-            long expired;
-            try (KeyValueStore store = context.open();
-                    ProgressDisplay progress = new ProgressDisplay(context, "import", size)) {
-                Importer importer = new Importer(store, progress);
-                imported = importer.run(entries);
-                staying = importer.staying();
-                expired = importer.expired();
+        if (!standardInput && Files.isRegularFile(Path.of(file))) {
+            importFile(Path.of(file), file.toLowerCase(Locale.ROOT).endsWith(".gz"), encoding);
+        } else {
+            try (InputStream in = standardInput ? context.environment().in() : open(Path.of(file))) {
+                importPipe(new TextFile(in, false, encoding));
             }
-            context.note("kv: imported " + imported + (imported == 1 ? " entry" : " entries"));
-            if (staying > 0) {
-                context.note("kv: " + staying
-                        + " of them had a TTL, which this server does not support: they will not expire");
-            }
-            if (expired > 0) {
-                context.note("kv: skipped " + expired + (expired == 1 ? " entry" : " entries")
-                        + " whose deadline has passed");
-            }
-            entries.remarks().forEach(remark -> context.note("kv: " + remark));
         }
         return ExitStatus.DONE;
+    }
+
+    /** Checks the whole file before the store is opened. */
+    private void importFile(Path path, boolean isGzip, Charset encoding) throws IOException {
+        try (SeekableByteChannel channel = Files.newByteChannel(path)) {
+            InputStream in = Channels.newInputStream(channel);
+            try {
+                Importer.check(flags.entries(new TextFile(in, isGzip, encoding)));
+            } catch (ZipException | EOFException e) {
+                throw new IllegalArgumentException(
+                        "the gzip file is corrupt or truncated; 'gzip -t' checks it; nothing was imported", e);
+            }
+            channel.position(0);
+            write(flags.entries(new TextFile(in, isGzip, encoding)), OptionalLong.of(channel.size()));
+        }
+    }
+
+    /**
+     * A late row can show that a table was misread, so a table is copied and checked first. Each line of the other
+     * formats stands alone, so they are streamed, and a transfer between stores needs no temporary space.
+     */
+    private void importPipe(TextFile pipe) throws IOException {
+        if (!flags.isTable(pipe)) {
+            write(PrefetchedSource.of(flags.entries(pipe)), OptionalLong.empty());
+            return;
+        }
+        try (ScratchDirectory scratch = ScratchDirectory.create(context)) {
+            Path copy = scratch.path().resolve("table");
+            try {
+                Files.copy(pipe.text(), copy);
+            } catch (IOException e) {
+                throw new IOException(
+                        "cannot copy the table to " + scratch.path() + ": " + Reasons.of(e)
+                                + "; import a file, or set TMPDIR to another directory",
+                        e);
+            }
+            importFile(copy, false, StandardCharsets.UTF_8);
+        }
+    }
+
+    private void write(EntrySource entries, OptionalLong size) throws IOException {
+        long imported;
+        long expired;
+        try (KeyValueStore store = context.open();
+                ProgressDisplay progress = new ProgressDisplay(context, "import", size)) {
+            Importer importer = new Importer(store, progress);
+            imported = importer.run(entries);
+            expired = importer.expired();
+        }
+        context.note("kv: imported " + imported + (imported == 1 ? " entry" : " entries"));
+        if (expired > 0) {
+            context.note(
+                    "kv: skipped " + expired + (expired == 1 ? " entry" : " entries") + " whose deadline has passed");
+        }
+        entries.remark().ifPresent(remark -> context.note("kv: " + remark));
     }
 
     /** Rejects directories: Java can open one, and the read then fails with a message that lacks the path. */
@@ -91,7 +137,6 @@ public final class ImportCommand extends Subcommand {
             throw new FileSystemException(file.toString(), null, "is a directory, not a file");
         }
         // The stream of a channel seeks in available(), which a pipe cannot. Its errors are more specific, though.
-        boolean isPipeOrDevice = Files.isReadable(file) && !Files.isRegularFile(file);
-        return isPipeOrDevice ? new FileInputStream(file.toFile()) : Files.newInputStream(file);
+        return Files.isReadable(file) ? new FileInputStream(file.toFile()) : Files.newInputStream(file);
     }
 }

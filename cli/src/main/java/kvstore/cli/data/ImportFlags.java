@@ -1,8 +1,8 @@
 package kvstore.cli.data;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import kvstore.cli.terminal.Suggestion;
@@ -21,76 +21,93 @@ final class ImportFlags {
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "lines, csv or tsv. Default lines, or csv with a CSV option or the header key,value.")
+            description = "csv, tsv, or lines for the output of 'kv scan'. Default a table or JSON lines.")
     @Nullable
     String format;
 
-    @Option(names = "--key", paramLabel = "COLUMN", description = "csv: column of the keys. Default key.")
+    @Option(names = "--key", paramLabel = "COLUMN", description = "table: column of the keys. Default key.")
     @Nullable
     String key;
 
     @Option(
             names = "--value",
             paramLabel = "COLUMN",
-            description = "csv: column of the values. Default value; with --key alone, the whole row as a JSON object.")
+            description =
+                    "table: column of the values. Default value; with --key alone, the whole row as a JSON object.")
     @Nullable
     String value;
 
     @Option(
             names = "--no-header",
-            description = "csv: the first row is data, and the columns are named 1, 2 and so on.")
+            description = "table: the first row is data, and the columns are named 1, 2 and so on.")
     boolean noHeader;
 
     @Option(
             names = "--delimiter",
             paramLabel = "CHARACTER",
-            description = "csv: separator of the columns. Default the comma, semicolon or tab of the first row.")
+            description = "table: separator of the columns. Default the comma, semicolon, tab or | of the header.")
     @Nullable
     String delimiter;
 
     @Option(
             names = "--skip-spaces",
             negatable = true,
-            description =
-                    "csv: drop spaces after a separator. Default yes if the first row has one after each separator.")
+            description = "table: drop spaces around cells. Default yes if the header has one after each separator.")
     @Nullable
     Boolean skipSpaces;
+
+    @Option(names = "--skip-lines", paramLabel = "N", description = "table: ignore the first N lines.")
+    int skipLines;
 
     @Option(
             names = "--encoding",
             paramLabel = "NAME",
-            description = "Encoding of the text, such as windows-1252. Default UTF-8, or that of its byte order mark.")
+            description = "Encoding of a text without a byte order mark, such as windows-1252. Default UTF-8.")
     @Nullable
     String encoding;
 
-    /** Returns a reader for the file's entries in the selected format. */
-    EntrySource open(InputStream in, String name) throws IOException {
-        boolean forCsv = key != null || value != null || noHeader || delimiter != null || skipSpaces != null;
-        String chosen = format == null ? (forCsv ? "csv" : "lines") : format;
-        if (!FORMATS.contains(chosen)) {
-            throw new IllegalArgumentException("there is no format '" + chosen + "', only " + String.join(", ", FORMATS)
-                    + Suggestion.phrase(chosen, FORMATS));
+    /** Validates the options, before any input is read. */
+    void check() {
+        if (format != null && !FORMATS.contains(format)) {
+            throw new IllegalArgumentException("there is no format '" + format + "', only " + String.join(", ", FORMATS)
+                    + Suggestion.phrase(format, FORMATS));
         }
-        if (chosen.equals("lines") && forCsv) {
+        if ("lines".equals(format) && hasTableOption()) {
             throw new IllegalArgumentException(
-                    "--key, --value, --no-header, --delimiter and --skip-spaces are for --format csv");
+                    "--key, --value, --no-header, --delimiter, --skip-spaces and --skip-lines are for --format csv");
         }
-        Optional<Character> separator = chosen.equals("tsv") && delimiter == null ? Optional.of('\t') : separator();
-        TextFile file = TextFile.open(in, name, Optional.ofNullable(encoding).map(ImportFlags::charset));
-        CsvOptions csv = new CsvOptions(
-                separator,
-                !noHeader,
-                Optional.ofNullable(key),
-                Optional.ofNullable(value),
-                Optional.ofNullable(skipSpaces));
-        boolean isCsv = !chosen.equals("lines")
-                || (format == null && !EntryLines.mayRead(file) && CsvEntries.hasHeader(file, csv));
-        return isCsv ? new CsvEntries(file, csv) : new EntryLines(file, format != null);
+        if (skipLines < 0) {
+            throw new IllegalArgumentException("--skip-lines must be 0 or more, not " + skipLines);
+        }
+    }
+
+    private boolean hasTableOption() {
+        return key != null || value != null || noHeader || delimiter != null || skipSpaces != null || skipLines > 0;
+    }
+
+    boolean isTable(TextFile file) throws IOException {
+        return format == null ? hasTableOption() || !file.isJson() : !format.equals("lines");
+    }
+
+    /** Returns a reader for the file's entries in the selected format. */
+    EntrySource entries(TextFile file) throws IOException {
+        if (!isTable(file)) {
+            return format == null ? EntryLines.ofExport(file) : EntryLines.ofScan(file);
+        }
+        return new CsvEntries(
+                file,
+                new CsvOptions(
+                        separator(),
+                        !noHeader,
+                        Optional.ofNullable(key),
+                        Optional.ofNullable(value),
+                        Optional.ofNullable(skipSpaces),
+                        skipLines));
     }
 
     private Optional<Character> separator() {
         if (delimiter == null) {
-            return Optional.empty();
+            return "tsv".equals(format) ? Optional.of('\t') : Optional.empty();
         }
         if (delimiter.length() != 1 || delimiter.charAt(0) >= 0x80 || "\"\r\n".contains(delimiter)) {
             throw new IllegalArgumentException(
@@ -99,7 +116,11 @@ final class ImportFlags {
         return Optional.of(delimiter.charAt(0));
     }
 
-    private static Charset charset(String name) {
+    Charset charset() {
+        String name = encoding;
+        if (name == null) {
+            return StandardCharsets.UTF_8;
+        }
         try {
             return Charset.forName(name);
         } catch (IllegalArgumentException e) {

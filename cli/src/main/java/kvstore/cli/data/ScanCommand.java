@@ -22,10 +22,9 @@ import picocli.CommandLine.Mixin;
         footer = {
             "",
             "Each entry is one line: in keys and values, a backslash is written \\\\, a tab \\t, a line"
-                    + " feed \\n and a carriage return \\r. The first byte is written \\xNN, as in \\x7Bnote, where"
-                    + " 'kv import' would otherwise misread the line. Other bytes go to files and pipes unchanged; a"
-                    + " terminal shows control characters and invalid UTF-8 as \\xNN. 'kv import' reads these lines."
-                    + " They omit TTLs; 'kv export' includes them."
+                    + " feed \\n and a carriage return \\r. Other bytes go to files and pipes unchanged, except"
+                    + " for a leading byte order mark; a terminal shows control characters and invalid UTF-8 as \\xNN."
+                    + " 'kv import --format lines' reads these lines. They omit TTLs; 'kv export' includes them."
         })
 @Uses(STORE)
 public final class ScanCommand extends Subcommand {

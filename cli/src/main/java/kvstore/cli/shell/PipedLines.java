@@ -2,11 +2,12 @@ package kvstore.cli.shell;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import kvstore.Limits;
-import kvstore.cli.terminal.ByteOrderMark;
 import kvstore.cli.terminal.LineInput;
 import kvstore.cli.terminal.LocatedFailure;
+import kvstore.cli.terminal.TextInput;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +36,7 @@ public final class PipedLines implements LineSource {
     @Override
     public byte @Nullable [] next() throws IOException {
         if (lines == null) {
-            lines = new LineInput(ByteOrderMark.decode(in), PipedLines::checkLength);
+            lines = new LineInput(TextInput.asUtf8(in, StandardCharsets.UTF_8), PipedLines::checkLength);
         }
         try {
             byte[] line = lines.next();

@@ -1,7 +1,8 @@
 package kvstore.cli.terminal;
 
-import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
@@ -42,18 +43,38 @@ public final class Escaping {
      * @param forTerminal whether to apply {@link #visible} as well
      */
     public static byte[] field(byte[] bytes, boolean forTerminal) {
-        ByteArrayOutputStream escaped = new ByteArrayOutputStream(bytes.length + 8);
+        int escapes = 0;
         for (byte b : bytes) {
-            switch (b) {
-                case '\\' -> escaped.writeBytes(new byte[] {'\\', '\\'});
-                case '\t' -> escaped.writeBytes(new byte[] {'\\', 't'});
-                case '\n' -> escaped.writeBytes(new byte[] {'\\', 'n'});
-                case '\r' -> escaped.writeBytes(new byte[] {'\\', 'r'});
-                default -> escaped.write(b);
+            escapes += escapeLetter(b) == 0 ? 0 : 1;
+        }
+        byte[] field = Arrays.copyOf(bytes, bytes.length + escapes);
+        for (int from = 0, to = 0; escapes > 0 && from < bytes.length; from++) {
+            byte letter = escapeLetter(bytes[from]);
+            if (letter != 0) {
+                field[to++] = '\\';
+            }
+            field[to++] = letter == 0 ? bytes[from] : letter;
+        }
+        return forTerminal ? visible(field).getBytes(StandardCharsets.UTF_8) : field;
+    }
+
+    /** Returns the letter that follows the backslash in a byte's escape, or 0 if the byte has none. */
+    private static byte escapeLetter(byte b) {
+        return (byte) (b == '\\' ? '\\' : b > '\r' ? 0 : b == '\t' ? 't' : b == '\n' ? 'n' : b == '\r' ? 'r' : 0);
+    }
+
+    /** Escapes the unprintable characters that JSON allows in its strings. The document's meaning does not change. */
+    public static String json(String json) {
+        StringBuilder escaped = new StringBuilder();
+        int copied = 0;
+        for (int at = 0; at < json.length(); at++) {
+            if (json.charAt(at) >= 0x7F && !printable(json.codePointAt(at))) {
+                escaped.append(json, copied, at);
+                copied = at + Character.charCount(json.codePointAt(at));
+                json.substring(at, copied).chars().forEach(c -> escaped.append("\\u" + HEX.toHexDigits((char) c)));
             }
         }
-        byte[] field = escaped.toByteArray();
-        return forTerminal ? visible(field).getBytes(StandardCharsets.UTF_8) : field;
+        return copied == 0 ? json : escaped.append(json, copied, json.length()).toString();
     }
 
     /**
@@ -62,28 +83,28 @@ public final class Escaping {
      * @throws IllegalArgumentException if the field contains an invalid escape
      */
     public static byte[] unfield(byte[] field) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream(field.length);
+        ByteBuffer bytes = ByteBuffer.allocate(field.length);
         int at = 0;
         while (at < field.length) {
             if (field[at] != '\\') {
-                bytes.write(field[at++]);
+                bytes.put(field[at++]);
                 continue;
             }
             int escape = at + 1 < field.length ? field[at + 1] : 0;
             at += 2;
             switch (escape) {
-                case '\\' -> bytes.write('\\');
-                case 't' -> bytes.write('\t');
-                case 'n' -> bytes.write('\n');
-                case 'r' -> bytes.write('\r');
+                case '\\' -> bytes.put((byte) '\\');
+                case 't' -> bytes.put((byte) '\t');
+                case 'n' -> bytes.put((byte) '\n');
+                case 'r' -> bytes.put((byte) '\r');
                 case 'x' -> {
-                    bytes.write(hexByte(field, at));
+                    bytes.put((byte) hexByte(field, at));
                     at += 2;
                 }
                 default -> throw unknownEscape(field, at - 1);
             }
         }
-        return bytes.toByteArray();
+        return Arrays.copyOf(bytes.array(), bytes.position());
     }
 
     /**

@@ -10,20 +10,14 @@ final class EntryLimit {
 
     private EntryLimit() {}
 
-    /**
-     * Validates the prefix of a line.
-     *
-     * @throws IllegalArgumentException if no valid entry has this prefix
-     */
-    static void check(byte[] line, int length) {
-        if (JsonLine.isBegun(line)) {
-            require(Escaping.leastBytes(line, 0, length) <= MAX_JSON_BYTES, "an entry", "64 MiB");
-            return;
-        }
-        int tab = 0;
-        while (tab < length && line[tab] != '\t') {
-            tab++;
-        }
+    /** Validates the prefix of a JSON line. */
+    static void checkJson(byte[] line, int length) {
+        require(Escaping.leastBytes(line, 0, length) <= MAX_JSON_BYTES, "an entry", "64 MiB");
+    }
+
+    /** Validates the prefix of a line of {@code kv scan}. */
+    static void checkTabLine(byte[] line, int length) {
+        int tab = TabLine.indexOf('\t', line, length);
         require(Escaping.leastBytes(line, 0, tab) <= Limits.MAX_KEY_BYTES, "a key", "64 KiB, and then a tab");
         require(Escaping.leastBytes(line, tab, length) <= 1L + Limits.MAX_VALUE_BYTES, "a value", "64 MiB");
     }

@@ -1,7 +1,7 @@
 package kvstore.cli.transfer;
 
 import java.io.IOException;
-import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A sequential reader of the entries in an import file. */
@@ -20,6 +20,8 @@ public interface EntrySource {
     /** Returns the number of bytes read from the file. */
     long bytesRead();
 
-    /** Returns warnings about ambiguous input read so far. */
-    List<String> remarks();
+    /** Returns a note for the user about lines that were skipped. */
+    default Optional<String> remark() {
+        return Optional.empty();
+    }
 }

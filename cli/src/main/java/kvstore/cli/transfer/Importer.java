@@ -1,7 +1,6 @@
 package kvstore.cli.transfer;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -9,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
-import kvstore.cli.store.ShardedBatches;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +25,6 @@ public final class Importer {
     private final List<ImportEntry> batch = new ArrayList<>();
     private long batchBytes;
     private long imported;
-    private long staying;
     private long expired;
 
     public Importer(KeyValueStore store, Progress progress) {
@@ -35,9 +32,19 @@ public final class Importer {
         this.progress = progress;
     }
 
-    /** Writes the entries of a file of lines, as {@link #run(EntrySource)} does. */
-    public long run(InputStream in) throws IOException {
-        return run(new EntryLines(TextFile.open(in, "-", Optional.empty()), false));
+    /**
+     * Reads all entries without writing any.
+     *
+     * @throws IllegalArgumentException if a line is malformed or ambiguous; the message has the line number
+     */
+    public static void check(EntrySource entries) throws IOException {
+        try {
+            while (entries.next() != null) {
+                // Reading validates the entry.
+            }
+        } catch (IllegalArgumentException e) {
+            throw refusal(entries, e, NOTHING);
+        }
     }
 
     /**
@@ -65,11 +72,6 @@ public final class Importer {
                     "the import failed near line " + entries.lineNumber() + ": " + e.getMessage() + "; " + summary(),
                     e);
         }
-    }
-
-    /** Returns the number of entries that lost their expiry because the server is too old to support TTLs. */
-    public long staying() {
-        return staying;
     }
 
     /** Returns the number of entries that were skipped because their deadline had passed. */
@@ -109,18 +111,16 @@ public final class Importer {
     }
 
     private void writeBatch() throws IOException {
-        boolean expire = !(store instanceof ShardedBatches servers) || servers.hasTimesToLive();
         WriteBatch write = new WriteBatch();
         for (ImportEntry entry : batch) {
             Optional<Duration> left = entry.timeToLive();
             Optional<Instant> deadline = entry.deadline();
-            if (left.isPresent() && expire) {
+            if (left.isPresent()) {
                 write.put(entry.key(), entry.value(), left.get());
-            } else if (deadline.isPresent() && expire) {
+            } else if (deadline.isPresent()) {
                 write.put(entry.key(), entry.value(), deadline.get());
             } else {
                 write.put(entry.key(), entry.value());
-                staying += left.isPresent() || deadline.isPresent() ? 1 : 0;
             }
         }
         store.write(write);

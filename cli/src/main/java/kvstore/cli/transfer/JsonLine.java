@@ -13,13 +13,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
+import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Utf8;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The JSON Lines format of an entry: {@code {"key":"user:1","value":"…"}}. Bytes that are not UTF-8 are written in
  * Base64, as {@code key_b64} and {@code value_b64}, so that every entry round-trips exactly. An expiring entry also has
- * {@code ttl_ms}, its remaining TTL, or {@code expires_at_ms}, its deadline in epoch milliseconds.
+ * {@code expires_at_ms}, its deadline in epoch milliseconds. An import also accepts {@code ttl_ms}, a TTL.
  */
 public final class JsonLine {
     private static final String BASE64 = "_b64";
@@ -28,28 +29,18 @@ public final class JsonLine {
 
     private JsonLine() {}
 
-    /** Encodes an entry, without a trailing line feed. */
-    public static String encode(byte[] key, byte[] value, Optional<Duration> timeToLive) throws IOException {
-        return encode(key, value, TIME_TO_LIVE, timeToLive.map(Duration::toMillis));
-    }
-
-    /** Like {@link #encode}, with an absolute deadline instead of a TTL. */
-    public static String encodeWithDeadline(byte[] key, byte[] value, Optional<Instant> deadline) throws IOException {
-        return encode(key, value, DEADLINE, deadline.map(Instant::toEpochMilli));
-    }
-
-    private static String encode(byte[] key, byte[] value, String expiryName, Optional<Long> expiryMillis)
-            throws IOException {
+    /** Encodes an entry, without a trailing line feed. The line is safe to show on a terminal. */
+    public static String encode(byte[] key, byte[] value, Optional<Instant> deadline) throws IOException {
         StringWriter text = new StringWriter(key.length + value.length + 32);
         JsonWriter writer = new JsonWriter(text);
         writer.beginObject();
         write(writer, "key", key);
         write(writer, "value", value);
-        if (expiryMillis.isPresent()) {
-            writer.name(expiryName).value(expiryMillis.get());
+        if (deadline.isPresent()) {
+            writer.name(DEADLINE).value(deadline.get().toEpochMilli());
         }
         writer.endObject();
-        return text.toString();
+        return Escaping.json(text.toString());
     }
 
     private static void write(JsonWriter writer, String name, byte[] bytes) throws IOException {
@@ -59,42 +50,6 @@ public final class JsonLine {
         } else {
             writer.name(name + BASE64).value(Base64.getEncoder().encodeToString(bytes));
         }
-    }
-
-    /** Returns whether the first non-space character is an opening brace. */
-    static boolean mayBegin(byte[] line) {
-        int first = skipSpaces(line, 0);
-        return first < line.length && line[first] == '{';
-    }
-
-    /**
-     * Returns whether a line is JSON rather than tab-separated. A key may also begin with a space and a brace, so an
-     * indented brace must be followed by a quote, a closing brace or the end of the line.
-     */
-    static boolean isBegun(byte[] line) {
-        if (!mayBegin(line) || line[0] == '{') {
-            return mayBegin(line);
-        }
-        int next = skipSpaces(line, skipSpaces(line, 0) + 1);
-        return next == line.length || line[next] == '"' || line[next] == '}';
-    }
-
-    /** Returns whether the line looks like the start of a JSON array of objects. */
-    static boolean beginsArray(byte[] line) {
-        int first = skipSpaces(line, 0);
-        if (first == line.length || line[first] != '[') {
-            return false;
-        }
-        int next = skipSpaces(line, first + 1);
-        return next == line.length || line[next] == '{' || line[next] == '\r';
-    }
-
-    private static int skipSpaces(byte[] line, int from) {
-        int at = from;
-        while (at < line.length && line[at] == ' ') {
-            at++;
-        }
-        return at;
     }
 
     /**
@@ -109,7 +64,10 @@ public final class JsonLine {
         try {
             return read(reader);
         } catch (MalformedJsonException | EOFException | IllegalStateException e) {
-            throw new IllegalArgumentException("this is not a JSON object of strings on one line", e);
+            String advice = text.strip().startsWith("[")
+                    ? "a JSON array; put each object on a line of its own: jq -c '.[]' FILE | kv import -"
+                    : "expected one JSON object of strings, and then a line feed; 'jq -c . FILE' writes that";
+            throw new IllegalArgumentException(advice, e);
         } catch (IOException e) {
             throw new IllegalStateException("a string cannot fail to be read", e);
         }

@@ -1,11 +1,10 @@
 package kvstore.cli.transfer;
 
 import java.io.IOException;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A source that reads its first entry eagerly, so that an invalid file is rejected before a store is created for it.
+ * A source that reads its first entry eagerly, so that a pipe in the wrong format is rejected before a store is created for it.
  */
 public final class PrefetchedSource implements EntrySource {
     private final EntrySource entries;
@@ -44,10 +43,5 @@ public final class PrefetchedSource implements EntrySource {
     @Override
     public long bytesRead() {
         return entries.bytesRead();
-    }
-
-    @Override
-    public List<String> remarks() {
-        return entries.remarks();
     }
 }

@@ -5,10 +5,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import kvstore.cli.terminal.Escaping;
 
-/**
- * The tab-separated format of an entry: key, tab, value, each escaped by {@link Escaping#field}. If an import would
- * misread a line, for example as JSON or as a compressed file, its first byte is escaped as {@code \xNN}.
- */
+/** The line format of {@code kv scan}: key, tab, value, each escaped by {@link Escaping#field}. */
 public final class TabLine {
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
@@ -18,14 +15,9 @@ public final class TabLine {
     public static byte[] encode(byte[] key, byte[] value, boolean forTerminal) {
         byte[] left = Escaping.field(key, forTerminal);
         byte[] right = Escaping.field(value, forTerminal);
-        if (SpreadsheetHeuristics.isQuotedCell(right, 0, right.length)) {
-            right = firstEscaped(right);
+        if (mayBeByteOrderMark(left)) {
+            left = firstEscaped(left);
         }
-        byte[] line = joined(left, right);
-        return isMistaken(line, left.length) ? joined(firstEscaped(left), right) : line;
-    }
-
-    private static byte[] joined(byte[] left, byte[] right) {
         byte[] line = Arrays.copyOf(left, left.length + 1 + right.length + 1);
         line[left.length] = '\t';
         System.arraycopy(right, 0, line, left.length + 1, right.length);
@@ -33,10 +25,13 @@ public final class TabLine {
         return line;
     }
 
-    private static boolean isMistaken(byte[] line, int keyBytes) {
-        return JsonLine.mayBegin(line)
-                || SpreadsheetHeuristics.isQuotedCell(line, 0, keyBytes)
-                || !TextFile.mayBeginWith(line);
+    /** An import strips the mark at the start of a file, and any line may end up there. */
+    private static boolean mayBeByteOrderMark(byte[] key) {
+        String start = new String(key, 0, Math.min(key.length, 4), StandardCharsets.ISO_8859_1);
+        return start.startsWith("\u00EF\u00BB\u00BF")
+                || start.startsWith("\u00FF\u00FE")
+                || start.startsWith("\u00FE\u00FF")
+                || start.equals("\0\0\u00FE\u00FF");
     }
 
     private static byte[] firstEscaped(byte[] field) {
@@ -53,26 +48,22 @@ public final class TabLine {
      * @throws IllegalArgumentException if the line is malformed; the message gives the reason
      */
     static ImportEntry decode(byte[] line) {
-        int tab = indexOfTab(line);
-        if (tab < 0) {
-            throw new IllegalArgumentException(
-                    JsonLine.beginsArray(line)
-                            ? "a JSON array; put each object on a line of its own: jq -c '.[]' FILE | kv import -"
-                            : "neither a JSON object nor key, tab, value; for a CSV file, choose the columns: --key"
-                                    + " COLUMN --value COLUMN");
+        int end = line[line.length - 1] == '\r' ? line.length - 1 : line.length;
+        int tab = indexOf('\t', line, end);
+        if (tab == end || indexOf('\r', line, end) < end) {
+            throw new IllegalArgumentException("this is not key, tab, value and a line feed, as 'kv scan' writes them;"
+                    + " for a table or JSON lines, leave out --format lines");
         }
-        int end = line.length > tab + 1 && line[line.length - 1] == '\r' ? line.length - 1 : line.length;
         return new ImportEntry(
                 Escaping.unfield(Arrays.copyOf(line, tab)), Escaping.unfield(Arrays.copyOfRange(line, tab + 1, end)));
     }
 
-    /** Returns the index of the first tab, or -1. */
-    static int indexOfTab(byte[] line) {
-        for (int at = 0; at < line.length; at++) {
-            if (line[at] == '\t') {
-                return at;
-            }
+    /** Returns the first index of a character, or {@code end} if it does not occur before that. */
+    static int indexOf(char wanted, byte[] line, int end) {
+        int at = 0;
+        while (at < end && line[at] != wanted) {
+            at++;
         }
-        return -1;
+        return at;
     }
 }

@@ -14,8 +14,8 @@ class EntryLimitTest {
         byte[] longest = "\\x00".repeat(Limits.MAX_KEY_BYTES).getBytes(US_ASCII);
         byte[] longer = Arrays.copyOf(longest, longest.length + 1);
 
-        assertThatCode(() -> EntryLimit.check(longest, longest.length)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> EntryLimit.check(longer, longer.length))
+        assertThatCode(() -> EntryLimit.checkTabLine(longest, longest.length)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> EntryLimit.checkTabLine(longer, longer.length))
                 .hasMessageContaining("a key has at most 64 KiB");
     }
 
@@ -24,8 +24,8 @@ class EntryLimitTest {
         byte[] line = new byte[Limits.MAX_VALUE_BYTES + 3];
         line[1] = '\t';
 
-        assertThatCode(() -> EntryLimit.check(line, line.length - 1)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> EntryLimit.check(line, line.length))
+        assertThatCode(() -> EntryLimit.checkTabLine(line, line.length - 1)).doesNotThrowAnyException();
+        assertThatThrownBy(() -> EntryLimit.checkTabLine(line, line.length))
                 .hasMessageContaining("a value has at most 64 MiB");
     }
 
@@ -34,9 +34,9 @@ class EntryLimitTest {
         byte[] line = new byte[2 * Limits.MAX_VALUE_BYTES];
         line[0] = '{';
 
-        assertThatCode(() -> EntryLimit.check(line, (Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES) / 3 * 4))
+        assertThatCode(() -> EntryLimit.checkJson(line, (Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES) / 3 * 4))
                 .doesNotThrowAnyException();
-        assertThatThrownBy(() -> EntryLimit.check(line, line.length))
+        assertThatThrownBy(() -> EntryLimit.checkJson(line, line.length))
                 .hasMessageContaining("an entry has at most 64 MiB");
     }
 }

@@ -44,17 +44,8 @@ class RoundTripTest {
             "\u00FE\u00FF",
             "\u00FF\u00FE\0\0",
             "\0\0\u00FE\u00FF",
-            "\u001F\u008B\b\0",
-            "PK\3\4",
-            "BZh91AY&SY",
-            "\u00FD7zXZ\0",
-            "(\u00B5/\u00FD",
-            "REDIS0011\u00FA",
-            "SQLite format 3\0",
-            "PAR1\25",
-            "7z\u00BC\u00AF'\u001C",
-            "\u00D0\u00CF\u0011\u00E0",
-            "name" + "\0".repeat(96) + "0000644\0" + "\0".repeat(149) + "ustar");
+            "\u00C2\u009B",
+            "\u00F3\u00A0\u0080\u0081");
 
     private final Random random = new Random(Setting.seed());
 
@@ -81,8 +72,9 @@ class RoundTripTest {
             file.writeBytes(form.line(key, value));
             file.writeBytes(form.line(other, value));
 
-            EntryLines lines = new EntryLines(
-                    TextFile.open(new ByteArrayInputStream(file.toByteArray()), "-", Optional.empty()), false);
+            TextFile text = new TextFile(new ByteArrayInputStream(file.toByteArray()), false, UTF_8);
+            assertThat(form != Form.JSON || text.isJson()).isTrue();
+            EntrySource lines = form == Form.JSON ? EntryLines.ofExport(text) : EntryLines.ofScan(text);
 
             String shown = Escaping.visible(file.toByteArray());
             assertEntry(requireNonNull(lines.next(), shown), key, value, shown);

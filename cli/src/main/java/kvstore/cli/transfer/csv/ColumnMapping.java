@@ -1,8 +1,5 @@
 package kvstore.cli.transfer.csv;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.io.StringWriter;
@@ -16,14 +13,19 @@ import kvstore.cli.terminal.Utf8;
 import kvstore.cli.transfer.ImportEntry;
 import kvstore.cli.transfer.TextFile;
 
-/** Maps the columns of a CSV file to keys and values. */
+/** Maps the columns of a table to keys and values. */
 final class ColumnMapping {
     private static final int WHOLE_ROW = -1;
-    private static final int MAX_LISTED = 20;
+    private static final int MAX_LISTED_CHARACTERS = 200;
 
     private final List<String> names;
     private final int key;
     private final int value;
+    private final CsvOptions options;
+    private final boolean skipSpaces;
+
+    /** The number of columns, without the unnamed ones that trailing separators add to the header. */
+    private final int named;
 
     /**
      * Resolves the selected columns. The defaults are {@code key} and {@code value}, or the two columns of a file
@@ -32,8 +34,9 @@ final class ColumnMapping {
      * @param firstRow the header, or else the first entry
      * @throws IllegalArgumentException if a column is missing or ambiguous
      */
-    ColumnMapping(List<String> firstRow, CsvOptions options) {
-        names = names(firstRow, options.hasHeader());
+    ColumnMapping(Row firstRow, CsvOptions options) {
+        this.options = options;
+        names = names(firstRow.cells(), options.hasHeader());
         boolean isPair = !options.hasHeader() && names.size() == 2;
         key = find(options.key().orElse(isPair ? "1" : "key"));
         boolean isWholeRow = isWholeRow(options);
@@ -42,6 +45,17 @@ final class ColumnMapping {
             throw new IllegalArgumentException(
                     "two columns have the same name; choose the values with --value: " + listed());
         }
+        skipSpaces = options.skipSpaces().orElse(firstRow.isSpaced());
+        if (skipSpaces && options.skipSpaces().isEmpty() && !options.hasHeader()) {
+            throw ambiguousSpace("a cell");
+        }
+        int columns = names.size();
+        while (options.hasHeader()
+                && columns > 1
+                && firstRow.cells().get(columns - 1).isBlank()) {
+            columns--;
+        }
+        named = columns;
     }
 
     /** Returns whether a row has the names of the selected columns. */
@@ -51,8 +65,7 @@ final class ColumnMapping {
     }
 
     private static boolean isNamedIn(List<String> row, String name) {
-        return row.stream()
-                .anyMatch(cell -> name.equalsIgnoreCase(new String(cell.getBytes(ISO_8859_1), UTF_8).strip()));
+        return row.stream().anyMatch(cell -> name.equalsIgnoreCase(cell.strip()));
     }
 
     private static boolean isWholeRow(CsvOptions options) {
@@ -62,7 +75,8 @@ final class ColumnMapping {
     private static List<String> names(List<String> firstRow, boolean hasHeader) {
         List<String> names = new ArrayList<>();
         for (String cell : firstRow) {
-            String name = hasHeader ? text(cell).strip() : "";
+            bytes(cell); // validates the encoding
+            String name = hasHeader ? cell.strip() : "";
             names.add(name.isEmpty() ? String.valueOf(names.size() + 1) : name);
         }
         return names;
@@ -75,7 +89,7 @@ final class ColumnMapping {
         }
         if (found.isEmpty()) {
             throw new IllegalArgumentException("there is no column '" + name + "', only " + listed()
-                    + "; choose with --key and --value, by number if the file has no header row (--no-header)"
+                    + "; choose with --key and --value, or pass --no-header, or --format lines for 'kv scan'"
                     + Suggestion.phrase(name, names));
         }
         if (found.size() > 1) {
@@ -92,39 +106,52 @@ final class ColumnMapping {
     }
 
     private String listed() {
-        String first = String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED)));
-        return names.size() > MAX_LISTED ? first + " and " + (names.size() - MAX_LISTED) + " more" : first;
+        String all = String.join(", ", names);
+        return all.length() > MAX_LISTED_CHARACTERS ? all.substring(0, MAX_LISTED_CHARACTERS) + "…" : all;
     }
 
     /**
      * Converts a row to an entry.
      *
-     * @throws IllegalArgumentException if the row is invalid
+     * @throws IllegalArgumentException if the row is invalid or ambiguous
      */
-    ImportEntry entry(List<String> cells) throws IOException {
-        if (cells.size() != names.size()) {
-            throw new IllegalArgumentException("the number of columns is " + cells.size() + ", and " + names.size()
+    ImportEntry entry(Row row) throws IOException {
+        if (row.size() != names.size()) {
+            throw new IllegalArgumentException("the number of columns is " + row.size() + ", and " + names.size()
                     + " in the first row; a cell that has a separator or a line end in it needs quotes");
         }
-        return new ImportEntry(bytes(cells.get(key)), value == WHOLE_ROW ? json(cells) : bytes(cells.get(value)));
+        if (options.skipSpaces().isEmpty() && !skipSpaces && row.beginsWithSpace(key)) {
+            throw ambiguousSpace("the key");
+        }
+        List<String> cells = skipSpaces ? row.trimmed() : row.cells();
+        if (options.hasHeader()
+                && IntStream.range(0, named)
+                        .allMatch(column -> cells.get(column).strip().equalsIgnoreCase(names.get(column)))) {
+            throw new IllegalArgumentException(
+                    "this row repeats the header; delete it, or if it is data, delete the header and pass --no-header");
+        }
+        return new ImportEntry(bytes(cells.get(key)), bytes(value == WHOLE_ROW ? json(cells) : cells.get(value)));
     }
 
-    private byte[] json(List<String> cells) throws IOException {
+    private static IllegalArgumentException ambiguousSpace(String what) {
+        return new IllegalArgumentException(
+                what + " begins with a space; --skip-spaces drops such spaces, and --no-skip-spaces keeps them");
+    }
+
+    private String json(List<String> cells) throws IOException {
         StringWriter json = new StringWriter();
         JsonWriter writer = new JsonWriter(json);
         writer.beginObject();
         for (int column = 0; column < cells.size(); column++) {
-            writer.name(names.get(column)).value(text(cells.get(column)));
+            if (column < named || !cells.get(column).isEmpty()) {
+                writer.name(names.get(column)).value(cells.get(column));
+            }
         }
         writer.endObject();
-        return json.toString().getBytes(UTF_8);
+        return json.toString();
     }
 
     private static byte[] bytes(String cell) {
-        return text(cell).getBytes(UTF_8);
-    }
-
-    private static String text(String cell) {
-        return Utf8.decode(cell.getBytes(ISO_8859_1)).orElseThrow(() -> TextFile.notUtf8("the row"));
+        return Utf8.encode(cell).orElseThrow(() -> TextFile.notUtf8("the row"));
     }
 }

@@ -1,108 +1,92 @@
 package kvstore.cli.transfer.csv;
 
-import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
-import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.FieldMismatchStrategy;
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
+import java.nio.charset.CodingErrorAction;
 import java.util.Iterator;
 import java.util.List;
-import kvstore.Limits;
+import java.util.Optional;
 import kvstore.cli.transfer.EntrySource;
 import kvstore.cli.transfer.ImportEntry;
 import kvstore.cli.transfer.TextFile;
+import org.apache.commons.io.IOUtils;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The rows of a CSV file as entries. Rows without any text are left out.
- *
- * <p>RFC 4180 counts spaces as part of a cell, but hand-written files often have one after each comma. Unless the
- * options decide, such spaces are dropped if the first row has one after every separator. A remark reports that, and
- * also a key that keeps a leading space.
- */
+/** The rows of a CSV or TSV file as entries. Empty rows and titles above the header are skipped. */
 public final class CsvEntries implements EntrySource {
-    private static final int HEAD_BYTES = 1 << 16;
+    private static final int HEAD_CHARACTERS = 1 << 16;
+
+    /**
+     * Replaces invalid bytes. No valid text has an unpaired surrogate, so {@link ColumnMapping} rejects the exact row,
+     * whereas a decoder's exception would concern a whole buffer.
+     */
+    private static final String INVALID = "\uDC00";
 
     private final TextFile file;
     private final CsvOptions options;
-    private final RowCollector rows;
-    private final Iterator<List<String>> iterator;
-    private final List<String> remarks = new ArrayList<>();
+    private final BufferedReader text;
+    private final Row.Parser parser = new Row.Parser();
+    private @Nullable Iterator<Row> rows;
     private @Nullable ColumnMapping columns;
-    private boolean reportsLeadingSpace;
+    private long linesAbove;
 
-    /** @throws IllegalArgumentException if the delimiter or the header is ambiguous */
-    public CsvEntries(TextFile file, CsvOptions options) throws IOException {
+    public CsvEntries(TextFile file, CsvOptions options) {
         this.file = file;
         this.options = options;
-        String head = file.peek(HEAD_BYTES);
-        Header header = Header.find(head, options).orElseGet(() -> Header.firstRow(head, options.delimiter()));
-        if (header.titleLines() > 0) {
-            String skipped =
-                    header.titleLines() == 1 ? "1 row above it was" : header.titleLines() + " rows above it were";
-            remarks.add("line " + (header.linesAbove() + 1) + " is the header; " + skipped + " skipped");
-        }
-        rows = new RowCollector(options.skipSpaces().orElseGet(() -> detectSpaces(header)));
-        reportsLeadingSpace = options.skipSpaces().isEmpty();
-        CsvReader<List<String>> reader =
-                parser(header.separator()).build(rows, new InputStreamReader(file.text(), ISO_8859_1));
-        reader.skipLines(header.linesAbove());
-        iterator = reader.iterator();
-    }
-
-    /** Returns whether a file has a header that names the selected columns. Consumes no input. */
-    public static boolean hasHeader(TextFile file, CsvOptions options) throws IOException {
-        return Header.find(file.peek(HEAD_BYTES), options).isPresent();
-    }
-
-    static CsvReader.CsvReaderBuilder parser(char separator) {
-        return CsvReader.builder()
-                .fieldSeparator(separator)
-                .trimWhitespacesAroundQuotes(true)
-                .allowUnclosedQuote(false)
-                .extraFieldStrategy(FieldMismatchStrategy.IGNORE) // the Columns class checks the field count
-                .missingFieldStrategy(FieldMismatchStrategy.IGNORE)
-                .maxBufferSize(Limits.MAX_VALUE_BYTES + Limits.MAX_KEY_BYTES);
-    }
-
-    private boolean detectSpaces(Header header) {
-        boolean spaced = header.isSpaced();
-        if (spaced) {
-            remarks.add("the first row has a space after each separator, so such spaces were dropped in all rows;"
-                    + " --no-skip-spaces keeps them");
-        }
-        return spaced;
+        this.text = new BufferedReader(new InputStreamReader(
+                file.text(),
+                UTF_8.newDecoder().onMalformedInput(CodingErrorAction.REPLACE).replaceWith(INVALID)));
     }
 
     @Override
     public @Nullable ImportEntry next() throws IOException {
-        List<String> cells = nextRow();
-        if (cells != null && columns == null) {
-            columns = new ColumnMapping(cells, options);
-            cells = options.hasHeader() ? nextRow() : cells;
+        if (rows == null) {
+            rows = parser.rows(text, skipToHeader().separator());
         }
-        if (cells == null || columns == null) {
-            return null;
+        Row row = nextRow(rows);
+        if (row != null && columns == null) {
+            columns = new ColumnMapping(row, options);
+            row = options.hasHeader() ? nextRow(rows) : row;
         }
-        ImportEntry entry = columns.entry(cells);
-        if (reportsLeadingSpace && entry.key()[0] == ' ') {
-            reportsLeadingSpace = false;
-            remarks.add("line " + lineNumber() + " has a key that begins with a space, which is stored with it;"
-                    + " --skip-spaces drops spaces after a separator");
-        }
-        return entry;
+        return row == null || columns == null ? null : columns.entry(row);
     }
 
-    private @Nullable List<String> nextRow() throws IOException {
+    private Header skipToHeader() throws IOException {
+        while (linesAbove < options.skipLines() && text.readLine() != null) {
+            linesAbove++;
+        }
+        char[] head = new char[HEAD_CHARACTERS];
+        text.mark(head.length + 1);
+        List<String> lines =
+                new String(head, 0, IOUtils.read(text, head)).lines().toList();
+        text.reset();
+        if (!lines.isEmpty() && lines.get(0).contains("\0")) {
+            throw TextFile.notUtf8("the file");
+        }
+        Header header = Header.find(lines, options);
+        long lastAbove = linesAbove + header.linesAbove();
+        for (String line : lines.subList(0, header.linesAbove())) {
+            if (header.mayBeData(line)) {
+                throw new IllegalArgumentException("this may be data, but the header is line " + (lastAbove + 1)
+                        + "; move the header up, or skip the lines above it with --skip-lines " + lastAbove);
+            }
+            text.readLine();
+            linesAbove++;
+        }
+        return header;
+    }
+
+    private static @Nullable Row nextRow(Iterator<Row> rows) throws IOException {
         try {
-            while (iterator.hasNext()) {
-                List<String> cells = iterator.next();
-                if (!isBlank(cells)) {
-                    return cells;
+            while (rows.hasNext()) {
+                Row row = rows.next();
+                if (row.filled() > 0) {
+                    return row;
                 }
             }
             return null;
@@ -113,17 +97,15 @@ public final class CsvEntries implements EntrySource {
                 throw unreadable;
             }
             throw new IllegalArgumentException(
-                    "the quotes are wrong here, or a cell is too long; a quote within a cell is written twice", e);
+                    "the quotes are wrong here, or a cell is too long; a quote within a cell is written twice, and the"
+                            + " output of 'kv scan' needs --format lines",
+                    e);
         }
-    }
-
-    static boolean isBlank(List<String> cells) {
-        return cells.stream().allMatch(cells.size() == 1 ? String::isBlank : String::isEmpty);
     }
 
     @Override
     public long lineNumber() {
-        return rows.line();
+        return linesAbove + parser.line();
     }
 
     @Override
@@ -132,7 +114,9 @@ public final class CsvEntries implements EntrySource {
     }
 
     @Override
-    public List<String> remarks() {
-        return List.copyOf(remarks);
+    public Optional<String> remark() {
+        return linesAbove > options.skipLines()
+                ? Optional.of("the table begins on line " + (linesAbove + 1))
+                : Optional.empty();
     }
 }

@@ -1,117 +1,116 @@
 package kvstore.cli.transfer.csv;
 
 import de.siegmar.fastcsv.reader.CsvParseException;
+import java.io.StringReader;
+import java.util.Comparator;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The first row of a CSV file's table. Titles and comments may precede a header that names the selected columns.
+ * The first row of a table: the first that names the selected columns, with the separator under which it does.
  *
- * @param linesAbove the number of lines to skip
- * @param isSpaced whether the row has a space after every separator
- * @param titleLines the number of skipped lines that contain text other than a {@code sep=} declaration
+ * @param linesAbove the number of lines that precede the row
  */
-record Header(int linesAbove, char separator, boolean isSpaced, int titleLines) {
+record Header(int linesAbove, char separator, Row row) {
     private static final int MAX_LINES_ABOVE = 100;
+    private static final List<Character> SEPARATORS = List.of(',', ';', '\t', '|');
+
+    /** Excel's declaration of the separator. */
+    private static final Pattern DECLARATION = Pattern.compile("sep=.");
+
     private static final Pattern EMPTY_ROW = Pattern.compile("[\\s,;|\"]*");
-    private static final Pattern COMMENT = Pattern.compile("\\s*(#|//)");
+
+    /** A number sign that is a cell of its own is the name of a column. */
+    private static final Pattern COMMENT = Pattern.compile("\\s*(#(?![,;\t|])|//)");
 
     /**
-     * Returns the first row of a file, whatever its cells are.
+     * Locates the header. If no row names the columns, returns the first row.
      *
+     * @param lines the beginning of the file
      * @throws IllegalArgumentException if the separator is ambiguous
      */
-    static Header firstRow(String text, Optional<Character> separator) {
-        Delimiter found = Delimiter.of(text, separator);
-        return new Header(found.isDeclared() ? 1 : 0, found.character(), found.isFollowedBySpaces(text), 0);
-    }
-
-    /**
-     * Returns the first row that names the selected columns, if there is one.
-     *
-     * @param text the beginning of the file
-     * @throws IllegalArgumentException if a row above the header may be data
-     */
-    static Optional<Header> find(String text, CsvOptions options) {
+    static Header find(List<String> lines, CsvOptions options) {
+        Optional<Character> declared = lines.stream()
+                .limit(1)
+                .filter(DECLARATION.asMatchPredicate())
+                .map(line -> line.charAt(line.length() - 1))
+                .findFirst();
+        List<Character> separators =
+                options.delimiter().or(() -> declared).map(List::of).orElse(SEPARATORS);
+        int first = declared.isPresent() ? 1 : 0;
+        while (first < lines.size() && EMPTY_ROW.matcher(lines.get(first)).matches()) {
+            first++;
+        }
         // A number selects an unnamed column, and would match a row of data.
         boolean byNumber =
                 Stream.concat(options.key().stream(), options.value().stream()).anyMatch(name -> name.matches("\\d+"));
         if (!options.hasHeader() || byNumber) {
-            return Optional.empty();
+            return only(readings(lines, first, separators));
         }
-        Optional<Character> declared = Delimiter.declaredIn(text);
-        Optional<Character> given = options.delimiter().or(() -> declared);
-        List<String> lines = text.lines().toList();
-        int first = declared.isPresent() ? 1 : 0;
-        for (int line = first; line < lines.size() && line <= MAX_LINES_ABOVE; line++) {
-            if (line > first && isBlank(lines.get(line))) {
-                continue;
-            }
-            String rest = String.join("\n", lines.subList(line, lines.size()));
-            for (char separator : given.map(List::of).orElseGet(() -> Delimiter.candidates(rest))) {
-                List<String> names = cells(rest, separator);
-                if (ColumnMapping.areNamedIn(names, options)
-                        && !onlyMentionsColumns(lines.subList(line, lines.size()), separator, options)) {
-                    Header row = firstRow(rest, given);
-                    int titleLines = row.checkTitles(lines.subList(0, line), first, names.size());
-                    return Optional.of(new Header(line, separator, row.isSpaced, titleLines));
-                }
+        for (int line = first; line < Math.min(lines.size(), first + MAX_LINES_ABOVE); line++) {
+            List<Header> named = named(lines, line, separators, options);
+            if (!named.isEmpty() && !only(named).isTitle(lines, separators, options)) {
+                return only(named);
             }
         }
-        return Optional.empty();
+        return readings(lines, first, separators).get(0);
     }
 
-    /** Returns whether the first line is a title or comment, and a header with another number of columns follows. */
-    private static boolean onlyMentionsColumns(List<String> lines, char separator, CsvOptions options) {
-        int columns = cells(lines.get(0), separator).size();
-        return (columns == 1 || isComment(lines.get(0)))
-                && lines.stream()
-                        .skip(1)
-                        .filter(line -> !isBlank(line) && !isComment(line))
-                        .limit(1)
-                        .map(line -> cells(line, separator))
-                        .anyMatch(next -> next.size() != columns && ColumnMapping.areNamedIn(next, options));
+    /** Returns whether this row is a comment or a single word that mentions the columns, and the header follows. */
+    private boolean isTitle(List<String> lines, List<Character> separators, CsvOptions options) {
+        int next = linesAbove + 1;
+        while (next < lines.size()
+                && (isComment(lines.get(next))
+                        || EMPTY_ROW.matcher(lines.get(next)).matches())) {
+            next++;
+        }
+        boolean isComment = isComment(lines.get(linesAbove));
+        return named(lines, next, separators, options).stream()
+                .anyMatch(header -> isComment || (row.filled() == 1 && header.row.filled() > 1));
+    }
+
+    /** Returns whether a line above this header has the shape of a row of the table. */
+    boolean mayBeData(String line) {
+        Row above = parse(line, separator);
+        return !isComment(line) && above.size() >= row.size() && above.filled() >= Math.min(2, row.size());
     }
 
     private static boolean isComment(String line) {
         return COMMENT.matcher(line).lookingAt();
     }
 
-    /** Counts the lines of text above this header. A blank row ends a block of titles, whatever their shape. */
-    private int checkTitles(List<String> above, int first, int columns) {
-        for (int line = above.size() - 1; line >= first && !isBlank(above.get(line)); line--) {
-            if (mayBeData(above.get(line), columns)) {
-                throw new IllegalArgumentException("line " + (above.size() + 1) + " names the columns, but line "
-                        + (line + 1) + " above it may be data; if it is a title, begin it with #");
-            }
+    private static List<Header> named(List<String> lines, int line, List<Character> separators, CsvOptions options) {
+        return readings(lines, line, separators).stream()
+                .filter(header -> ColumnMapping.areNamedIn(header.row.cells(), options))
+                .toList();
+    }
+
+    /** Parses the row that begins on a line with each separator. The reading with the most cells is first. */
+    private static List<Header> readings(List<String> lines, int line, List<Character> separators) {
+        String rest = String.join("\n", lines.subList(line, lines.size()));
+        return separators.stream()
+                .map(separator -> new Header(line, separator, parse(rest, separator)))
+                .sorted(Comparator.comparingInt(header -> -header.row.size()))
+                .toList();
+    }
+
+    private static Header only(List<Header> readings) {
+        if (readings.size() > 1 && readings.get(1).row.size() > 1) {
+            throw new IllegalArgumentException("the first row has more than one character that may separate its"
+                    + " columns; name it, as in --delimiter ';', or --format tsv for a tab");
         }
-        return (int) above.stream().skip(first).filter(line -> !isBlank(line)).count();
+        return readings.get(0);
     }
 
-    private static boolean isBlank(String line) {
-        return EMPTY_ROW.matcher(line).matches();
-    }
-
-    private boolean mayBeData(String line, int columns) {
-        List<String> cells = cells(line, separator);
-        boolean isPadded = columns > 1 && cells.stream().skip(1).allMatch(String::isBlank);
-        boolean isProse = !isSpaced && firstRow(line, Optional.of(separator)).isSpaced;
-        return cells.size() == columns && !isPadded && !isProse && !isComment(line);
-    }
-
-    /** Returns the cells of the first row that is not blank. */
-    private static List<String> cells(String text, char separator) {
+    private static Row parse(String text, char separator) {
         try {
-            for (List<String> cells : CsvEntries.parser(separator).build(new RowCollector(false), text)) {
-                if (!CsvEntries.isBlank(cells)) {
-                    return cells;
-                }
-            }
-            return List.of();
+            Iterator<Row> rows = new Row.Parser().rows(new StringReader(text), separator);
+            return rows.hasNext() ? rows.next() : new Row();
         } catch (CsvParseException e) {
-            return List.of(); // a title need not be valid CSV
+            return new Row(); // a title need not be valid CSV
         }
     }
 }

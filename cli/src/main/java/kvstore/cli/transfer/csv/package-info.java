@@ -1,9 +1,6 @@
 /**
- * CSV import. {@link kvstore.cli.transfer.csv.CsvEntries} reads rows as entries, configured by {@link
+ * CSV and TSV import. {@link kvstore.cli.transfer.csv.CsvEntries} reads rows as entries, configured by {@link
  * kvstore.cli.transfer.csv.CsvOptions}.
- *
- * <p>Cells are Latin-1 strings with one character per byte, so that the file's original bytes can be validated and
- * stored.
  *
  * <p><b>Threads.</b> Not thread-safe.
  *

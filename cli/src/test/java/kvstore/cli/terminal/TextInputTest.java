@@ -16,15 +16,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class ByteOrderMarkTest {
+class TextInputTest {
     @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
     void markedTextIsReadWhateverItsLength(String charset) throws IOException {
         for (String text : new String[] {"", "a", "PUT a 1\r\n", "Ÿ🔑".repeat(10_000)}) {
             byte[] marked = ("\uFEFF" + text).getBytes(Charset.forName(charset));
 
-            assertThat(ByteOrderMark.decode(new ByteArrayInputStream(marked)).readAllBytes())
-                    .isEqualTo(text.getBytes(UTF_8));
+            assertThat(decode(new ByteArrayInputStream(marked)).readAllBytes()).isEqualTo(text.getBytes(UTF_8));
         }
     }
 
@@ -33,35 +32,35 @@ class ByteOrderMarkTest {
     void bytesWithoutAMarkStayAsTheyAre(String latin1) throws IOException {
         byte[] bytes = latin1.getBytes(ISO_8859_1);
 
-        assertThat(ByteOrderMark.decode(new ByteArrayInputStream(bytes)).readAllBytes())
-                .isEqualTo(bytes);
+        assertThat(decode(new ByteArrayInputStream(bytes)).readAllBytes()).isEqualTo(bytes);
     }
 
     @Test
     void detectionReadsNoFurtherThanAPossibleMark() throws IOException {
         InputStream in = new ByteArrayInputStream("GET a\n".getBytes(UTF_8));
 
-        ByteOrderMark.decode(in);
-        assertThat(in.available()).as("bytes that are left").isEqualTo(5);
+        decode(in);
+        assertThat(in.available()).as("bytes that are left").isEqualTo(2);
     }
 
     @Test
-    void textBeforeAMalformedCharacterIsRead() throws IOException {
+    void unpairedSurrogateIsMalformed() {
         byte[] halfAPair = Arrays.copyOf("\uFEFFab".getBytes(UTF_16LE), 8);
         halfAPair[7] = (byte) 0xD8;
 
-        InputStream in = ByteOrderMark.decode(new ByteArrayInputStream(halfAPair));
-        assertThat(in.readNBytes(2)).isEqualTo("ab".getBytes(UTF_8));
-        assertThatThrownBy(in::read).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(in::read).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> decode(new ByteArrayInputStream(halfAPair)).readAllBytes())
+                .hasMessage("the text is not valid UTF-16LE");
     }
 
     @Test
     void textThatEndsWithinACharacterIsMalformed() throws IOException {
         byte[] text = Arrays.copyOf("\uFEFFab".getBytes(UTF_16BE), 5);
 
-        InputStream in = ByteOrderMark.decode(new ByteArrayInputStream(text));
-        assertThat(in.read()).isEqualTo('a');
-        assertThatThrownBy(in::read).isInstanceOf(IllegalArgumentException.class);
+        InputStream in = decode(new ByteArrayInputStream(text));
+        assertThatThrownBy(in::readAllBytes).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    private static InputStream decode(InputStream in) throws IOException {
+        return TextInput.asUtf8(in, UTF_8);
     }
 }
