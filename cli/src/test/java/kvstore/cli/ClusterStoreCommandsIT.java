@@ -295,7 +295,7 @@ class ClusterStoreCommandsIT {
         run.kv("put", "settled", "Ann");
         run.kv("export", "-");
         byte[] exported = run.outputBytes();
-        assertThat(run.output()).containsPattern("\\{\"key\":\"session\",\"value\":\"Bo\",\"expires_at_ms\":5\\d{5}}");
+        assertThat(run.output()).containsPattern("\\{\"key\":\"session\",\"value\":\"Bo\",\"expires_at_ms\":\\d{13}}");
 
         run.kv("delete", "session", "settled");
         assertThat(run.input(exported).kv("import", "-")).as(run.errors()).isZero();

@@ -201,7 +201,7 @@ class CsvImportTest {
                 "id|'id,name\n1,a,b\n'|line 2: the number of columns is 3, and 2 in the first row",
                 "id|'id,name\n1,\"a\n'|line 2: the quotes are wrong here",
                 "id|'id,name\n1,\"a\"b\n'|line 2: the quotes are wrong here",
-                "id|'id,name\n,a\n'|line 2: a key has at least one byte"
+                "id|'id,name\n,a\n'|line 2: the key column 'id' is empty"
             })
     void rowThatIsNotClearIsRefused(String key, String file, String message) {
         assertThat(run.input(file).kv("import", "-", "--key", key)).isEqualTo(2);

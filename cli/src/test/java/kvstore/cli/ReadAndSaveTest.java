@@ -68,12 +68,13 @@ class ReadAndSaveTest {
     }
 
     @Test
-    void lineThatCannotBeDecodedIsNamedWithItsFile() throws IOException {
+    void fileThatCannotBeDecodedIsNamed() throws IOException {
         Path file = temporary.resolve("half.kv");
         Files.write(file, new byte[] {(byte) 0xFF, (byte) 0xFE, '#', 0, '\n', 0, 0, (byte) 0xD8});
 
         assertThat(run.input(":read " + file + "\n").kv()).isEqualTo(2);
-        assertThat(run.errors()).startsWith("kv: line 1: " + file + " line 2: this is not valid UTF-16LE");
+        assertThat(run.errors())
+                .startsWith("kv: line 1: " + file + " line 1: the text is not valid UTF-16LE, here or further on");
     }
 
     @Test

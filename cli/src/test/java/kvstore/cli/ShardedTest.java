@@ -162,7 +162,7 @@ class ShardedTest {
         run.input(IntStream.range(0, entries)
                 .mapToObj(i -> "{\"key\":\"key" + i + "\",\"value\":\"v\"}\n")
                 .collect(Collectors.joining()));
-        return sharded(count, "import", "-", "--format", "lines");
+        return sharded(count, "import", "-");
     }
 
     private int sharded(int count, String... command) {

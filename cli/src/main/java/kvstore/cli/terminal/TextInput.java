@@ -44,7 +44,8 @@ public final class TextInput {
             @Override
             protected void handleIOException(IOException e) throws IOException {
                 if (e instanceof CharacterCodingException) {
-                    throw new IllegalArgumentException("the text is not valid " + charset, e);
+                    // The decoder reads ahead, so the exact position is unknown.
+                    throw new IllegalArgumentException("the text is not valid " + charset + ", here or further on", e);
                 }
                 throw e;
             }

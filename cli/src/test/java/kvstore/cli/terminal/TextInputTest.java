@@ -49,7 +49,7 @@ class TextInputTest {
         halfAPair[7] = (byte) 0xD8;
 
         assertThatThrownBy(() -> decode(new ByteArrayInputStream(halfAPair)).readAllBytes())
-                .hasMessage("the text is not valid UTF-16LE");
+                .hasMessage("the text is not valid UTF-16LE, here or further on");
     }
 
     @Test

@@ -124,6 +124,10 @@ final class ColumnMapping {
             throw ambiguousSpace("the key");
         }
         List<String> cells = skipSpaces ? row.trimmed() : row.cells();
+        if (cells.get(key).isEmpty()) {
+            throw new IllegalArgumentException("the key column '" + names.get(key)
+                    + "' is empty; fill in or delete the row, or choose another column with --key");
+        }
         if (options.hasHeader()
                 && IntStream.range(0, named)
                         .allMatch(column -> cells.get(column).strip().equalsIgnoreCase(names.get(column)))) {
