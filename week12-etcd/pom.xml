@@ -25,7 +25,11 @@
     </dependency>
     <dependency>
       <groupId>kvstore</groupId>
-      <artifactId>week2-lsm</artifactId>
+      <artifactId>week3-compaction</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>kvstore</groupId>
+      <artifactId>week4-network</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
