@@ -32,14 +32,14 @@ import kvstore.simple.raft.NodeFiles;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The processes of one of weeks 4 to 10, with their files in one directory. The file {@code RUN} records the week and
+ * The processes of one week, with their files in one directory. The file {@code RUN} records the week and
  * the first port; weeks 7 and 8 have the files of a {@link RaftCluster} instead. Week 9 has a cluster in a
  * subdirectory for each group.
  */
 public final class Deployment {
     private static final String RUN = "RUN";
     private static final Pattern RUN_LINES =
-            Pattern.compile("processes format 1\n(week[4569]|week10) from port ([0-9]{1,5})\n");
+            Pattern.compile("processes format 1\n(week[4569]|week1[02]) from port ([0-9]{1,5})\n");
     private static final int MAX_RUN_BYTES = 128;
 
     private static final int MIN_PORT = 1024;

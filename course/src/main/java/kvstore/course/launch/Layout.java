@@ -17,6 +17,7 @@ import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.replication.ReplicaMain;
 import kvstore.simple.server.ServerMain;
 import kvstore.simple.sharding.RouterMain;
+import kvstore.simple.versions.VersionsMain;
 
 /** The names, ports and arguments of each week's processes. */
 final class Layout {
@@ -39,11 +40,12 @@ final class Layout {
             case WEEK8 -> 7881;
             case WEEK9 -> 7940;
             case WEEK10 -> 7040;
+            case WEEK12 -> 7120;
             default -> throw new IllegalArgumentException("no processes: week=" + week);
         };
     }
 
-    /** Returns the processes of week 4, 5, 6 or 10. */
+    /** Returns the processes of week 4, 5, 6, 10 or 12. */
     List<LocalProcess> of(Week week, int first) {
         return switch (week) {
             case WEEK4 -> List.of(process("server", SERVER, false, List.of(first, first + 1)));
@@ -60,6 +62,7 @@ final class Layout {
                         process("b", REPLICA, false, List.of(first + 1)),
                         process("c", REPLICA, true, List.of(first + 2)));
             case WEEK10 -> services(first);
+            case WEEK12 -> List.of(versions(first));
             default -> throw new IllegalArgumentException("no fixed processes: week=" + week);
         };
     }
@@ -84,6 +87,13 @@ final class Layout {
         List<String> arguments = List.of(
                 ServiceMain.class.getName(), directory.toAbsolutePath().toString(), name, Integer.toString(port));
         return new LocalProcess(name, store, ports, arguments, isNode);
+    }
+
+    private LocalProcess versions(int port) {
+        Path store = directory.resolve("server").resolve("store");
+        List<String> arguments =
+                List.of(VersionsMain.class.getName(), store.toAbsolutePath().toString(), Integer.toString(port));
+        return new LocalProcess("server", store, List.of(port), arguments, false);
     }
 
     static List<LocalProcess> of(RaftCluster cluster) throws IOException {

@@ -104,7 +104,7 @@ public enum Week {
 
     /** Whether {@code kv learn run} can start this week's program. */
     public boolean hasProcesses() {
-        return compareTo(WEEK4) >= 0 && compareTo(WEEK10) <= 0;
+        return compareTo(WEEK4) >= 0 && this != WEEK11;
     }
 
     /** Returns the earlier weeks, in other modules, on whose code a track of this week runs. */
@@ -112,7 +112,7 @@ public enum Week {
         if (engine.isPresent()) {
             return withEngines().subList(0, withEngines().indexOf(this));
         }
-        if (track != storeTrack() || this == WEEK11) {
+        if (track != storeTrack() || !hasProcesses()) {
             return List.of();
         }
         if (this == WEEK9) {

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Checks the worked examples of week 12, which all use one history. */
+/** Checks the worked examples of week 12's deeper track, which all use one history. */
 class MvccExamplesTest {
     private static final List<String> REQUESTS =
             List.of("put fruit fig", "put fruit plum", "put nut pecan", "delete fruit", "put fruit kiwi");

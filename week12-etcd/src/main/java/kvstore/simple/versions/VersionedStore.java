@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threads: one lock guards the engine. Keys and values are shared with the caller, and must not be modified.
  */
-public final class VersionedStore implements Closeable {
+public class VersionedStore implements Closeable {
     /** Leaves space for an encoding that triples a key, within the 64 KiB of the table format. */
     public static final int MAX_KEY_BYTES = 16 << 10;
 

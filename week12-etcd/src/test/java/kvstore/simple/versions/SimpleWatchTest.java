@@ -11,8 +11,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.FutureTask;
 import kvstore.KeyRange;
+import kvstore.simple.adapter.SimpleStore;
 import org.junit.jupiter.api.Test;
 
 class SimpleWatchTest {
@@ -82,46 +82,54 @@ class SimpleWatchTest {
     @Test
     void failedPollSkipsNothing() throws IOException {
         writeMany("a=1");
-        Watch watch = new Watch(store, A, 0);
-        engine.entriesScanned = 0;
-        engine.beforeScan = () -> {
-            if (engine.entriesScanned > 0) {
-                throw new IOException("the second page is unreadable");
-            }
-        };
+        Watch watch = new Watch(
+                afterPage(2, () -> {
+                    throw new IOException("the second page is unreadable");
+                }),
+                A,
+                0);
 
         assertThatThrownBy(() -> watch.poll(1000))
                 .as("a poll that needs several pages, of which the second fails")
                 .isInstanceOf(IOException.class);
 
-        engine.beforeScan = () -> {};
         assertThat(watch.poll(1000)).isEqualTo(store.changesAfter(0, NO_LIMIT));
     }
 
     @Test
-    void concurrentWritesAreNotSkipped() throws Exception {
-        FutureTask<Boolean> writer = new FutureTask<>(() -> {
-            for (int i = 0; i < 10; i++) {
-                writeMany("a=1");
+    void writeAfterAnyPageIsNotSkipped() throws IOException {
+        write(store, "a=1");
+        for (int page = 1; page <= 2; page++) {
+            Watch watch = new Watch(afterPage(page, () -> write(store, "a=2")), A, 0);
+
+            List<Revision> received = new ArrayList<>();
+            for (int poll = 0; poll < 3; poll++) {
+                received.addAll(watch.poll(10));
             }
-            return true;
-        });
-        new Thread(writer, "writer").start();
-        Watch watch = new Watch(store, A, 0);
-        List<Revision> received = new ArrayList<>();
 
-        while (!writer.isDone()) {
-            received.addAll(watch.poll(1000));
+            assertThat(received).isEqualTo(store.changesAfter(0, NO_LIMIT));
         }
-        writer.get();
-        received.addAll(watch.poll(1000));
-
-        assertThat(received).isEqualTo(store.changesAfter(0, NO_LIMIT));
     }
 
     @Test
     void unavailablePositionIsReported() {
         assertThatThrownBy(() -> new Watch(store, A, 1).poll(1)).isInstanceOf(FutureRevisionException.class);
+    }
+
+    /** Returns the same store, with an action at the moment when a watch has read a given number of pages. */
+    private VersionedStore afterPage(int page, SimpleStore.Change action) {
+        return new VersionedStore(engine.store) {
+            private int pages;
+
+            @Override
+            public synchronized List<Revision> changesAfter(long revision, int limit) throws IOException {
+                List<Revision> revisions = super.changesAfter(revision, limit);
+                if (++pages == page) {
+                    action.run();
+                }
+                return revisions;
+            }
+        };
     }
 
     private void writeMany(String changes) throws IOException {

@@ -27,7 +27,6 @@ final class TestEngine {
     final SimulatedDisk disk;
     final ManagedStore store;
 
-    SimpleStore.Change beforeScan = () -> {};
     SimpleStore.Change afterBatch = () -> {};
     int entriesScanned;
     int batches;
@@ -103,7 +102,6 @@ final class TestEngine {
 
         @Override
         public EntryIterator scan(byte[] from) throws IOException {
-            beforeScan.run();
             EntryIterator entries = engine.scan(from);
             int batchesAtStart = batches;
             return () -> {

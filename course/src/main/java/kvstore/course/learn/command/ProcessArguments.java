@@ -8,7 +8,7 @@ import picocli.CommandLine.Parameters;
 
 /** The arguments that select processes of a week. */
 final class ProcessArguments {
-    @Parameters(index = "0", paramLabel = "WEEK", description = "One of week4 to week10.")
+    @Parameters(index = "0", paramLabel = "WEEK", description = "One of week4 to week10, or week12.")
     String name = "";
 
     @Parameters(index = "1..*", paramLabel = "NAME", description = "Only these processes.")
@@ -18,7 +18,7 @@ final class ProcessArguments {
         Week week = Week.named(name);
         if (!week.hasProcesses()) {
             throw new IllegalArgumentException(
-                    "only weeks 4 to 10 have processes; use 'kv --mine' in weeks 1 to 3, and 'kv cluster' from week 11 on");
+                    "only weeks 4 to 10 and 12 have processes; use 'kv --mine' in weeks 1 to 3, and 'kv cluster' in week 11");
         }
         return week;
     }
