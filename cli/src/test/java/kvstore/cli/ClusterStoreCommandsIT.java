@@ -46,14 +46,17 @@ class ClusterStoreCommandsIT {
     @BeforeAll
     static void start() throws IOException {
         RATIS.setLevel(Level.OFF);
+        node = startNode(directory.resolve("n1"));
+    }
+
+    private static ClusterNode startNode(Path home) throws IOException {
         Member self = Member.newBuilder()
                 .setId("n1-000001")
                 .setAddress("127.0.0.1:" + FreePorts.one())
                 .setLogAddress("127.0.0.1:" + FreePorts.one())
                 .build();
-        Path home = directory.resolve("n1");
         ClusterNode.create(home, UUID.randomUUID(), UUID.randomUUID(), self, List.of(self), RealDisk.instance());
-        node = ClusterNode.start(home, StoreOptions.defaults());
+        return ClusterNode.start(home, StoreOptions.defaults());
     }
 
     @AfterAll
@@ -285,6 +288,20 @@ class ClusterStoreCommandsIT {
             assertThatThrownBy(() -> client.cutOff(List.of("n1-000001")))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContaining("fault injection is disabled");
+        }
+    }
+
+    @Test
+    void exportDoesNotOmitTheKeysOfTheEtcdApiUnlessAsked() throws IOException {
+        try (ClusterNode own = startNode(directory.resolve("etcd"))) {
+            Run run = run().variable("KV_CONNECT", own.address());
+            run.kv("put", "a", "1");
+            assertThat(run.kv("etcd", "enable")).as(run::errors).isZero();
+
+            assertThat(run.kv("export", "-")).isEqualTo(2);
+            assertThat(run.errors()).contains("kv backup", "--without-etcd");
+            assertThat(run.kv("export", "-", "--without-etcd")).isZero();
+            assertThat(run.output()).isEqualTo("{\"key\":\"a\",\"value\":\"1\"}\n");
         }
     }
 

@@ -3,18 +3,17 @@ package kvstore.cli.command;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Optional;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.cli.store.RequiredEngine;
+import kvstore.cli.store.ScanIsolation;
 import kvstore.cli.store.StoreLocation;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Output;
+import kvstore.cli.terminal.StoreFiles;
 import kvstore.directory.DataDirectory;
-import kvstore.io.Disk;
-import kvstore.io.ReadFile;
 import kvstore.net.ClusterStore;
 import kvstore.replication.Role;
 import kvstore.replication.Standbys;
@@ -22,14 +21,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The context of one command: its standard streams, its flags, and access to the store that the flags select. */
 public final class CommandContext {
-    /**
-     * The name of the file that marks a node's directory. This constant and the file header below are copied from the
-     * cluster classes, because loading those would slow every command.
-     */
-    private static final String NODE = "NODE";
-
-    private static final byte[] NODE_BEGINS = "kvstore node ".getBytes(StandardCharsets.US_ASCII);
-
     /** Number of directory levels, from a store upwards, that are checked for a node's marker file. */
     private static final int LEVELS_OF_A_NODE = 4;
 
@@ -41,7 +32,7 @@ public final class CommandContext {
     public CommandContext(Environment environment, StoreFlags flags) {
         this.environment = environment;
         this.flags = flags;
-        this.out = new Output(environment.out());
+        this.out = Output.standard(environment);
     }
 
     public Environment environment() {
@@ -70,7 +61,7 @@ public final class CommandContext {
     /** Prints a confirmation to standard error if that is a terminal. Scripts use the exit status instead. */
     public void noteDone(String text) {
         if (environment.terminals().err()) {
-            environment.err().println(text);
+            environment.err().println(Escaping.visibleLines(text));
         }
     }
 
@@ -111,27 +102,13 @@ public final class CommandContext {
         Path node = null;
         Path above = directory.toAbsolutePath().normalize();
         for (int level = 0; level < LEVELS_OF_A_NODE && above != null; level++) {
-            node = isNode(above) ? above : node;
+            node = StoreFiles.isNode(above, flags.storeOptions().disk()) ? above : node;
             above = above.getParent();
         }
         if (node != null) {
             throw new IOException(directory + " belongs to a cluster node; name the cluster with --connect, or, if a"
                     + " majority of its nodes is lost, see 'kv cluster recover --from " + node + "'");
         }
-    }
-
-    /** Checks the header too: other programs may use the name NODE, and case-insensitive file systems match "node". */
-    private boolean isNode(Path directory) throws IOException {
-        Disk disk = flags.storeOptions().disk();
-        Path file = directory.resolve(NODE);
-        if (!disk.exists(file) || disk.isDirectory(file) || disk.size(file) < NODE_BEGINS.length) {
-            return false;
-        }
-        byte[] begin = new byte[NODE_BEGINS.length];
-        try (ReadFile in = disk.openRead(file)) {
-            in.read(0, begin, 0, begin.length);
-        }
-        return Arrays.equals(begin, NODE_BEGINS);
     }
 
     /**
@@ -148,13 +125,22 @@ public final class CommandContext {
 
     /** Opens an existing store. A missing one is an error, because an empty result would hide a mistyped path. */
     public KeyValueStore openToRead() throws IOException {
+        return openExisting("read");
+    }
+
+    /**
+     * Like {@link #openToRead}, for maintenance.
+     *
+     * @param what the operation, for the error message, such as {@code flush}
+     */
+    public KeyValueStore openExisting(String what) throws IOException {
         Optional<String> server = flags.server();
         if (server.isPresent()) {
             return RemoteStores.openToRead(server.get(), flags.login(), flags.sharded, this::note);
         }
         requireNoNode(flags.directoryPath());
         flags.tuning.requireSettingsOf(engine()); // a mistyped option is reported before a missing store
-        requireStore("read");
+        requireStore(what);
         return openCopyToRead();
     }
 
@@ -207,6 +193,14 @@ public final class CommandContext {
     /** Returns whether the store deletes ranges with range tombstones, as an embedded {@code leveled} store does. */
     public boolean hasRangeTombstones() throws IOException {
         return flags.server().isEmpty() && engine().name().equals("leveled");
+    }
+
+    /** Returns how a scan of the selected store is made to show one instant. */
+    public ScanIsolation scanIsolation() {
+        if (flags.server().isEmpty()) {
+            return ScanIsolation.DIRECT;
+        }
+        return flags.sharded ? ScanIsolation.DOUBLE_COLLECT : ScanIsolation.SNAPSHOT;
     }
 
     /** Opens an existing store for {@code explain}. A newly created, empty store would have nothing to show. */

@@ -27,6 +27,9 @@ public final class CountCommand extends Subcommand {
     @Mixin
     RangeFlags keys = new RangeFlags();
 
+    @Mixin
+    IsolationFlags isolation = new IsolationFlags();
+
     public CountCommand(CommandContext context) {
         super(context);
     }
@@ -36,7 +39,7 @@ public final class CountCommand extends Subcommand {
         KeyRange range = keys.range(prefix);
         long count = 0;
         try (KeyValueStore store = context.openToRead();
-                Cursor cursor = store.scan(range)) {
+                Cursor cursor = isolation.scan(context, store, range, false)) {
             while (cursor.next()) {
                 count++;
             }

@@ -8,15 +8,21 @@ import java.util.OptionalLong;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.cli.cluster.ConnectedNodes;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ProgressDisplay;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
+import kvstore.cli.store.ShardedBatches;
 import kvstore.cli.terminal.AtomicFile;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Output;
 import kvstore.cli.transfer.JsonLine;
+import kvstore.net.RefusedException;
+import kvstore.net.v1.Failure.Reason;
+import kvstore.production.settings.SettingsClient;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -28,8 +34,8 @@ import picocli.CommandLine.Parameters;
             "",
             "A key that expires has its deadline in expires_at_ms, so an old export revives no expired key.",
             "",
-            "The file appears, or is replaced, when the export is complete. A replaced file keeps its owner and "
-                    + "permissions. If FILE is a symbolic link, its target is replaced. Pipes and devices are written to "
+            "The file appears, or is replaced, when the export is complete. A new file has mode 600, and a "
+                    + "replaced one keeps its owner and permissions. If FILE is a symbolic link, its target is replaced. Pipes and devices are written to "
                     + "directly."
         })
 @Uses(STORE)
@@ -42,6 +48,12 @@ public final class ExportCommand extends Subcommand {
     @Option(names = "--deadlines", hidden = true, description = "The default.")
     boolean deadlines;
 
+    @Option(names = "--without-etcd", description = "Export a cluster without the keys of its etcd API.")
+    boolean withoutEtcd;
+
+    @Mixin
+    IsolationFlags isolation = new IsolationFlags();
+
     public ExportCommand(CommandContext context) {
         super(context);
     }
@@ -53,21 +65,41 @@ public final class ExportCommand extends Subcommand {
         }
         long exported;
         try (KeyValueStore store = context.openToRead()) {
+            if (!withoutEtcd && store instanceof ShardedBatches remote && remote.isCluster()) {
+                requireNoEtcd();
+            }
             exported = file.equals("-") ? write(store, context.out()) : writeFile(store, Path.of(file));
         }
         context.note("kv: exported " + exported + (exported == 1 ? " entry" : " entries"));
         return ExitStatus.DONE;
     }
 
+    private void requireNoEtcd() throws IOException {
+        ConnectedNodes nodes = ConnectedNodes.at(
+                context.flags().server().orElseThrow(), context.flags().login());
+        try {
+            if (nodes.ask(node -> new SettingsClient(node).hasEtcd())) {
+                throw new IllegalArgumentException("this cluster has the etcd API, whose keys an export would omit;"
+                        + " 'kv backup' copies everything, and --without-etcd exports the other keys");
+            }
+        } catch (RefusedException e) {
+            if (e.reason() != Reason.DENIED) {
+                throw e;
+            }
+            context.note(
+                    "kv: keys of the etcd API are not exported, and this user may not check whether there are any");
+        }
+    }
+
     private long writeFile(KeyValueStore store, Path target) throws IOException {
         long[] exported = new long[1];
-        AtomicFile.write(target, out -> exported[0] = write(store, out));
+        AtomicFile.writePrivate(target, out -> exported[0] = write(store, out));
         return exported[0];
     }
 
     private long write(KeyValueStore store, Output out) throws IOException {
         long exported = 0;
-        try (Cursor cursor = store.scan(KeyRange.all());
+        try (Cursor cursor = isolation.scan(context, store, KeyRange.all(), false);
                 ProgressDisplay progress = new ProgressDisplay(context, "export", OptionalLong.empty())) {
             while (cursor.next()) {
                 out.println(JsonLine.encode(cursor.key(), cursor.value(), cursor.expiry()));

@@ -31,6 +31,9 @@ public final class ScanCommand extends Subcommand {
     @Mixin
     ScanFlags flags = new ScanFlags();
 
+    @Mixin
+    IsolationFlags isolation = new IsolationFlags();
+
     public ScanCommand(CommandContext context) {
         super(context);
     }
@@ -41,7 +44,7 @@ public final class ScanCommand extends Subcommand {
         boolean forTerminal = context.environment().terminals().out();
         long shown = 0;
         try (KeyValueStore store = context.openToRead();
-                Cursor cursor = flags.reverse ? store.scanReverse(range) : store.scan(range)) {
+                Cursor cursor = isolation.scan(context, store, range, flags.reverse)) {
             for (; shown < flags.limit && cursor.next(); shown++) {
                 context.out().write(TabLine.encode(cursor.key(), cursor.value(), forTerminal));
             }

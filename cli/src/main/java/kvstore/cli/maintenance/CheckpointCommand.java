@@ -45,7 +45,7 @@ public final class CheckpointCommand extends Subcommand {
             throw new IllegalArgumentException("checkpoint needs the name of a directory: kv checkpoint DIR");
         }
         Path target = Path.of(directory);
-        try (KeyValueStore store = context.openToRead()) {
+        try (KeyValueStore store = context.openExisting("copy")) {
             long expectedBytes = dataBytes(store.stats());
             new DelayedProgress(context, "copy", () -> PERCENT * bytesIn(target) / expectedBytes)
                     .run(() -> store.checkpoint(target, link ? CheckpointMode.HARD_LINK : CheckpointMode.COPY));

@@ -37,7 +37,7 @@ public final class CompactCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         KeyRange range = keys.range();
-        try (KeyValueStore store = context.openToRead()) {
+        try (KeyValueStore store = context.openExisting("compact")) {
             long before = tableBytes(store);
             try {
                 new MergeDisplay(context, store).compact(range);

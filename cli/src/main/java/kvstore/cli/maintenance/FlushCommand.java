@@ -23,7 +23,7 @@ public final class FlushCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        try (KeyValueStore store = context.openToRead()) {
+        try (KeyValueStore store = context.openExisting("flush")) {
             store.flush();
         }
         context.noteDone(context.flags().style().ok());

@@ -23,7 +23,7 @@ public final class SyncCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException {
-        try (KeyValueStore store = context.openToRead()) {
+        try (KeyValueStore store = context.openExisting("sync")) {
             store.sync();
         }
         context.noteDone(context.flags().style().ok());

@@ -32,7 +32,7 @@ final class CountVerb implements Verb {
     public Then run(Arguments arguments, Session session) throws IOException {
         KeyRange range = arguments.text().isEmpty() ? KeyRange.all() : KeyRange.prefix(arguments.onlyKey(this));
         long count = 0;
-        try (Cursor cursor = session.reader().scan(range)) {
+        try (Cursor cursor = session.scan(range, reader -> reader.scan(range))) {
             while (cursor.next()) {
                 count++;
             }

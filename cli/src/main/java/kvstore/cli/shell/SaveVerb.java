@@ -61,7 +61,7 @@ final class SaveVerb implements Verb {
         session.lines().requireComplete();
         AtomicFile.requirePlace(file, replace, ":save " + REPLACE + " " + name);
         session.answers().flush(); // the target may be standard output itself
-        AtomicFile.write(file, session.lines()::writeTo);
+        AtomicFile.writePrivate(file, session.lines()::writeTo);
         session.answers().say(session.answers().style().saved(session.lines().count(), Escaping.visible(name)));
         return Then.CONTINUE;
     }

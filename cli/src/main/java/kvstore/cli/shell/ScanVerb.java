@@ -67,7 +67,7 @@ final class ScanVerb implements Verb {
         long shown = 0;
         boolean cut = false;
         session.leaveNothing();
-        try (Cursor cursor = request.open(session.reader(), trace)) {
+        try (Cursor cursor = session.scan(request.range(), reader -> request.open(reader, trace))) {
             long room = page.rows();
             while (shown < limit && room > 0 && cursor.next()) {
                 room -= session.answers().entry(cursor.key(), cursor.value(), hex, page);

@@ -6,11 +6,14 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import kvstore.Cursor;
+import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
 import kvstore.StoreStats;
 import kvstore.cli.explain.ExplainedOperation;
 import kvstore.cli.explain.StepTable;
+import kvstore.cli.store.ScanIsolation;
 import kvstore.explain.Trace;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class Session {
     private final KeyValueStore store;
     private final boolean rangeTombstones;
+    private final ScanIsolation isolation;
     private final ShellTransaction transaction;
     private final LineSource source;
     private final ShellOutput answers;
@@ -35,13 +39,19 @@ public final class Session {
      * @param source the input, which also provides the screen size if there is a screen
      */
     public Session(KeyValueStore store, ShellOutput answers, LineSource source) {
-        this(store, false, answers, source);
+        this(store, false, ScanIsolation.DIRECT, answers, source);
     }
 
     /** @param rangeTombstones whether the store deletes ranges with range tombstones */
-    Session(KeyValueStore store, boolean rangeTombstones, ShellOutput answers, LineSource source) {
+    Session(
+            KeyValueStore store,
+            boolean rangeTombstones,
+            ScanIsolation isolation,
+            ShellOutput answers,
+            LineSource source) {
         this.store = store;
         this.rangeTombstones = rangeTombstones;
+        this.isolation = isolation;
         this.transaction = new ShellTransaction(store);
         this.source = source;
         this.answers = answers;
@@ -64,6 +74,11 @@ public final class Session {
     /** Returns the open transaction, or the store if there is none. */
     Reader reader() {
         return transaction.current().map(Reader.class::cast).orElse(store);
+    }
+
+    /** Opens a cursor that shows one instant. */
+    Cursor scan(KeyRange range, ScanIsolation.Scan scan) throws IOException {
+        return transaction.current().isPresent() ? scan.open(reader()) : isolation.open(store, range, scan);
     }
 
     StoreStats stats() {

@@ -60,7 +60,9 @@ public final class ShellCommand implements Callable<Integer> {
             try (LineSource lines =
                     interactive ? LineEditor.open(environment, store, stop) : new PipedLines(environment.in())) {
                 ShellOutput answers = new ShellOutput(context.out(), environment.err(), flags.style(), listener());
-                int status = new Shell(new Session(store, context.hasRangeTombstones(), answers, lines)).run(lines);
+                int status = new Shell(new Session(
+                                store, context.hasRangeTombstones(), context.scanIsolation(), answers, lines))
+                        .run(lines);
                 return interactive ? 0 : status;
             }
         }

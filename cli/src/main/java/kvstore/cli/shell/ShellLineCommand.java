@@ -52,7 +52,8 @@ public final class ShellLineCommand implements Callable<Integer> {
                             ? ShellOutput.Listener.TERMINAL
                             : ShellOutput.Listener.PROGRAM);
             String line = words.contains(HELP) ? "HELP " + verb : verb + " " + String.join(" ", words);
-            ShellWords.run(line, new Session(store, context.hasRangeTombstones(), answers, none));
+            ShellWords.run(
+                    line, new Session(store, context.hasRangeTombstones(), context.scanIsolation(), answers, none));
         }
         return ExitStatus.DONE;
     }

@@ -59,7 +59,7 @@ public final class ShellOutput {
     void remark(List<String> lines) throws IOException {
         if (listener == Listener.PROGRAM) {
             out.flush(); // keeps the order if both streams go to the same place
-            lines.forEach(err::println);
+            lines.forEach(line -> err.println(Escaping.visibleLines(line)));
         } else {
             for (String line : lines) {
                 out.println(line);

@@ -19,27 +19,27 @@ public final class ShardedBatches extends TransparentStore {
 
     private final Writer writer;
 
-    private final boolean timesToLive;
+    private final boolean isCluster;
 
     /** @param store a set of sharded servers */
     public ShardedBatches(ShardedStore store) {
-        this(store, store::writeEach, true);
+        this(store, store::writeEach, false);
     }
 
     /** @param store a single server, or a cluster that may be sharded */
     public ShardedBatches(KvClient store) {
-        this(store, store::writeEach, store.hasTimesToLive());
+        this(store, store::writeEach, store.engine().equals("cluster"));
     }
 
-    private ShardedBatches(KeyValueStore store, Writer writer, boolean timesToLive) {
+    private ShardedBatches(KeyValueStore store, Writer writer, boolean isCluster) {
         super(store);
         this.writer = writer;
-        this.timesToLive = timesToLive;
+        this.isCluster = isCluster;
     }
 
-    /** Returns whether the store supports TTLs. */
-    public boolean hasTimesToLive() {
-        return timesToLive;
+    /** Returns whether the store is a replicated cluster. */
+    public boolean isCluster() {
+        return isCluster;
     }
 
     @Override

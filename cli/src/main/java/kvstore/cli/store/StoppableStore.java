@@ -13,10 +13,12 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import kvstore.CheckpointMode;
 import kvstore.Cursor;
+import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.RangeDeletes;
 import kvstore.ReadSet;
+import kvstore.Snapshot;
 import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
 import kvstore.explain.Trace;
@@ -120,6 +122,37 @@ public final class StoppableStore extends TransparentStore {
     @Override
     public Cursor scanReverse(KeyRange range, @Nullable Trace trace) throws IOException {
         return new StoppableCursor(super.scanReverse(range, trace), stop);
+    }
+
+    @Override
+    public Snapshot snapshot() throws IOException {
+        Snapshot snapshot = super.snapshot();
+        return new Snapshot() {
+            @Override
+            public byte @Nullable [] get(byte[] key) throws IOException {
+                return snapshot.get(key);
+            }
+
+            @Override
+            public @Nullable Entry find(byte[] key) throws IOException {
+                return snapshot.find(key);
+            }
+
+            @Override
+            public Cursor scan(KeyRange range) throws IOException {
+                return new StoppableCursor(snapshot.scan(range), stop);
+            }
+
+            @Override
+            public Cursor scanReverse(KeyRange range) throws IOException {
+                return new StoppableCursor(snapshot.scanReverse(range), stop);
+            }
+
+            @Override
+            public void close() throws IOException {
+                snapshot.close();
+            }
+        };
     }
 
     @Override

@@ -61,8 +61,19 @@ public final class AtomicFile {
     /**
      * Writes a file atomically. A symbolic link is followed, and the replaced file keeps its owner and permissions.
      * Pipes, devices and {@code /dev/stdout} are written in place.
+     *
+     * @throws IllegalArgumentException if the target belongs to a store or a cluster node
      */
     public static void write(Path target, Content content) throws IOException {
+        write(target, FilePermissions.DEFAULT, content);
+    }
+
+    /** Like {@link #write(Path, Content)}, for a store's data: only the owner can read a new file. */
+    public static void writePrivate(Path target, Content content) throws IOException {
+        write(target, FilePermissions.PRIVATE, content);
+    }
+
+    private static void write(Path target, FilePermissions ofNewFile, Content content) throws IOException {
         Destination destination = Destination.of(target);
         requireDirectoryFor(destination.path());
         if (destination.isStream()) {
@@ -71,7 +82,8 @@ public final class AtomicFile {
             }
         } else {
             Path file = destination.path();
-            replace(file, unfinished(file), FilePermissions.of(file), target, content);
+            StoreFiles.requireNone(file);
+            replace(file, unfinished(file), FilePermissions.of(file, ofNewFile), target, content);
         }
     }
 
@@ -103,7 +115,9 @@ public final class AtomicFile {
     private static void replace(Path file, Path unfinished, FilePermissions rights, Path target, Content content)
             throws IOException {
         FileChannel opened = FileChannel.open(
-                unfinished, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), rights.whileUnfinished());
+                unfinished,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                rights.whileUnfinished(file));
         try (FileChannel channel = opened) {
             write(Channels.newOutputStream(channel), target, content);
             rights.giveTo(unfinished);

@@ -4,6 +4,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Escapes bytes for safe display, and for tab-separated lines that can be parsed back.
@@ -13,6 +15,9 @@ import java.util.HexFormat;
  * {@code \n} and {@code \r}, so that each entry is exactly one line. {@link #unfield} decodes both forms.
  */
 public final class Escaping {
+    /** Matches a line break or a tab. */
+    static final String LAYOUT = "\\r?\\n|\\t";
+
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private Escaping() {}
@@ -35,6 +40,21 @@ public final class Escaping {
     /** Escapes the control characters in a string, such as an argument or a file name. */
     public static String visible(String text) {
         return visible(text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** Like {@link #visible(String)}, but keeps the matches of a pattern. */
+    static String visibleExcept(Pattern kept, String text) {
+        StringBuilder shown = new StringBuilder();
+        int from = 0;
+        for (Matcher match = kept.matcher(text); match.find(); from = match.end()) {
+            shown.append(visible(text.substring(from, match.start()))).append(match.group());
+        }
+        return shown.append(visible(text.substring(from))).toString();
+    }
+
+    /** Like {@link #visible(String)}, but keeps line breaks and tabs, as in a stack trace. */
+    public static String visibleLines(String text) {
+        return visibleExcept(Pattern.compile(LAYOUT), text);
     }
 
     /**

@@ -2,6 +2,8 @@ package kvstore.cli.terminal;
 
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryNotEmptyException;
@@ -79,7 +81,9 @@ public final class Failures {
         if (!(cause instanceof OutputClosedException)) {
             err.println("kv: " + message(cause));
             if (verbose) {
-                failure.printStackTrace(err);
+                StringWriter trace = new StringWriter();
+                failure.printStackTrace(new PrintWriter(trace));
+                err.print(Escaping.visibleLines(trace.toString()));
             }
         }
         return status(cause);

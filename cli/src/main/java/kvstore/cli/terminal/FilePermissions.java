@@ -11,30 +11,39 @@ import java.util.Map;
 /** A file's owner, group and mode, captured so that they can be applied to its replacement. */
 final class FilePermissions {
     /** Leaves the replacement with the defaults for a new file. */
-    static final FilePermissions DEFAULT = new FilePermissions(Map.of());
+    static final FilePermissions DEFAULT = new FilePermissions(Map.of(), false);
+
+    /** Leaves the replacement with mode 600. */
+    static final FilePermissions PRIVATE = new FilePermissions(Map.of(), true);
 
     private static final String VIEW = "unix";
 
     private final Map<String, Object> attributes;
+    private final boolean startsPrivate;
 
-    private FilePermissions(Map<String, Object> attributes) {
+    private FilePermissions(Map<String, Object> attributes, boolean startsPrivate) {
+        this.startsPrivate = startsPrivate;
         this.attributes = attributes;
     }
 
-    /** Reads a file's attributes. If the file does not exist, the replacement keeps the defaults for a new file. */
-    static FilePermissions of(Path file) throws IOException {
-        boolean kept = Files.exists(file)
-                && file.getFileSystem().supportedFileAttributeViews().contains(VIEW);
-        return kept ? new FilePermissions(Files.readAttributes(file, VIEW + ":uid,gid,mode")) : DEFAULT;
+    /** Reads a file's attributes, or returns {@code ofNewFile} if it does not exist. */
+    static FilePermissions of(Path file, FilePermissions ofNewFile) throws IOException {
+        return Files.exists(file) && hasModes(file)
+                ? new FilePermissions(Files.readAttributes(file, VIEW + ":uid,gid,mode"), true)
+                : ofNewFile;
     }
 
     /** Returns the creation attributes for the replacement: owner-only until it receives the old file's permissions. */
-    FileAttribute<?>[] whileUnfinished() {
-        return attributes.isEmpty()
-                ? new FileAttribute<?>[0]
-                : new FileAttribute<?>[] {
+    FileAttribute<?>[] whileUnfinished(Path file) {
+        return startsPrivate && hasModes(file)
+                ? new FileAttribute<?>[] {
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
-                };
+                }
+                : new FileAttribute<?>[0];
+    }
+
+    private static boolean hasModes(Path file) {
+        return file.getFileSystem().supportedFileAttributeViews().contains(VIEW);
     }
 
     void giveTo(Path file) throws IOException {

@@ -5,11 +5,19 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** A data output stream, to standard output or a file, that distinguishes a broken pipe from other write failures. */
 public final class Output {
+    /** The colours that commands print themselves. */
+    private static final String COLOUR = "\\e\\[(\\d;)?(0|1|2|[39][0-7])m";
+
     private final OutputStream stream;
     private final String name;
+
+    /** On a terminal, the controls that {@link #print} does not escape. */
+    private final @Nullable Pattern allowed;
 
     /** Wraps standard output. */
     public Output(OutputStream stream) {
@@ -22,12 +30,25 @@ public final class Output {
      * @param name the destination's name, for error messages
      */
     public Output(OutputStream stream, String name) {
+        this(stream, name, null);
+    }
+
+    private Output(OutputStream stream, String name, @Nullable Pattern allowed) {
         this.stream = stream;
         this.name = name;
+        this.allowed = allowed;
+    }
+
+    /** Wraps a command's standard output. On a terminal, control characters in printed text are escaped. */
+    public static Output standard(Environment environment) {
+        String controls = environment.showsColours() ? Escaping.LAYOUT + "|" + COLOUR : Escaping.LAYOUT;
+        return new Output(
+                environment.out(), "standard output", environment.terminals().out() ? Pattern.compile(controls) : null);
     }
 
     public Output print(String text) throws IOException {
-        return write(text.getBytes(StandardCharsets.UTF_8));
+        String shown = allowed == null ? text : Escaping.visibleExcept(allowed, text);
+        return write(shown.getBytes(StandardCharsets.UTF_8));
     }
 
     public Output println(String text) throws IOException {

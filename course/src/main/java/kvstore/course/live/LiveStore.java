@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.StoreOptions;
 import kvstore.StoreStats;
 import kvstore.cli.explain.ExplainedOperation;
 import kvstore.cli.terminal.Failures;
@@ -48,7 +49,7 @@ final class LiveStore implements Closeable {
                 plan.engine().description(),
                 directory.path(),
                 directory.temporary(),
-                plan.mayWriteToExisting() || !directory.existed(),
+                mayWrite(plan, directory),
                 plan.options().durability().name().toLowerCase(Locale.ROOT));
         LivePlan.Playing playing = plan.playing();
         this.player = new WorkloadPlayer(
@@ -63,8 +64,10 @@ final class LiveStore implements Closeable {
         StoreDirectory directory = StoreDirectory.of(plan.directory());
         LiveEvents happenings = new LiveEvents();
         try {
-            KeyValueStore store =
-                    plan.engine().open(directory.path(), plan.options().withListener(happenings));
+            StoreOptions options = plan.options().withListener(happenings);
+            KeyValueStore store = mayWrite(plan, directory)
+                    ? plan.engine().open(directory.path(), options)
+                    : plan.engine().openReadOnly(directory.path(), options);
             LiveStore live = new LiveStore(directory, plan, store, happenings);
             happenings.holdFor(plan.playing().pace().hold());
             live.player.start();
@@ -73,6 +76,10 @@ final class LiveStore implements Closeable {
             Closing.after(e, directory);
             throw e;
         }
+    }
+
+    private static boolean mayWrite(LivePlan plan, StoreDirectory directory) {
+        return plan.mayWriteToExisting() || !directory.existed();
     }
 
     StoreDescription about() {

@@ -4,7 +4,6 @@ import static kvstore.cli.command.FlagGroup.COMPACTION;
 import static kvstore.cli.command.FlagGroup.MEMTABLE_SIZE;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -114,7 +113,8 @@ public final class SimulateCommand extends Subcommand {
         String text = text(load, history);
         context.out().println(title).print(text);
         if (html != null) {
-            Files.writeString(html, LevelsPage.of(title, load, history, text));
+            context.out().flush(); // the target may be standard output itself
+            AtomicFile.write(html, out -> out.print(LevelsPage.of(title, load, history, text)));
         }
         return ExitStatus.DONE;
     }

@@ -126,6 +126,29 @@ class LiveCommandsTest {
     }
 
     @Test
+    void storeThatIsDueForCompactionKeepsAllItsFiles() throws IOException {
+        Path directory = temporary.resolve("due");
+        try (KeyValueStore store = StorageEngine.named("leveled")
+                .open(directory, StoreOptions.defaults().withoutCompaction())) {
+            for (int table = 0; table < 8; table++) {
+                store.put("mine".getBytes(UTF_8), new byte[table]);
+                store.flush();
+            }
+        }
+        Files.delete(directory.resolve("LOCK")); // as in a checkpoint
+        String[] names = directory.toFile().list();
+        byte[] manifest = Files.readAllBytes(directory.resolve("MANIFEST"));
+        Run run = run();
+
+        assertThat(run.kv("--engine", "leveled", "watch", "--listing", "1", "--data", directory.toString()))
+                .as(run::errors)
+                .isZero();
+
+        assertThat(directory.toFile().list()).containsExactlyInAnyOrder(names);
+        assertThat(directory.resolve("MANIFEST")).hasBinaryContent(manifest);
+    }
+
+    @Test
     void storeOfAnotherEngineIsRefused() throws IOException {
         Path directory = existing();
         Run run = run();

@@ -1,0 +1,25 @@
+package kvstore.cli.data;
+
+import java.io.IOException;
+import kvstore.Cursor;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import kvstore.cli.command.CommandContext;
+import kvstore.cli.store.ScanIsolation;
+import picocli.CommandLine.Option;
+
+/** The isolation of {@code kv export}, {@code kv scan} and {@code kv count}. */
+final class IsolationFlags {
+    @Option(
+            names = "--per-server",
+            description = "With --sharded: read each server at its own instant, instead of failing if keys change.")
+    boolean perServer;
+
+    Cursor scan(CommandContext context, KeyValueStore store, KeyRange range, boolean reverse) throws IOException {
+        ScanIsolation isolation = context.scanIsolation();
+        if (perServer && isolation == ScanIsolation.DOUBLE_COLLECT) {
+            isolation = ScanIsolation.DIRECT;
+        }
+        return isolation.open(store, range, reader -> reverse ? reader.scanReverse(range) : reader.scan(range));
+    }
+}

@@ -1,0 +1,123 @@
+package kvstore.cli.store;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.Optional;
+import kvstore.Cursor;
+import kvstore.KeyRange;
+import kvstore.KeyValueStore;
+import kvstore.Reader;
+import kvstore.io.Closing;
+import kvstore.net.Slots;
+import org.jspecify.annotations.Nullable;
+
+/** How a command's scan is made to show one instant. */
+public enum ScanIsolation {
+    /** Scans the store itself, which suffices for an embedded store or a transaction. */
+    DIRECT,
+
+    /** Scans a snapshot, because a cluster's own scan reads each shard at a different instant. */
+    SNAPSHOT,
+
+    /**
+     * For sharded servers, which take their snapshots independently: compares two successive snapshots (a double
+     * collect). Keys that are equal in both existed together in between, unless a write was undone in that interval.
+     */
+    DOUBLE_COLLECT;
+
+    /** Opens a cursor on a store or a snapshot. */
+    @FunctionalInterface
+    public interface Scan {
+        Cursor open(Reader reader) throws IOException;
+    }
+
+    /**
+     * Opens a cursor that shows one instant, or whose {@code next} throws.
+     *
+     * @param range the range that {@code scan} reads
+     */
+    public Cursor open(KeyValueStore store, KeyRange range, Scan scan) throws IOException {
+        if (this == DIRECT) {
+            return scan.open(store);
+        }
+        boolean spansServers = this == DOUBLE_COLLECT && Slots.ofRange(range).isEmpty();
+        Resources resources = new Resources();
+        try {
+            Reader first = resources.add(store.snapshot());
+            Cursor second = spansServers ? resources.add(scan.open(resources.add(store.snapshot()))) : null;
+            return new SnapshotCursor(resources.add(scan.open(first)), second, resources);
+        } catch (IOException | RuntimeException | Error e) {
+            Closing.after(e, resources);
+            throw e;
+        }
+    }
+
+    /** Closes its members in reverse order. */
+    private static final class Resources implements Closeable {
+        private final Deque<Closeable> open = new ArrayDeque<>();
+
+        <T extends Closeable> T add(T resource) {
+            open.push(resource);
+            return resource;
+        }
+
+        @Override
+        public void close() throws IOException {
+            while (!open.isEmpty()) {
+                try {
+                    open.pop().close();
+                } catch (IOException | RuntimeException e) {
+                    Closing.after(e, this);
+                    throw e;
+                }
+            }
+        }
+    }
+
+    private record SnapshotCursor(Cursor cursor, @Nullable Cursor second, Closeable resources) implements Cursor {
+        @Override
+        public boolean next() throws IOException {
+            boolean found = cursor.next();
+            if (second != null && (found != second.next() || (found && !isAtSameEntry(second)))) {
+                throw new IOException("the keys are changing, and sharded servers have no common snapshot; try again"
+                        + " or pause the writers, or pass --per-server to 'kv export', 'kv scan' or 'kv count' to"
+                        + " read each server at its own instant");
+            }
+            return found;
+        }
+
+        private boolean isAtSameEntry(Cursor other) {
+            return Arrays.equals(key(), other.key()) && Arrays.equals(value(), other.value());
+        }
+
+        @Override
+        public byte[] key() {
+            return cursor.key();
+        }
+
+        @Override
+        public byte[] value() {
+            return cursor.value();
+        }
+
+        @Override
+        public Optional<Duration> timeToLive() {
+            return cursor.timeToLive();
+        }
+
+        @Override
+        public Optional<Instant> expiry() {
+            return cursor.expiry();
+        }
+
+        @Override
+        public void close() throws IOException {
+            resources.close();
+        }
+    }
+}
