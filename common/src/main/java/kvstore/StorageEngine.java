@@ -49,7 +49,7 @@ public interface StorageEngine {
     }
 
     /**
-     * Checks every byte of a store: checksums, and the order of the entries. Changes nothing.
+     * Checks every byte of a store: checksums, and the order of the entries. Changes no file but the lock file.
      *
      * @throws StoreLockedException if the store is open
      * @throws WrongEngineException if the directory was written by another engine

@@ -16,6 +16,7 @@ import kvstore.ReadSet;
 import kvstore.StorageEngine;
 import kvstore.StoreLockedException;
 import kvstore.StoreOptions;
+import kvstore.VerifyReport;
 import kvstore.WriteBatch;
 import kvstore.explain.Trace;
 import kvstore.io.Closing;
@@ -67,6 +68,22 @@ public final class ReadOnlyStore extends ForwardingStore {
             Closing.after(e, store);
             throw e;
         }
+    }
+
+    /** Like {@link StorageEngine#verify}, but does not write the lock file. Fails if a writer starts meanwhile. */
+    public static VerifyReport verify(StorageEngine engine, Path directory, StoreOptions options) throws IOException {
+        Disk disk = options.disk();
+        requireNoWriter(directory, disk);
+        Map<String, FileIdentity> files = storeFiles(directory, disk);
+        VerifyReport report;
+        try {
+            report = engine.verify(directory, options.withDisk(new OverlayDisk(disk, directory, files.keySet())));
+        } catch (IOException e) {
+            requireUnchanged(directory, disk, files); // a concurrent writer's changes look like corruption
+            throw e;
+        }
+        requireUnchanged(directory, disk, files);
+        return report;
     }
 
     private static void requireNoWriter(Path directory, Disk disk) throws IOException {

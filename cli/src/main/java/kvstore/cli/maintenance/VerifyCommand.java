@@ -14,6 +14,7 @@ import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.directory.ReadOnlyStore;
 import picocli.CommandLine.Command;
 
 /** {@code kv verify}. */
@@ -35,7 +36,7 @@ public final class VerifyCommand extends Subcommand {
     public Integer call() throws IOException {
         context.requireStore("verify");
         StoreFlags flags = context.flags();
-        VerifyReport report = context.engine().verify(flags.directoryPath(), flags.storeOptions());
+        VerifyReport report = ReadOnlyStore.verify(context.engine(), flags.directoryPath(), flags.storeOptions());
         for (FileReport file : report.files()) {
             context.out().println(line(file));
         }
