@@ -204,15 +204,13 @@ class ClusterStoreCommandsIT {
     }
 
     @Test
-    void formatHoldAppearsInTheStatusAndRejectsTheEtcdApi() {
+    void formatHoldAppearsInTheStatus() {
         Run run = run();
 
         assertThat(run.kv("cluster", "set", "format", "hold")).as(run::errors).isZero();
         try {
             assertThat(run.kv("cluster", "status")).isZero();
-            assertThat(run.output()).containsPattern("rollback: to .* or later; format changes are held");
-            assertThat(run.kv("etcd", "enable")).isEqualTo(2);
-            assertThat(run.errors()).contains("node n1 holds format changes");
+            assertThat(run.output()).containsPattern("rollback: to 0.7.0 or later; format changes are held");
         } finally {
             assertThat(run.kv("cluster", "set", "format", "auto")).isZero();
         }

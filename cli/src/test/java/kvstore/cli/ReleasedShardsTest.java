@@ -15,7 +15,7 @@ import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
 import kvstore.cluster.node.StoppedNode;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.Settings;
 import kvstore.io.RealDisk;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,11 +78,10 @@ class ReleasedShardsTest {
     }
 
     @Test
-    void firstGroupKeepsItsFeaturesAndEtcdHistory() throws IOException {
+    void firstGroupKeepsItsFormatAndEtcdHistory() throws IOException {
         StoppedNode node = node("shards/n1");
         try (StoppedNode.Data data = open(node, node.firstGroup())) {
-            assertThat(List.of(ClusterFeature.UPGRADED_EXTENSION, ClusterFeature.TWO_PHASE_COMMIT))
-                    .allMatch(feature -> feature.isEnabled(data.store().settings(), node.firstGroup()));
+            assertThat(Settings.hasUpgradedExtension(data.store().settings())).isTrue();
             assertThat(etcdKeys(data, 0)).isEqualTo(ETCD_KEYS);
             assertThat(etcdKeys(data, 5))
                     .containsExactly(

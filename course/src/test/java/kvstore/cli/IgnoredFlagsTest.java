@@ -58,7 +58,7 @@ class IgnoredFlagsTest {
                     "cluster|cluster add|cluster balance|cluster check|cluster cut|cluster heal"
                             + "|cluster kill|cluster monitoring|cluster move-leader|cluster pause|cluster remove"
                             + "|cluster replace|cluster restart|cluster resume|cluster set|cluster status"
-                            + "|cluster stop|etcd|etcd enable|etcd upgrade|users|users add|users list|users password"
+                            + "|cluster stop|etcd|etcd enable|users|users add|users list|users password"
                             + "|users remove|users set",
                     "data connect"),
             entry("backup|restore|cluster start", "data connect" + TABLES),

@@ -201,7 +201,11 @@ public final class ClusterReport {
 
     /** Returns the line that states the oldest release to which the cluster can return. */
     public String rollback() {
-        return "rollback: " + Escaping.visible(new Rollback(state).describe());
+        return "rollback: "
+                + state.version()
+                        .map(version -> "to " + Escaping.visible(version.getOldestRelease())
+                                + " or later; format changes are " + (version.getHeld() ? "held" : "automatic"))
+                        .orElse("unknown");
     }
 
     /** Returns the line that states how many further failures the cluster survives. */
@@ -322,18 +326,17 @@ public final class ClusterReport {
             fields.put("last_backup_seconds", status.getLastBackupSeconds());
             fields.put("warnings", ClusterWarnings.ofNode(status, state));
         });
-        Rollback rollback = new Rollback(state);
+        Optional<FormatStatus> version = state.version();
         fields.put(
-                "rollback_release",
-                rollback.format().map(FormatStatus::getOldestRelease).orElse(null));
+                "rollback_release", version.map(FormatStatus::getOldestRelease).orElse(null));
         fields.put(
                 "rollback_log_version",
-                rollback.format().map(FormatStatus::getRequiredLogVersion).orElse(null));
+                version.map(FormatStatus::getRequiredLogVersion).orElse(null));
         state.restore().ifPresent(restore -> {
             fields.put("restoring_backup", restore.getPlan().getBackupName());
             fields.put("restored_keys", restore.getKeys());
         });
-        fields.put("format_held", rollback.isHeld());
+        fields.put("format_held", version.map(FormatStatus::getHeld).orElse(false));
         fields.put("tolerated_node_failures", tolerance.nodes());
         fields.put(
                 "tolerated_zone_failures",

@@ -11,8 +11,8 @@ import kvstore.cluster.members.Quorum;
 import kvstore.cluster.peers.Connectivity;
 import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.state.Bootstrap;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.RestoreApplier;
+import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.LinkFault;
 import kvstore.cluster.v1.Member;
@@ -182,11 +182,18 @@ public final class ClusterState {
         return !isDivided() && nodes.size() > COPIES;
     }
 
-    /** Returns whether every reachable node runs a release that has cluster settings. */
-    public boolean supportsSettings() {
-        return nodes.stream()
+    /** Returns the highest reported version, because a node may lag. It is held if any node reports a hold. */
+    Optional<FormatStatus> version() {
+        List<FormatStatus> reported = nodes.stream()
                 .flatMap(node -> node.status().stream())
-                .allMatch(status -> ClusterFeature.SETTINGS.isSupportedBy(status.getLogVersion()));
+                .filter(NodeStatus::hasFormat)
+                .map(NodeStatus::getFormat)
+                .toList();
+        return reported.stream()
+                .max(Comparator.comparingInt(FormatStatus::getRequiredLogVersion))
+                .map(highest -> highest.toBuilder()
+                        .setHeld(reported.stream().anyMatch(FormatStatus::getHeld))
+                        .build());
     }
 
     int groupCount() {

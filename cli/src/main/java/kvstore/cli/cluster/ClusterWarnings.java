@@ -38,7 +38,6 @@ final class ClusterWarnings {
         }
         List<String> warnings = new ArrayList<>();
         nodes.forEach((warning, names) -> warnings.add(String.join(", ", names) + ": " + warning));
-        new Rollback(state).warning().ifPresent(warnings::add);
         if (lastBackup(state)
                 .filter(last -> last.plus(BACKUP_IS_OLD).isBefore(now))
                 .isPresent()) {

@@ -20,8 +20,7 @@ import kvstore.net.Login;
  * Replica consistency check: all replicas of a group compute a checksum at the same log index.
  *
  * <p>A replica that is created during the check may start after that index, and then never produces the checksum. The
- * request is therefore retried if a replica has passed the index, but is not computing the checksum. The timeout doubles,
- * because nodes before release 0.7.0 do not report a running checksum.
+ * request is therefore retried if a replica has passed the index, but is not computing the checksum.
  */
 public final class DataCheck {
     private static final long LOOK_MILLIS = 50;
@@ -65,7 +64,6 @@ public final class DataCheck {
     List<List<Checksum>> compare() throws IOException, InterruptedException {
         List<NodeState> all = allNodes();
         begin(all, checksumsIn(all).keySet());
-        long timeoutMillis = againMillis;
         long begunNanos = System.nanoTime();
         while (true) {
             all = allNodes();
@@ -80,9 +78,8 @@ public final class DataCheck {
                 return List.copyOf(found.values());
             }
             missing.retainAll(skipped(all));
-            if (!missing.isEmpty() && System.nanoTime() - begunNanos >= TimeUnit.MILLISECONDS.toNanos(timeoutMillis)) {
+            if (!missing.isEmpty() && System.nanoTime() - begunNanos >= TimeUnit.MILLISECONDS.toNanos(againMillis)) {
                 begin(all, missing);
-                timeoutMillis *= 2;
                 begunNanos = System.nanoTime();
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);

@@ -20,7 +20,7 @@ import kvstore.cluster.v1.GroupStatus.Role;
  * <p>One status per node cannot show this: its fields are not read atomically, and under load no two nodes report the
  * same index. The check therefore takes several samples. If the reference replica, normally the leader, reports one term
  * and one committed configuration in all of them, that configuration holds for all indexes that it has committed
- * meanwhile. A replica whose commit index is in that range must agree. All fields that this needs exist in 0.3.0.
+ * meanwhile. A replica whose commit index is in that range must agree.
  *
  * @param node the ID of the node with the differing replica
  * @param replica that replica's status

@@ -12,9 +12,6 @@ public final class Confirmation {
     /** The prompt that follows the warning. */
     public static final String QUESTION = "Continue? [y/N] ";
 
-    /** The consequence of enabling the etcd API. */
-    public static final String ETCD = "With the etcd API, this cluster can no longer run on older releases";
-
     @Option(
             names = {"-y", "--yes"},
             description = "Do not ask for confirmation before an irreversible action.")
@@ -40,15 +37,17 @@ public final class Confirmation {
         return agreed;
     }
 
-    /** Confirms the cluster's first setting, which makes a downgrade to older releases impossible. */
-    public boolean isGivenFor(CommandContext context, SettingsClient settings) throws IOException {
-        return settings.hasRaisedFormat()
-                || isGiven(context, "Once it has a user or a limit, this cluster can no longer run on older releases");
+    /** Confirms nothing, because a user or a limit no longer restricts a rollback. */
+    public boolean isGivenFor(CommandContext context, SettingsClient settings) {
+        return true;
     }
 
-    /** Confirms that the etcd API is enabled, unless it is already. */
-    public boolean isGivenForEtcd(CommandContext context, SettingsClient settings) throws IOException {
-        return settings.hasEtcd() || isGiven(context, ETCD);
+    /** For a command that needs no confirmation, but whose scripts may pass the option. */
+    public static final class NotNeeded {
+        @Option(
+                names = {"-y", "--yes"},
+                hidden = true)
+        boolean yes;
     }
 
     /** Returns the warning that precedes the question. */

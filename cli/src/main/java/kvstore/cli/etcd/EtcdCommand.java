@@ -55,24 +55,22 @@ public final class EtcdCommand extends CommandGroup {
     public static CommandLine with(CommandContext context) {
         return new CommandLine(new EtcdCommand())
                 .addSubcommand("enable", new Enable(context))
-                .addSubcommand("upgrade", new EtcdUpgradeCommand(context))
                 .addSubcommand("import", new Import(context));
     }
 
     @Command(
             name = "enable",
-            description = "Enables the etcd API in an existing cluster. All nodes must be running.",
+            description = "Enables the etcd API in an existing cluster. ",
             footer = {
                 "",
-                "This raises the cluster's format. Nodes serve the API if they were started",
-                "with --etcd-port.",
+                "Nodes serve the API if they were started with --etcd-port.",
                 "",
                 "Example: kv etcd enable --connect 10.0.0.1:7401"
             })
     @Uses(CLUSTER)
     static final class Enable extends Subcommand {
         @Mixin
-        Confirmation confirmation = new Confirmation();
+        Confirmation.NotNeeded confirmation = new Confirmation.NotNeeded();
 
         Enable(CommandContext context) {
             super(context);
@@ -82,9 +80,7 @@ public final class EtcdCommand extends CommandGroup {
         public Integer call() throws IOException, InterruptedException {
             return ClusterCommand.nodes(context).ask(node -> {
                 SettingsClient settings = new SettingsClient(node);
-                if (!confirmation.isGivenForEtcd(context, settings)) {
-                    return ExitStatus.USAGE;
-                }
+
                 settings.enableEtcd();
                 List<String> urls = node.statuses().stream()
                         .map(NodeStatus::getEtcdUrl)

@@ -42,7 +42,7 @@ class NodeDifferencesTest {
     }
 
     @Test
-    void releaseThatReportsNoClientCasIsNotCompared() {
+    void nodeThatReportsNoClientCasIsNotCompared() {
         n1.getEtcdClientCasBuilder().addFingerprints("a");
         n2.getEtcdClientCasBuilder().clearFingerprints();
 

@@ -172,7 +172,7 @@ public final class KvClient implements ClusterStore {
         return greeting.engine();
     }
 
-    /** Returns whether the server supports TTLs. Older single-store servers do not. */
+    /** Returns whether the server supports TTLs.  */
     public boolean hasTimesToLive() {
         return greeting.has("ttl");
     }

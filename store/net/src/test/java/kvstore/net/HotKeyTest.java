@@ -77,12 +77,12 @@ class HotKeyTest {
     }
 
     @Test
-    void olderLeaderGetsEachWriteUnderItsNumberAndNotTheWholeBacklog() throws Exception {
+    void leaderThatAppliesNoSuccessorGetsEachWriteUnderItsNumberAndNotTheWholeBacklog() throws Exception {
         backlog(7);
 
         expect(2, 3, 4, 5, 6, 7, 8).acknowledge(20);
         expect(3, 4).acknowledge(30);
-        expect(4, 5).acknowledge(40, 50L); // the leader has been upgraded
+        expect(4, 5).acknowledge(40, 50L);
 
         expect(6, 7, 8);
     }

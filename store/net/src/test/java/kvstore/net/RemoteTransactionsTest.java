@@ -217,14 +217,13 @@ class RemoteTransactionsTest {
     }
 
     @Test
-    void anOlderServerRefusesTransactionsButDeletesRangesInSteps() throws IOException {
+    void serverWithoutTransactionsRefusesThemButDeletesRangesInSteps() throws IOException {
         front.hello = hello -> hello.clearFeatures().addFeatures("compare");
         served.store.put(KEY, VALUE);
         try (KvClient client = connect()) {
             assertThatThrownBy(client::beginTransaction)
                     .isInstanceOf(UnsupportedOperationException.class)
-                    .hasMessageContaining("does not support transactions")
-                    .hasMessageContaining("upgrade");
+                    .hasMessageContaining("does not support transactions");
             assertThatThrownBy(() -> client.write(new WriteBatch().deleteRange(KeyRange.all())))
                     .isInstanceOf(UnsupportedOperationException.class);
             assertThat(front.writes).isEmpty();

@@ -89,8 +89,7 @@ final class ClusterBalanceCommand extends Subcommand {
     }
 
     private void announceTolerance(ClusterNodes nodes, ClusterState state) throws IOException, InterruptedException {
-        Map<String, ByteString> settings =
-                state.supportsSettings() ? nodes.ask(node -> new SettingsClient(node).all()) : Map.of();
+        Map<String, ByteString> settings = nodes.ask(node -> new SettingsClient(node).all());
         int replicas = PlacementSettings.in(settings).replicas();
         FaultTolerance now = FaultTolerance.of(state);
         FaultTolerance after = FaultTolerance.afterSharding(state, replicas);

@@ -48,8 +48,8 @@ import picocli.CommandLine.Parameters;
             "The etcd API compacts history that is older than etcd-history; 'off' keeps it.",
             "etcd-request-size and etcd-txn-ops raise its limits for one request.",
             "",
-            "'format hold' keeps a rollback possible during an upgrade: features that would",
-            "raise the cluster's format fall back or fail, until 'format auto'.",
+            "'format hold' keeps a rollback possible after an upgrade: the cluster version",
+            "does not rise until 'format auto'.",
             "",
             "Example: kv cluster set disk-refuse 3%%"
         })
@@ -81,7 +81,7 @@ final class ClusterSetCommand extends Subcommand {
     String value = "";
 
     @Mixin
-    Confirmation confirmation = new Confirmation();
+    Confirmation.NotNeeded confirmation = new Confirmation.NotNeeded();
 
     ClusterSetCommand(CommandContext context) {
         super(context);
@@ -110,15 +110,12 @@ final class ClusterSetCommand extends Subcommand {
         return ClusterCommand.nodes(context).ask(node -> {
             SettingsClient settings = new SettingsClient(node);
             if (needsUpgradedEtcd && !wanted.isEmpty() && !settings.hasUpgradedEtcd()) {
-                throw new IllegalArgumentException(name + " needs the etcd API in its newest format; run 'kv etcd "
-                        + (settings.hasEtcd() ? "upgrade" : "enable") + "' first");
+                throw new IllegalArgumentException(name + " needs the etcd API in its newest format; "
+                        + (settings.hasEtcd()
+                                ? "start or remove the nodes that are down, and it upgrades itself"
+                                : "run 'kv etcd enable' first"));
             }
-            if (!wanted.isEmpty() && (name.equals(REPLICAS) || name.equals(REBUILD_AFTER))) {
-                node.requirePlacementSupport(name);
-            }
-            if (!wanted.isEmpty() && !confirmation.isGivenFor(context, settings)) {
-                return ExitStatus.USAGE;
-            }
+
             settings.change(setting, before -> wanted);
             return show(settings);
         });
@@ -134,7 +131,7 @@ final class ClusterSetCommand extends Subcommand {
         };
         ClusterNodes nodes = ClusterCommand.nodes(context);
         return nodes.ask(node -> {
-            node.holdFormat(held);
+            new SettingsClient(node).holdVersion(held);
             context.out().println(ClusterReport.of(nodes.state()).rollback());
             return ExitStatus.DONE;
         });

@@ -96,7 +96,7 @@ final class ClusterStartCommand extends Subcommand {
     Integer firstEtcdPort;
 
     @Mixin
-    Confirmation confirmation = new Confirmation();
+    Confirmation.NotNeeded confirmation = new Confirmation.NotNeeded();
 
     @Option(
             names = "--secure",
@@ -124,8 +124,8 @@ final class ClusterStartCommand extends Subcommand {
         if (known.isEmpty()) {
             NodePorts.requireDistinct(checkedSize(), checkedPort(), otherFirstPorts());
         }
-        if (firstEtcdPort != null && !mayServeEtcd(cluster, known, checkedFirst("--etcd-port", firstEtcdPort))) {
-            return ExitStatus.USAGE;
+        if (firstEtcdPort != null) {
+            checkEtcdPorts(known, checkedFirst("--etcd-port", firstEtcdPort));
         }
         if (known.isEmpty()) {
             cluster.createAtFreePorts(checkedSize(), checkedPort());
@@ -183,14 +183,13 @@ final class ClusterStartCommand extends Subcommand {
         return ports;
     }
 
-    /** Checks the etcd ports, and asks before the format of an existing cluster is raised. Changes nothing. */
-    private boolean mayServeEtcd(LocalCluster cluster, List<LocalNode> known, int port) throws IOException {
+    private void checkEtcdPorts(List<LocalNode> known, int port) throws IOException {
         if (!known.isEmpty()
                 && known.get(0)
                         .status()
                         .filter(status -> status.getEtcdUrl().endsWith(":" + port))
                         .isPresent()) {
-            return true;
+            return;
         }
         for (LocalNode node : known) {
             if (node.pid().isPresent()) {
@@ -200,16 +199,12 @@ final class ClusterStartCommand extends Subcommand {
         }
         NodePorts.require(
                 IntStream.range(port, port + (known.isEmpty() ? checkedSize() : known.size())), "--etcd-port");
-        return known.isEmpty() || cluster.servesEtcd() || confirmation.isGiven(context, Confirmation.ETCD);
     }
 
     /** Enables the API unless that has been done, and returns the nodes' URLs. A node opens its etcd port last. */
     private static List<String> enableEtcd(LocalCluster cluster) throws IOException, InterruptedException {
         cluster.ask(node -> {
-            SettingsClient settings = new SettingsClient(node);
-            if (!settings.hasEtcd()) {
-                settings.enableEtcd();
-            }
+            new SettingsClient(node).enableEtcd();
             return true;
         });
         List<String> urls = new ArrayList<>();

@@ -222,19 +222,16 @@ public final class ConsistentSnapshots {
 
     private static CompletableFuture<Snapshot> validate(Cut cut, String group, Snapshot part, Validation validation) {
         ReadPoint since = readPointOf(part);
-        if (since.getLogIndex() == 0) {
-            validation.unsupported();
-        }
+
         // The snapshot of a single shard is an instant by itself.
-        if (since.getLogIndex() == 0 || (cut.groups().size() == 1 && !since.getPrepared())) {
+        if (cut.groups().size() == 1 && !since.getPrepared()) {
             cut.release(group);
             return CompletableFuture.completedFuture(part);
         }
         return cut.validate(group, since).handle((keys, failure) -> {
             if (failure == null) {
                 validation.add(group, Changes.of(keys, since));
-            } else if (Failures.unwrap(failure) instanceof UnsupportedOperationException) {
-                validation.unsupported();
+
             } else {
                 discard(part);
                 throw new CompletionException(new RefusedException(

@@ -55,7 +55,6 @@ final class ValidatedSnapshot implements VersionedSnapshot {
     /** Collects the results of the second round. */
     static final class Validation {
         private final Map<String, Changes> byShard = new ConcurrentHashMap<>();
-        private volatile boolean supported = true;
 
         void add(String group, Changes changes) {
             byShard.put(group, changes);
@@ -64,11 +63,6 @@ final class ValidatedSnapshot implements VersionedSnapshot {
         /** Returns whether every shard could list its changed keys. */
         boolean listsKeys() {
             return byShard.values().stream().allMatch(changes -> changes.keys != null);
-        }
-
-        /** Records that an older node leads a shard. Each shard then shows its own instant, and none has locks. */
-        void unsupported() {
-            supported = false;
         }
     }
 
@@ -96,7 +90,7 @@ final class ValidatedSnapshot implements VersionedSnapshot {
         for (PlacedGroup shard : slots.groupsOf(range)) {
             Changes changes = validation.byShard.get(shard.getGroup());
             shardsRead.add(shard.getGroup());
-            if (validation.supported && changes != null && changes.overlap(range)) {
+            if (changes != null && changes.overlap(range)) {
                 if (changes.prepared) {
                     return false;
                 }
@@ -122,8 +116,7 @@ final class ValidatedSnapshot implements VersionedSnapshot {
     @Override
     public List<ReadPoint> readPoints() {
         return VersionedSnapshot.readPointsOf(snapshot).stream()
-                .map(point ->
-                        point.toBuilder().setValidated(validation.supported).build())
+                .map(point -> point.toBuilder().setValidated(true).build())
                 .toList();
     }
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import kvstore.cluster.contacts.AddressBook;
@@ -41,9 +40,8 @@ public final class GroupMember implements Closeable {
     /**
      * Maximum number of skipped client IDs. Each is tracked for ten minutes, so a thousand cost tens of milliseconds.
      */
-    private static final int MAX_PASSED_OVER = 0x3FF;
-
     private final String group;
+
     private final Consensus<LogEntry, GroupStore.Applied> log;
     private final StoreMachine machine;
     private final Contacts contacts;
@@ -123,17 +121,7 @@ public final class GroupMember implements Closeable {
 
     /** Allocates a client ID through the log. */
     public CompletableFuture<Long> newClient() {
-        int passedOver = machine.store().progress().getClients() == 0 ? passedOver(UUID.fromString(group)) : 0;
-        return propose(LogEntry.newBuilder().setNewClients(passedOver + 1))
-                .thenApply(applied -> applied.firstClient() + passedOver);
-    }
-
-    /**
-     * Returns how many client IDs a new group skips. An older client keeps using the ID it got from a previous cluster
-     * at the same address, and would otherwise collide with a client of this one.
-     */
-    private static int passedOver(UUID group) {
-        return (int) (group.getLeastSignificantBits() & MAX_PASSED_OVER);
+        return propose(LogEntry.newBuilder().setNewClients(1)).thenApply(applied -> applied.firstClient());
     }
 
     /** Proposes a new placement to the cluster's first group. Completes when it has been applied locally. */
@@ -392,7 +380,7 @@ public final class GroupMember implements Closeable {
         return contacts.timing();
     }
 
-    /** Returns the injected network partitions. */
+    /** Returns the nodes with which this node exchanges no messages. */
     public Partitions partitions() {
         return contacts.partitions();
     }

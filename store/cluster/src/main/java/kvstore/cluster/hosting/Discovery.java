@@ -84,7 +84,7 @@ public final class Discovery {
 
     private void take(NodeStatus status, Set<String> silent) {
         if (status.getCluster().equals(identity.cluster().toString()) && silent.contains(status.getNode())) {
-            NodeStatuses.memberOf(status).ifPresent(this::take);
+            take(NodeStatuses.memberOf(status));
         }
     }
 

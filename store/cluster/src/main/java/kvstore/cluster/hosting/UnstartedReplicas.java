@@ -138,7 +138,7 @@ public final class UnstartedReplicas implements Closeable {
                 RemovalRule.observe(first.member().members(), first.member().contacts());
         if (rule.obstacleToDeletion(group, first.neighbours().selfId(), 0).isPresent()) {
             throw new IOException(
-                    "it will be recreated automatically, which needs an intact quorum of the other replicas, and a leader of release 0.6.0 or later");
+                    "it will be recreated automatically, which needs an intact quorum of the other replicas");
         }
         HostedGroups.delete(
                 node.resolve(group),

@@ -39,9 +39,10 @@ public final class CloneDetector {
      *
      * @param noted the members of the cluster's first group when the node last ran
      * @param given further addresses at which other nodes may be
+     * @return the statuses of the nodes that responded
      * @throws IOException if there is a clone
      */
-    public static void refuse(
+    public static List<NodeStatus> refuse(
             Path directory, NodeIdentity identity, List<Member> noted, List<String> given, Contacts contacts)
             throws IOException {
         long begunNanos = System.nanoTime();
@@ -67,6 +68,7 @@ public final class CloneDetector {
                     + (own.isEmpty() ? "" : " at " + String.join(", ", own)) + ", and " + directory
                     + ADVICE);
         }
+        return answers;
     }
 
     /** Returns whether a peer has had a response from the node since a moment. Peers probe it twice a second. */
@@ -117,18 +119,9 @@ public final class CloneDetector {
         return NodeStatuses.at(before, contacts).stream()
                 .filter(status -> isSame(status, moved.getId()))
                 .filter(other -> NodeStatuses.at(Set.of(moved.getAddress()), contacts).stream()
-                        .noneMatch(status -> isSameProcess(status, other)))
+                        .noneMatch(status -> status.getStart() == other.getStart()))
                 .findFirst()
                 .map(other -> describe(moved, other, "the node at " + moved.getAddress()));
-    }
-
-    /**
-     * Older nodes report no start ID, so uptimes are compared. If both are running, the one that started first
-     * continues.
-     */
-    private static boolean isSameProcess(NodeStatus now, NodeStatus before) {
-        boolean isOld = now.getStart() == 0 || before.getStart() == 0;
-        return isOld ? now.getUpMillis() > before.getUpMillis() : now.getStart() == before.getStart();
     }
 
     static String describe(Member self, NodeStatus other, String copy) {

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.peers.Connectivity;
-import kvstore.cluster.peers.LegacyStatus;
 import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.LinkFault;
@@ -20,6 +19,9 @@ import org.slf4j.LoggerFactory;
 
 /** Finds the broken links of a joining node. Only the members can detect those that lead to the node. */
 public final class JoinDiagnosis {
+    /** The start of the report of a joining node whose links are broken. */
+    public static final String BROKEN_LINKS = "this node is joining, but ";
+
     private static final Logger LOG = LoggerFactory.getLogger(JoinDiagnosis.class);
     private static final Duration INTERVAL = Duration.ofSeconds(4);
 
@@ -41,7 +43,7 @@ public final class JoinDiagnosis {
             List<String> current = LinkFaults.describe(faults());
             current.stream()
                     .filter(problem -> !problems.contains(problem))
-                    .forEach(problem -> LOG.warn("{}{}", LegacyStatus.BROKEN_LINKS, problem));
+                    .forEach(problem -> LOG.warn("{}{}", BROKEN_LINKS, problem));
             problems = current;
             checkedNanos = System.nanoTime();
         }

@@ -10,7 +10,7 @@ import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.peers.PeerClient;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinRequest;
 import kvstore.cluster.v1.JoinStatus;
@@ -49,7 +49,7 @@ public final class JoiningNode {
     public void join(PeerClient cluster, String replaces, Consumer<JoinStatus> listener) throws IOException {
         String old = replaces.isEmpty() ? "" : idOf(replaces, cluster.members().getMembersList(), self);
         JoinRequest request = JoinRequest.newBuilder()
-                .setLogVersion(ClusterFeature.newest().logVersion())
+                .setLogVersion(ClusterVersion.NEWEST)
                 .setMember(self)
                 .setReplaces(old)
                 .build();

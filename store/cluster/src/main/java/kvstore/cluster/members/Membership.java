@@ -13,14 +13,16 @@ import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
 import kvstore.cluster.peers.Housekeeping;
 import kvstore.cluster.peers.LeaderOnly;
+import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.peers.PeerClient;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinRequest;
 import kvstore.cluster.v1.LeaveRequest;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.MoveLeaderReply;
 import kvstore.cluster.v1.MoveLeaderRequest;
+import kvstore.cluster.v1.NodeStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,8 +163,14 @@ public final class Membership {
     }
 
     private void refuseOlder(JoinRequest request) {
-        if (!voters.members().has(request.getMember().getId())) {
-            ClusterFeature.requireCanJoin(request.getLogVersion(), member.settings(), member.group());
+        Member joining = request.getMember();
+        if (request.getLogVersion() < ClusterVersion.of(member.settings())
+                && !voters.members().has(joining.getId())) {
+            NodeStatus status =
+                    NodeStatuses.of(List.of(joining), member.contacts()).get(joining.getId());
+            throw new IllegalArgumentException("node " + NodeIds.nameOf(joining.getId()) + " runs "
+                    + (status == null ? "an older release" : "release " + status.getSoftware())
+                    + ", and this cluster needs " + ClusterVersion.OLDEST_RELEASE + " or later; upgrade it first");
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import kvstore.UnsupportedFormatException;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.state.MirroredFile;
 import kvstore.cluster.state.SmallFile;
 import kvstore.cluster.v1.Member;
@@ -21,7 +21,8 @@ import kvstore.io.Disk;
  * {@linkplain MirroredFile mirrored}.
  *
  * <pre>
- * kvstore node format 1
+ * kvstore node format 7
+ *
  * cluster 8f14e45f-…                                   the same on all nodes
  * group c9f0f895-…                                     the Raft group whose data the directory holds
  * node n1-5f3a21 127.0.0.1:7401 127.0.0.1:7601         ID, address for clients and nodes, Raft address
@@ -30,8 +31,7 @@ import kvstore.io.Disk;
  * </pre>
  *
  * @param firstMembers the initial members; the current ones are in the log
- * @param format 1, or the {@link ClusterFeature#nodeFormat} of the newest enabled feature. The lines are the same, but
- *     a release without that feature refuses to start
+ * @param format the lines are the same in all formats, but a release refuses to start with a higher one than its own
  */
 public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> firstMembers, int format) {
     private static final String FILE = "NODE";
@@ -39,16 +39,18 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
     /** The file that an interrupted {@link #write} may leave behind. */
     public static final String TEMPORARY_FILE = FileNames.temporary(FILE);
 
-    private static final int FORMAT_VERSION = ClusterFeature.newest().nodeFormat();
+    /** The format of {@link ClusterVersion#OLDEST}, which older releases refuse. */
+    public static final int FORMAT = 7;
+
     private static final String FIRST_LINE = "kvstore node format ";
 
     public NodeIdentity {
         firstMembers = List.copyOf(firstMembers);
     }
 
-    /** Creates an identity in format 1, which all releases accept. */
+    /** Creates an identity in the current format. */
     public NodeIdentity(UUID cluster, UUID group, Member self, List<Member> firstMembers) {
-        this(cluster, group, self, firstMembers, 1);
+        this(cluster, group, self, firstMembers, FORMAT);
     }
 
     /** Returns this identity in another format. */
@@ -116,8 +118,8 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
         List<String> lines =
                 CheckedText.decodeUtf8(path, content, SmallFile.REPLACE).lines().toList();
         int version = Integer.parseInt(lines.get(0).substring(FIRST_LINE.length()));
-        if (version > FORMAT_VERSION) {
-            throw new UnsupportedFormatException(path, "node format", version, FORMAT_VERSION);
+        if (version > FORMAT) {
+            throw new UnsupportedFormatException(path, "node format", version, FORMAT);
         }
         List<Member> members = new ArrayList<>();
         lines.stream().skip(4).forEach(line -> members.add(member(line)));

@@ -6,7 +6,6 @@ import io.grpc.protobuf.ProtoUtils;
 import java.io.IOException;
 import java.util.Optional;
 import kvstore.cluster.contacts.NodeIds;
-import kvstore.cluster.peers.LegacyStatus;
 import kvstore.cluster.v1.JoinStatus;
 
 /** Thrown if a node cannot leave the cluster yet, because a group still depends on it. */
@@ -17,7 +16,7 @@ public final class RemovalBlockedException extends IOException {
 
     /** @param reason the obstacle, with a suggested action */
     public RemovalBlockedException(String node, String reason) {
-        super(LegacyStatus.REMOVAL_BLOCKED + NodeIds.nameOf(node) + ": " + reason);
+        super("the cluster still needs " + NodeIds.nameOf(node) + ": " + reason);
     }
 
     RemovalBlockedException(String node, Exception cause) {
@@ -36,13 +35,11 @@ public final class RemovalBlockedException extends IOException {
 
     /** Returns the message of this exception, whether it was thrown here or by the node that was called. */
     static Optional<String> reasonIn(Throwable failure) {
-        String message = String.valueOf(failure.getMessage());
         if (failure instanceof RemovalBlockedException) {
-            return Optional.of(message);
+            return Optional.of(String.valueOf(failure.getMessage()));
         }
         return Optional.ofNullable(Status.trailersFromThrowable(failure))
                 .map(trailers -> trailers.get(TRAILER))
-                .map(JoinStatus::getRemovalBlocked)
-                .or(() -> LegacyStatus.removalBlockedIn(message));
+                .map(JoinStatus::getRemovalBlocked);
     }
 }

@@ -28,13 +28,13 @@ import kvstore.cluster.members.JoiningNode;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.Housekeeping;
 import kvstore.cluster.peers.NodeResources;
-import kvstore.cluster.peers.NodeRights;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.ratis.RatisMember;
 import kvstore.cluster.ratis.RecordedMembers;
 import kvstore.cluster.requests.RedisFrontend;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.CutOffRequest;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinStatus;
@@ -106,7 +106,7 @@ public final class ClusterNode implements Closeable {
         this.leadership = new LeadershipTransfer(groups);
         leadership.warmUp();
         this.balancer = new Balancer(groups, shared.forwarder());
-        ClusterSettings settings = new ClusterSettings(first, identity, directory, disk);
+        ClusterSettings settings = new ClusterSettings(first, directory, disk);
         this.status = new StatusReport(
                 directory,
                 disk,
@@ -122,18 +122,9 @@ public final class ClusterNode implements Closeable {
         status.isInZone(options.zone());
         this.control = new NodeControl(groups, status, shared.room(), leadership);
         status.setJoin(joining ? JoiningNode.STARTED : JoinStatus.getDefaultInstance());
-        NodeRights rights = new NodeRights(first.neighbours()::mayHaveOlderNode);
-        this.service = new ClusterService(groups, shared, rights, settings);
+        this.service = new ClusterService(groups, shared);
         this.endpoint = new NodeEndpoint(
-                groups,
-                balancer,
-                leadership,
-                status,
-                disk,
-                experiments,
-                rights,
-                settings,
-                new BackupCuts(service.snapshots()));
+                groups, balancer, leadership, status, disk, experiments, settings, new BackupCuts(service.snapshots()));
         this.server = KvServer.start(
                 service,
                 options.forClients(identity.self()),
@@ -154,7 +145,10 @@ public final class ClusterNode implements Closeable {
         first.keepHouse();
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         groups.scrubber().start();
-        first.repeat("cannot mark the directory as incompatible with older releases", settings::markDirectory);
+        VersionMonitor versions = new VersionMonitor(first.member(), settings, identity, directory, disk);
+        first.repeat("cannot mark the directory as incompatible with older releases", versions::markDirectory);
+        first.repeat("cannot raise the cluster version", versions::check);
+        first.repeat("cannot replicate this node's hold of the cluster version", settings::adoptStoredHold);
         housekeeping.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
     }
 
@@ -173,8 +167,11 @@ public final class ClusterNode implements Closeable {
         RatisMember.requireFiles(directory, options.store().disk());
         Path files = filesOf(identity, directory);
         List<Member> noted = Peers.nodes(RecordedMembers.of(files, identity.group()));
-        CloneDetector.refuse(
+        List<NodeStatus> running = CloneDetector.refuse(
                 directory, identity, noted, options.others(), new Contacts(options.login(), options.timing()));
+        ClusterVersion.requireSupported(running.stream()
+                .filter(peer -> noted.stream().anyMatch(member -> member.getId().equals(peer.getNode())))
+                .toList());
         NodeResources shared = NodeResources.listeningAt(
                 options.forLog(identity.self()),
                 identity.cluster(),
@@ -272,6 +269,7 @@ public final class ClusterNode implements Closeable {
      * Starts the node in a directory with the given options.
      *
      * @throws IOException also if a clone of the node is already running from a copy of its directory
+     * @throws IllegalArgumentException if a member runs a release that is too old
      */
     public static ClusterNode start(Path directory, NodeOptions options) throws IOException {
         return start(directory, options, false);
@@ -314,6 +312,7 @@ public final class ClusterNode implements Closeable {
         Disk disk = options.store().disk();
         try (NodeClient cluster = new NodeClient(through, options.login())) {
             JoinReply known = cluster.members();
+            ClusterVersion.requireSupported(cluster.statuses());
             known.getMembersList().forEach(member -> BindAddress.requireReachable(member.getAddress()));
             if (!isNode(directory, disk)) {
                 disk.createDirectories(directory);

@@ -20,18 +20,14 @@ import kvstore.cluster.group.Timer;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.peers.NodeResources;
-import kvstore.cluster.peers.NodeRights;
 import kvstore.cluster.requests.CallerIdentityService;
-import kvstore.cluster.requests.DeadlineConditions;
 import kvstore.cluster.requests.ForwardedGroupName;
 import kvstore.cluster.requests.Maintenance;
 import kvstore.cluster.requests.RemoteShards;
-import kvstore.cluster.requests.TransactionGate;
 import kvstore.cluster.scatter.MergedWatch;
 import kvstore.cluster.scatter.ScatterGather;
 import kvstore.cluster.scatter.SlotMap;
 import kvstore.cluster.scatter.WriteSplitter;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.cluster.v1.ShardCall;
@@ -42,7 +38,6 @@ import kvstore.net.Slots;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
 import kvstore.net.link.Failures;
-import kvstore.net.link.ReadConditions;
 import kvstore.net.link.SnapshotGets;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
@@ -50,7 +45,6 @@ import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.WatchRequest;
-import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,9 +61,6 @@ final class ClusterService implements StoreService, Closeable {
     private final HostedGroups groups;
     private final Maintenance maintenance;
     private final RemoteShards others;
-    private final NodeRights rights;
-    private final TransactionGate transactions;
-    private final TransactionGate twoPhaseCommits;
     private final Shards shards = new RoutedShards();
     private final ConsistentSnapshots snapshots;
     private final Timer timer;
@@ -79,11 +70,8 @@ final class ClusterService implements StoreService, Closeable {
 
     private record Known(Placement placement, SlotMap slots) {}
 
-    ClusterService(HostedGroups groups, NodeResources shared, NodeRights rights, ClusterSettings settings) {
+    ClusterService(HostedGroups groups, NodeResources shared) {
         this.groups = groups;
-        this.rights = rights;
-        this.transactions = settings.gate(ClusterFeature.TRANSACTIONS);
-        this.twoPhaseCommits = settings.gate(ClusterFeature.TWO_PHASE_COMMIT);
         this.timer = shared.timer();
         this.snapshots = new ConsistentSnapshots(shards, timer);
         this.maintenance = new Maintenance(
@@ -116,7 +104,7 @@ final class ClusterService implements StoreService, Closeable {
 
     @Override
     public StoreService as(Caller caller) {
-        return new CallerIdentityService(this, rights, caller, groups.first().member()::clients);
+        return new CallerIdentityService(this, caller, groups.first().member()::clients);
     }
 
     @Override
@@ -137,16 +125,9 @@ final class ClusterService implements StoreService, Closeable {
             switch (request.getOperationCase()) {
                 case SHARD_CALL -> add(request, request.getGroup(), byGroup);
                 case GET, WRITE, SYNC -> {
-                    Write write = request.getWrite();
-                    if (DeadlineConditions.areIn(write) && !twoPhaseCommits.isOpen()) {
-                        twoPhaseCommits.open(
-                                request,
-                                rejection -> ask(List.of(DeadlineConditions.weakened(request)), answer),
-                                () -> ask(List.of(request), answer));
-                    } else if (slots != null && WriteSplitter.needsTwoPhases(write, slots)) {
+                    if (slots != null && WriteSplitter.needsTwoPhases(request.getWrite(), slots)) {
                         commitAcrossShards(request, slots, answer);
-                    } else if (ReadConditions.isCommit(write) && !transactions.isOpen()) {
-                        transactions.open(request, answer, () -> ask(List.of(request), answer));
+
                     } else if (slots == null || !request.getGroup().isEmpty()) {
                         add(request, request.getGroup(), byGroup);
                     } else {
@@ -164,8 +145,7 @@ final class ClusterService implements StoreService, Closeable {
         if (request.getWrite().getOneShard()) {
             Exception spans = new CrossSlotException("the keys are in different shards; write them separately");
             answer.accept(Failures.reply(request.getId(), Failures.of(spans)));
-        } else if (!twoPhaseCommits.isOpen()) {
-            twoPhaseCommits.open(request, answer, () -> ask(List.of(request), answer));
+
         } else {
             PlacedGroup home = WriteSplitter.home(request.getWrite(), slots);
             Consumer<Reply> receiver = reply -> answer.accept(RemoteShards.withSlots(reply, home));

@@ -166,7 +166,7 @@ public final class ContinuedCluster implements Closeable {
     /** Turns the directory into that of a node, ready to start. Returns the number of keys. */
     public long finish() throws IOException {
         data.finish();
-        NodeIdentity identity = new NodeIdentity(UUID.randomUUID(), group, self, List.of(self), data.format());
+        NodeIdentity identity = new NodeIdentity(UUID.randomUUID(), group, self, List.of(self));
         data.close();
         ClusterNode.create(directory, identity, disk);
         finished = true;

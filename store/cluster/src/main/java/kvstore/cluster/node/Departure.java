@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides when a node that is not a member of the cluster stops. It keeps running until the {@link RemovalRule} has
- * released each of its replicas, because a leader of an older release can remove a node that shards still need.
+ * released each of its replicas, as a last check that no shard still needs it.
  *
  * <p>Not thread-safe.
  */

@@ -11,19 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import kvstore.cluster.contacts.Contacts;
-import kvstore.cluster.members.NameAssigner;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.peers.SnapshotTransfer;
-import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.NewGroups;
-import kvstore.cluster.placement.PlacementSettings;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.BackUpRequest;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
 import kvstore.cluster.v1.BeginCutReply;
 import kvstore.cluster.v1.BeginCutRequest;
+import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.CutOffRequest;
 import kvstore.cluster.v1.EndCutRequest;
 import kvstore.cluster.v1.GetSettingsRequest;
@@ -99,12 +97,11 @@ public final class NodeClient extends PeerClient {
     public String nameForNew(String wanted, String replaces) throws IOException {
         NewName asked =
                 NewName.newBuilder().setWanted(wanted).setReplaces(replaces).build();
-        JoinReply reply = ask(
-                CALL_TIMEOUT,
-                node -> node.join(JoinRequest.newBuilder().setNewName(asked).build()));
-        return reply.getNewName().isEmpty() // an older node does not assign names
-                ? new NameAssigner(timing, System::nanoTime).give(reply.getMembersList(), asked)
-                : reply.getNewName();
+        return ask(
+                        CALL_TIMEOUT,
+                        node -> node.join(
+                                JoinRequest.newBuilder().setNewName(asked).build()))
+                .getNewName();
     }
 
     /**
@@ -161,37 +158,7 @@ public final class NodeClient extends PeerClient {
      */
     public BalanceReply balance(int shards) throws IOException {
         NewGroups.checkCount(shards);
-        NodeStatus own = status(timing.get(CALL_TIMEOUT));
-        if (shards != NewGroups.DEFAULT_COUNT && !own.hasPlacement()) { // an older leader would create the default
-            List<NodeStatus> statuses = statuses();
-            requirePlacementSupport("--shards", statuses);
-            if (statuses.size() < own.getGroups(0).getMembersCount()) {
-                throw new IOException("sharding needs all nodes; 'kv cluster status' shows which are unreachable");
-            }
-        }
-        BalanceReply reply =
-                balance(BalanceRequest.newBuilder().setShards(shards).build());
-        Balancer.requireShards(shards, reply.getGroups()); // an older leader does not check
-        return reply;
-    }
-
-    /**
-     * Checks that no reachable node runs a release that would ignore a placement setting.
-     *
-     * @param feature the name of the setting, for the error message
-     * @throws IllegalArgumentException if one does
-     */
-    public void requirePlacementSupport(String feature) throws IOException {
-        requirePlacementSupport(feature, statuses());
-    }
-
-    private static void requirePlacementSupport(String feature, List<NodeStatus> statuses) {
-        for (NodeStatus status : statuses) {
-            if (status.getPlacementVersion() < PlacementSettings.VERSION) {
-                throw new IllegalArgumentException("nothing was changed: all nodes must support " + feature
-                        + ", and node " + NodeName.of(status.getNode()) + " runs an older release; upgrade it first");
-            }
-        }
+        return balance(BalanceRequest.newBuilder().setShards(shards).build());
     }
 
     /**
@@ -210,62 +177,33 @@ public final class NodeClient extends PeerClient {
         return settings(GetSettingsRequest.getDefaultInstance());
     }
 
-    /**
-     * Raises the cluster's format for the etcd API, unless that has been done. Chooses the newest format that all
-     * nodes support.
-     *
-     * @throws IllegalArgumentException if a member is unreachable, runs an older release or holds format changes
-     */
+    /** Enables the etcd API in its newest format. Idempotent. */
     public SettingsReply enableExtension() throws IOException {
-        boolean isEnabled = ClusterFeature.EXTENSION.isEnabled(settings().getSettingsMap());
-        boolean supportsUpgrade = requireSupport(ClusterFeature.EXTENSION).stream()
-                .allMatch(status -> ClusterFeature.UPGRADED_EXTENSION.isSupportedBy(status.getLogVersion()));
-        return changeSetting(
-                supportsUpgrade && !isEnabled
-                        ? ClusterFeature.UPGRADED_EXTENSION.request()
-                        : ClusterFeature.EXTENSION.request());
+        return changeSetting(ChangeSettingRequest.newBuilder()
+                .setName(Settings.FORMAT)
+                .setValue(Settings.formatValue(Settings.UPGRADED_EXTENSION))
+                .build());
     }
 
-    /**
-     * Raises the cluster's format to the newest one of the etcd API, unless that has been done.
-     *
-     * @throws IllegalArgumentException if a member is unreachable, runs an older release or holds format changes
-     */
-    public SettingsReply upgradeExtension() throws IOException {
-        var unused = requireSupport(ClusterFeature.UPGRADED_EXTENSION);
-        return changeSetting(ClusterFeature.UPGRADED_EXTENSION.request());
-    }
-
-    /** Returns the statuses that it has checked. The leader checks too, but only if it is not an older node itself. */
-    private List<NodeStatus> requireSupport(ClusterFeature feature) throws IOException {
-        List<NodeStatus> statuses = statuses();
-        for (NodeStatus status : statuses) {
-            if (!feature.isSupportedBy(status.getLogVersion())) {
-                throw feature.rejection(ClusterSettings.olderMessage(feature, status.getNode()));
+    /** Ends the holds that the reachable nodes report, also those that 0.7.0 stored on each node. */
+    public void endHolds() throws IOException {
+        for (NodeStatus status : statuses()) {
+            if (status.getFormat().getHeld()) {
+                try (NodeClient other = new NodeClient(status.getAddress(), login)) {
+                    var unused = other.changeSetting(ChangeSettingRequest.newBuilder()
+                            .setName(ClusterSettings.NODE_HOLD)
+                            .build());
+                }
             }
         }
-        return statuses;
     }
 
-    /**
-     * Holds format changes, so that a rollback stays possible, or makes them automatic again. Skips the nodes whose
-     * release is older than 0.4.0. A concurrent format change completes before a hold returns, or is rejected.
-     *
-     * @throws IllegalArgumentException if no reachable node supports the hold
-     * @throws IOException if a member is unreachable; the other nodes may have been changed
-     */
-    public void holdFormat(boolean held) throws IOException {
-        FormatHold.setOnAllNodes(this, login, held);
-    }
-
-    /** Notifies all nodes that a backup has just been made. Unreachable and older nodes are skipped. */
+    /** Notifies all nodes that a backup has just been made. Unreachable nodes are skipped. */
     public void noteBackup() throws IOException {
         for (NodeStatus status : statuses()) {
-            if (ClusterFeature.SETTINGS.isSupportedBy(status.getLogVersion())) {
-                try (NodeClient other = new NodeClient(status.getAddress(), login)) {
-                    var unused =
-                            other.ask(CALL_TIMEOUT, node -> node.noteBackup(NoteBackupRequest.getDefaultInstance()));
-                }
+
+            try (NodeClient other = new NodeClient(status.getAddress(), login)) {
+                var unused = other.ask(CALL_TIMEOUT, node -> node.noteBackup(NoteBackupRequest.getDefaultInstance()));
             }
         }
     }

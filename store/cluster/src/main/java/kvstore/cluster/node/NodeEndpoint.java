@@ -26,11 +26,11 @@ import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.members.RemovalBlockedException;
 import kvstore.cluster.peers.LeaderOnly;
-import kvstore.cluster.peers.NodeRights;
 import kvstore.cluster.peers.PacedReceiver;
 import kvstore.cluster.peers.SnapshotTransfer;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.LeadershipTransfer;
+import kvstore.cluster.requests.CallerIdentityService;
 import kvstore.cluster.v1.BackUpRequest;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
@@ -89,7 +89,6 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
     private final StatusReport status;
     private final Disk disk;
     private final FaultInjection experiments;
-    private final NodeRights rights;
     private final ClusterSettings settings;
     private final BackupCuts cuts;
     private final RestoreService restores;
@@ -101,11 +100,10 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
             StatusReport status,
             Disk disk,
             FaultInjection experiments,
-            NodeRights rights,
             ClusterSettings settings,
             BackupCuts cuts) {
         this.cuts = cuts;
-        this.restores = new RestoreService(groups, settings);
+        this.restores = new RestoreService(groups);
         this.settings = settings;
         this.groups = groups;
         this.balancer = balancer;
@@ -113,7 +111,6 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
         this.status = status;
         this.disk = disk;
         this.experiments = experiments;
-        this.rights = rights;
     }
 
     /** @throws IllegalArgumentException if this node has no replica of the group */
@@ -219,10 +216,11 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
 
     /** Fails an internal call unless the caller is a node. Returns whether it did. */
     private boolean isRefused(StreamObserver<?> asker) {
-        boolean refused = !rights.areHeldBy(Authentication.caller());
+        boolean refused = !Authentication.caller().isNode();
         if (refused) {
-            asker.onError(
-                    Status.PERMISSION_DENIED.withDescription(NodeRights.REFUSAL).asRuntimeException());
+            asker.onError(Status.PERMISSION_DENIED
+                    .withDescription(CallerIdentityService.REFUSAL)
+                    .asRuntimeException());
         }
         return refused;
     }
@@ -307,7 +305,7 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
         answer(
                 asker,
                 () -> isNew
-                        ? rights.whileJoining(() -> admit(request))
+                        ? admit(request)
                         : group(request.getGroup()).membership().join(request));
     }
 

@@ -7,7 +7,6 @@ import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.requests.ClusterLimits;
 import kvstore.cluster.requests.RemoteShards;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.v1.OwnedSlots;
@@ -26,11 +25,9 @@ import kvstore.net.v1.Entry;
  */
 final class RestoreService {
     private final HostedGroups groups;
-    private final ClusterSettings settings;
 
-    RestoreService(HostedGroups groups, ClusterSettings settings) {
+    RestoreService(HostedGroups groups) {
         this.groups = groups;
-        this.settings = settings;
     }
 
     RestoreReply run(RestoreRequest request) throws IOException {
@@ -51,7 +48,6 @@ final class RestoreService {
         if (step.hasBegin() && !before.hasState() && !before.getWritten()) {
             return begin(step, member);
         }
-        // Only a begin passes the format gate, so no other step is proposed without one.
         if (step.getKindCase() == RestoreStep.KindCase.KIND_NOT_SET || !RestoreApplier.isRunning(before.getState())) {
             return before;
         }
@@ -64,7 +60,6 @@ final class RestoreService {
     }
 
     private RestoreReply begin(RestoreStep step, GroupMember member) throws IOException {
-        settings.enable(ClusterFeature.RESTORE);
         member.restore(step).join();
         RestoreReply after = reply(member);
         if (!after.hasState() && !after.getWritten()) {

@@ -16,15 +16,15 @@ import kvstore.cluster.group.Members;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.hosting.Stalls;
+import kvstore.cluster.members.JoinDiagnosis;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.DiskCalls;
 import kvstore.cluster.peers.DiskFullState;
-import kvstore.cluster.peers.LegacyStatus;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.IndexMemory;
 import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.placement.PlacementSettings;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.JoinStatus;
 import kvstore.cluster.v1.Member;
@@ -138,6 +138,7 @@ final class StatusReport implements Supplier<NodeStatus> {
             status.addWarnings(status.getJoin().getRemovalBlocked());
         }
         more.accept(status);
+        status.addAllWarnings(groups.first().member().partitions().refusals());
         balancer.warning().ifPresent(status::addWarnings);
         boolean reclaimsSpace = groups.reclaimsSpace(); // read first, so that false implies up-to-date sizes
         DiskUse.Usage usage = diskUse.usage();
@@ -165,7 +166,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setSoftware(SoftwareVersion.VERSION)
                 .setRedisAddress(redisAddress)
                 .setEtcdUrl(etcdUrl)
-                .setLogVersion(ClusterFeature.newest().logVersion())
+                .setLogVersion(ClusterVersion.NEWEST)
                 .setFormat(settings.formatStatus())
                 .setPlacementVersion(PlacementSettings.VERSION)
                 .setZone(zone)
@@ -225,7 +226,7 @@ final class StatusReport implements Supplier<NodeStatus> {
         if (group == groups.first()) { // even without a known leader, as on a joining node
             String problem = brokenLinks;
             if (joining && !problem.isEmpty()) {
-                status.setTrouble(LegacyStatus.BROKEN_LINKS + problem);
+                status.setTrouble(JoinDiagnosis.BROKEN_LINKS + problem);
             } else if (joining && members.voters().isEmpty() && member.leader().isEmpty()) {
                 status.setTrouble("this node is joining the cluster, and is waiting for the leader to connect");
             }

@@ -29,8 +29,7 @@ public final class Connectivity {
 
     /** Shortly after a restart or a suspension, a reported fault may only reflect that outage. */
     private static boolean isSettled(NodeStatus node) {
-        long millis = node.hasResponsiveMillis() ? node.getResponsiveMillis() : node.getUpMillis();
-        return millis >= LinkProbe.MIN_FAULT_DURATION.toMillis();
+        return node.getResponsiveMillis() >= LinkProbe.MIN_FAULT_DURATION.toMillis();
     }
 
     /** Returns the broken links between the nodes. */

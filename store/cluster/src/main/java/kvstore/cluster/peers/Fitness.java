@@ -8,7 +8,7 @@ import kvstore.cluster.v1.ReplicaHealth;
 
 /**
  * How well a replica can serve its group, from best to worst. It is derived from the health record that the replica
- * sends with each reply to a probe, and with its status. A part that an older release does not report counts as healthy.
+ * sends with each reply to a probe, and with its status.
  */
 public enum Fitness {
     FIT,

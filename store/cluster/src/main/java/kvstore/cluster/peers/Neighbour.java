@@ -123,7 +123,7 @@ public final class Neighbour {
         return Fitness.of(reported);
     }
 
-    /** Returns the peer's applied index, as last reported; 0 if its release does not report it. */
+    /** Returns the peer's applied index, as last reported. */
     long applied() {
         return reported.getApplied();
     }
@@ -141,11 +141,6 @@ public final class Neighbour {
     /** Returns the round-trip times of the probes. */
     public Durations roundTrips() {
         return roundTrips;
-    }
-
-    /** Returns whether the peer is connected and has reported that its calls identify their intended receiver. */
-    boolean namesReceivers() {
-        return isConnected() && reported.getNamesReceivers();
     }
 
     boolean isConnected() {

@@ -233,14 +233,6 @@ public final class Neighbours implements TermProbe, Closeable {
                 .collect(Collectors.toSet());
     }
 
-    /**
-     * Returns whether a peer may run a release whose calls look like a client's. An unreachable peer may return with
-     * such a release.
-     */
-    public boolean mayHaveOlderNode() {
-        return !current().stream().allMatch(Neighbour::namesReceivers);
-    }
-
     /** Returns whether any peer, reachable or not, has reported no corruption. */
     public boolean hasIntactPeer() {
         return current().stream().anyMatch(peer -> peer.health() == ReplicaHealth.INTACT);

@@ -85,14 +85,12 @@ public final class NodeStatuses {
                 .collect(Collectors.toSet());
     }
 
-    /** Returns the node with both of its addresses; empty if its release is too old to report the Raft address. */
-    public static Optional<Member> memberOf(NodeStatus status) {
-        return status.getLogAddress().isEmpty()
-                ? Optional.empty()
-                : Optional.of(Member.newBuilder()
-                        .setId(status.getNode())
-                        .setAddress(status.getAddress())
-                        .setLogAddress(status.getLogAddress())
-                        .build());
+    /** Returns the node with both of its addresses. */
+    public static Member memberOf(NodeStatus status) {
+        return Member.newBuilder()
+                .setId(status.getNode())
+                .setAddress(status.getAddress())
+                .setLogAddress(status.getLogAddress())
+                .build();
     }
 }

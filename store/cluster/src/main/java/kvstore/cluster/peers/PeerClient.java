@@ -104,8 +104,8 @@ public class PeerClient implements Closeable {
      */
     public NodeStatus status(Duration timeout) throws IOException {
         try {
-            return LegacyStatus.translate(stub().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
-                    .status(StatusRequest.getDefaultInstance()));
+            return stub().withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS)
+                    .status(StatusRequest.getDefaultInstance());
         } catch (StatusRuntimeException e) {
             throw refusal(e)
                     .orElseGet(() -> new IOException(

@@ -43,7 +43,6 @@ final class ProbeStream implements StreamObserver<ConfirmReply> {
     private final Consumer<Status> onError;
     private final StreamObserver<ConfirmRequest> requests;
     private long lastNumber;
-    private volatile boolean acceptsBatches;
     private volatile boolean ended;
     private volatile boolean hasReplied;
 
@@ -72,7 +71,7 @@ final class ProbeStream implements StreamObserver<ConfirmReply> {
         requests.onError(Status.CANCELLED.withDescription("no response").asException());
     }
 
-    /** Sends at least one probe. They share a message, unless the node may be too old for that. */
+    /** Sends at least one probe. They share a message. */
     void send(List<Probe> probes) {
         List<ConfirmRequest> numbered = new ArrayList<>(probes.size());
         long now = System.nanoTime();
@@ -92,19 +91,13 @@ final class ProbeStream implements StreamObserver<ConfirmReply> {
                         .build());
             }
         }
-        if (acceptsBatches && numbered.size() > 1) {
-            requests.onNext(
-                    numbered.remove(0).toBuilder().addAllOthers(numbered).build());
-        } else {
-            numbered.forEach(requests::onNext);
-        }
+        requests.onNext(numbered.remove(0).toBuilder().addAllOthers(numbered).build());
     }
 
     @Override
     public void onNext(ConfirmReply reply) {
         waiting = false;
         hasReplied = true;
-        acceptsBatches = reply.getAcceptsBatches();
         deliver(reply);
         reply.getOthersList().forEach(this::deliver);
     }

@@ -42,10 +42,10 @@ public final class QuorumDiagnosis {
                 .toList());
         if (reachesQuorum(members, silent)) {
             if (!brokenLinks.isEmpty()) {
-                return LegacyStatus.ELECTING + ", but " + String.join("; ", brokenLinks);
+                return "the nodes are electing a leader, but " + String.join("; ", brokenLinks);
             }
             // A reachable voter of a shard cannot vote before it has the data.
-            return LegacyStatus.ELECTING + "; try again in a moment"
+            return "the nodes are electing a leader; try again in a moment"
                     + (first || silent.isEmpty()
                             ? ""
                             : ", and if that persists, start "

@@ -11,8 +11,7 @@ import kvstore.io.DiskSpace;
 
 /**
  * The free-space check of one incoming snapshot. A snapshot that does not fit is rejected at its first chunk. The check
- * is repeated for every chunk, because other replicas write to the same disk, and older senders do not announce the
- * size.
+ * is repeated for every chunk, because other replicas write to the same disk.
  *
  * <p>Not thread-safe.
  */
@@ -26,7 +25,7 @@ public final class SnapshotSpace {
     private final Path target;
     private final Disk disk;
 
-    /** The announced size of the snapshot, or 0 if it is unknown. */
+    /** The announced size of the snapshot. */
     private long totalBytes;
 
     private long receivedBytes;
@@ -62,11 +61,11 @@ public final class SnapshotSpace {
         int chunkBytes = chunk.getContent().size();
         Optional<DiskSpace> space = disk.space(target);
         if (space.isPresent()) {
-            long reserveBytes = reserveBytes(space.get().sizeBytes());
-            long neededBytes = Math.max(totalBytes, receivedBytes + chunkBytes) + reserveBytes;
+            long neededBytes = Math.max(totalBytes, receivedBytes + chunkBytes)
+                    + reserveBytes(space.get().sizeBytes());
             long freeBytes = space.get().freeBytes() + receivedBytes; // once the partial snapshot is deleted
             if (freeBytes < neededBytes) {
-                throw totalBytes > 0 ? shortage(neededBytes, freeBytes) : unknownShortage(freeBytes, reserveBytes);
+                throw shortage(neededBytes, freeBytes);
             }
         }
         receivedBytes += chunkBytes;
@@ -77,15 +76,6 @@ public final class SnapshotSpace {
                 "a snapshot transfer needs " + megabytes(neededBytes) + " of free disk space; free up "
                         + megabytes(neededBytes - freeBytes) + ", and it resumes automatically",
                 neededBytes);
-    }
-
-    /** Requires a substantial gain before a retry, because each attempt fills the disk up to the reserve. */
-    private static InsufficientSpaceException unknownShortage(long freeBytes, long reserveBytes) {
-        return new InsufficientSpaceException(
-                "a snapshot transfer needs more than the " + megabytes(freeBytes)
-                        + " of free disk space; free up space for a second copy of the data, and it resumes"
-                        + " automatically",
-                freeBytes + reserveBytes);
     }
 
     private static String megabytes(long bytes) {

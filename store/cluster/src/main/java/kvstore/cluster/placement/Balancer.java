@@ -23,7 +23,6 @@ import kvstore.cluster.members.Membership;
 import kvstore.cluster.peers.Forwarder;
 import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.state.Bootstrap;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
@@ -140,7 +139,7 @@ public final class Balancer {
     }
 
     /** Throws {@link IllegalArgumentException} if a number of shards was requested, and the cluster has another. */
-    public static void requireShards(int requested, int actual) {
+    private static void requireShards(int requested, int actual) {
         if (requested != 0 && requested != actual) {
             throw new IllegalArgumentException("the cluster already has " + actual + " shards, and their number cannot"
                     + " change; omit --shards, or shard a new cluster and fill it with 'kv restore --into-empty'");
@@ -154,10 +153,7 @@ public final class Balancer {
     /** The shards start as hard links to the old tables, whose space is freed only when the last shard has compacted. */
     static void requireCanShard(NodeStatus node) {
         String name = NodeIds.nameOf(node.getNode());
-        if (node.getLogVersion() < ClusterFeature.BASE_LOG_VERSION) {
-            throw new IllegalArgumentException(
-                    "node " + name + " runs an older version, which does not support sharding; upgrade it first");
-        }
+
         long missingBytes = missingToShard(node);
         if (missingBytes > 0) {
             throw new IllegalArgumentException("sharding needs space for a second copy of the data; free up "

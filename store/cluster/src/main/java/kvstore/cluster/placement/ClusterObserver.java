@@ -107,21 +107,14 @@ final class ClusterObserver {
                 PlacementSettings.in(first.settings()).replicas());
     }
 
-    /**
-     * Returns a plan that changes nothing while a node runs an older release, which would stop after its demotion.
-     *
-     * @param ready the nodes that are reachable and up to date, except the leader
-     */
+    /** @param ready the nodes that are reachable and up to date, except the leader */
     VoterPlan voterPlan(Members members, ShardMap now, Collection<String> ready) {
-        boolean supported =
-                known.values().stream().allMatch(node -> node.getPlacementVersion() >= PlacementSettings.VERSION);
+
         return new VoterPlan(
                 members,
                 new Zones(hosts(members.all())),
                 maxVoters(),
-                ready.stream()
-                        .filter(node -> supported && known.containsKey(node))
-                        .collect(Collectors.toSet()),
+                ready.stream().filter(known::containsKey).collect(Collectors.toSet()),
                 dead(now).stream().filter(known::containsKey).collect(Collectors.toSet()));
     }
 

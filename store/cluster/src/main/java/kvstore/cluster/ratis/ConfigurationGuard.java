@@ -49,7 +49,7 @@ final class ConfigurationGuard {
     /** Ratis' configuration after the last check. */
     private volatile @Nullable RaftConfiguration checked;
 
-    /** A configuration that the leader of a term has sent. Each notification yields a new instance. */
+    /** A configuration that the leader of a term has sent.  */
     record Announcement(long term, LogEntryProto configuration) {}
 
     ConfigurationGuard(RaftServer.Division member, RaftMetadata metadata) {
@@ -249,8 +249,8 @@ final class ConfigurationGuard {
 
     /**
      * Returns whether the configuration is unknown: unverified and beyond the member's state, so that it may never have been
-     * committed. The member still votes for a candidate whose log reaches that entry, because a candidate of an older
-     * release cannot repair it, and a vote is safe with any configuration.
+     * committed. The member still votes for a candidate whose log reaches that entry, because a vote
+     * is safe with any configuration.
      */
     boolean abstainsFor(long candidateLastIndex) throws IOException {
         LogEntryProto recorded = metadata.members();

@@ -2,7 +2,6 @@ package kvstore.cluster.ratis;
 
 import java.io.IOException;
 import java.util.Collection;
-import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -21,12 +20,6 @@ final class DemotedVoter {
     static void update(RaftServer.Division member) throws IOException {
         boolean isVoter = contains(member.getRaftConf().getCurrentPeers(), member.getId());
         PrivateMethod.SET_LEADER_ELECTION_PAUSE.call(PrivateField.ROLE.of(member), !isVoter);
-    }
-
-    /** Removes the order to shut down from the response to a learner, because releases before 0.5.0 obey it. */
-    static RequestVoteReplyProto spare(RaftServer.Division member, RaftPeerId candidate, RequestVoteReplyProto reply) {
-        boolean isLearner = contains(member.getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER), candidate);
-        return isLearner ? withoutShutdown(reply) : reply;
     }
 
     static RequestVoteReplyProto withoutShutdown(RequestVoteReplyProto reply) {

@@ -336,10 +336,7 @@ final class LogSender extends LogAppenderBase {
             }
             if (used.isEstablished() && getHeartbeatWaitTimeMs() <= 0) {
                 getFollower().updateLastRpcSendTime(true);
-                heartbeats.send(newAppendEntriesRequest(calls.incrementAndGet(), true), response -> {
-                    used.heartbeatAnswered();
-                    heartbeatAnswered(response);
-                });
+                heartbeats.send(newAppendEntriesRequest(calls.incrementAndGet(), true), this::heartbeatAnswered);
             }
         }
         throw new IOException("the sender has stopped");

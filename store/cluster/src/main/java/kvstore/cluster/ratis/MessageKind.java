@@ -1,7 +1,5 @@
 package kvstore.cluster.ratis;
 
-import java.io.IOException;
-
 /** The type of a message between members. A response has the type of its request, or {@link #REFUSED}. */
 enum MessageKind {
     /** Ratis' {@code RequestVote}. */
@@ -40,9 +38,5 @@ enum MessageKind {
 
     int code() {
         return code;
-    }
-
-    static boolean isUnknownToPeer(IOException failure) {
-        return String.valueOf(failure.getMessage()).startsWith(UNKNOWN);
     }
 }

@@ -48,13 +48,7 @@ public final class RaftEcho implements Echo {
         if (!connection.awaitMessage(timeoutMillis)) {
             throw new SocketTimeoutException("no echo");
         }
-        try {
-            var unused = Transport.answer(connection);
-        } catch (IOException e) {
-            if (!MessageKind.isUnknownToPeer(e)) {
-                throw e;
-            }
-        }
+        var unused = Transport.answer(connection);
     }
 
     /** Responds to a request of the kind {@link MessageKind#ECHO}. */

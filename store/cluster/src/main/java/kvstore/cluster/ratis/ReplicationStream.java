@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The leader's end of a replication connection. It distinguishes a slow follower from a connection that delivers
  * nothing, by the reports of the follower's {@link ProgressReporter}.
  *
- * <p><b>Threads.</b> Confined to the sender's thread, except for {@link #heartbeatAnswered} and {@link #close}.
+ * <p><b>Threads.</b> Confined to the sender's thread, except for  {@link #close}.
  */
 final class ReplicationStream implements Closeable {
     private static final Executor WRITERS = BackgroundThreads.named("kvstore-large-append");
@@ -27,12 +27,11 @@ final class ReplicationStream implements Closeable {
     private final Consumer<AppendEntriesReplyProto> heartbeatListener;
 
     private boolean established;
-    private volatile boolean reportsProgress = true;
 
     /** When a request was last sent or answered, or a part of one has arrived. */
     private long advancedNanos;
 
-    private volatile long aliveNanos;
+    private long aliveNanos;
     private volatile @Nullable IOException writeFailure;
 
     /** The connection is open, but delivers nothing. */
@@ -100,7 +99,8 @@ final class ReplicationStream implements Closeable {
         }
         aliveNanos = System.nanoTime();
         if (!established) {
-            readSubscription();
+            var unused = Transport.answer(connection); // acknowledges the subscription
+            established = true;
             return null;
         }
         Connection.Received message = Transport.answer(connection);
@@ -124,25 +124,6 @@ final class ReplicationStream implements Closeable {
         }
         if (System.nanoTime() - aliveNanos > timing.unreachableTimeout().toNanos()) {
             throw new StalledException();
-        }
-    }
-
-    private void readSubscription() throws IOException {
-        try {
-            var unused = Transport.answer(connection);
-        } catch (IOException e) {
-            if (!MessageKind.isUnknownToPeer(e)) {
-                throw e;
-            }
-            reportsProgress = false;
-        }
-        established = true;
-    }
-
-    /** Records a response on another connection, which is the only sign of life from a follower before 0.6.0. */
-    void heartbeatAnswered() {
-        if (!reportsProgress) {
-            aliveNanos = System.nanoTime();
         }
     }
 

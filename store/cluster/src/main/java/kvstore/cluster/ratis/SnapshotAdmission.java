@@ -65,13 +65,8 @@ final class SnapshotAdmission {
         return metadata.isRecreated() && announced.getPeer(member.getId()) == null ? announced.getLogEntryIndex() : 0;
     }
 
-    /**
-     * Retries for a while, because a failure discards the transfer. A source older than 0.5.0 does not know the request,
-     * so its next notification is used instead; it sends none to a member that it has removed.
-     */
-    @SuppressWarnings("ReferenceEquality") // a repeated notification yields an equal announcement
+    /** Retries for a while, because a failure discards the transfer. */
     private LogEntryProto configurationOf(LogPosition snapshot, RaftPeerId source) throws IOException {
-        ConfigurationGuard.Announcement before = configuration.announcement();
         long started = System.nanoTime();
         while (true) {
             try {
@@ -79,10 +74,7 @@ final class SnapshotAdmission {
                 RaftPeerId leader = Objects.requireNonNullElse(member.getInfo().getLeaderId(), source);
                 return transport.requestConfiguration(leader, snapshot.index());
             } catch (IOException e) {
-                ConfigurationGuard.Announcement latest = configuration.announcement();
-                if (MessageKind.isUnknownToPeer(e) && latest != before && latest.term() >= snapshot.term()) {
-                    return RaftMetadata.unverified(latest.configuration());
-                }
+
                 if (!member.getInfo().isAlive()
                         || System.nanoTime() - started
                                 > transport.timing().failoverTimeout().toNanos()) {

@@ -232,15 +232,9 @@ final class Transport implements RaftServerRpc {
                 .input());
     }
 
-    /** Compares an unverified configuration with a peer's, unless that peer is too old to send it. */
+    /** Compares an unverified configuration with a peer's. */
     void repairConfigurationFrom(RaftPeerId peer) throws IOException {
-        try {
-            configuration().repairFrom(index -> requestConfiguration(peer, index));
-        } catch (IOException e) {
-            if (!MessageKind.isUnknownToPeer(e)) {
-                throw e;
-            }
-        }
+        configuration().repairFrom(index -> requestConfiguration(peer, index));
     }
 
     RaftRpcRequestProto headerTo(RaftPeerId peer) {

@@ -8,7 +8,6 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
-import kvstore.cluster.peers.NodeRights;
 import kvstore.cluster.state.ExtensionState;
 import kvstore.net.Caller;
 import kvstore.net.StoreService;
@@ -29,8 +28,12 @@ import kvstore.net.v1.WatchRequest;
  * <p>Thread-safe.
  */
 public final class CallerIdentityService implements StoreService {
+    /** The error message for an internal call that does not come from a node. */
+    public static final String REFUSAL =
+            "only the nodes of this cluster may make this request; use 'kv backup' for a copy of the data, and"
+                    + " 'kv cluster status' for the state of the nodes";
+
     private final StoreService node;
-    private final NodeRights rights;
     private final Caller caller;
     private final LongSupplier clients;
 
@@ -38,22 +41,17 @@ public final class CallerIdentityService implements StoreService {
     private final String user;
 
     /** @param clients the number of client IDs allocated, as far as this node knows */
-    public CallerIdentityService(StoreService node, NodeRights rights, Caller caller, LongSupplier clients) {
+    public CallerIdentityService(StoreService node, Caller caller, LongSupplier clients) {
         this.clients = clients;
         this.user = caller.isUser() ? caller.claim().name() : "";
         this.node = node;
-        this.rights = rights;
         this.caller = caller;
-    }
-
-    private boolean isNode() {
-        return rights.areHeldBy(caller);
     }
 
     @Override
     public CompletableFuture<HelloReply> hello(HelloRequest request) {
         return node.hello(request.toBuilder()
-                .setForwarded(request.getForwarded() && isNode())
+                .setForwarded(request.getForwarded() && caller.isNode())
                 .build());
     }
 
@@ -69,7 +67,7 @@ public final class CallerIdentityService implements StoreService {
             } else if (ExtensionState.isCommand(request.getWrite()) && !caller.isNode()) {
                 answer.accept(Failures.reply(request.getId(), Failures.of(ClusterLimits.notAKey())));
             } else if (request.hasShardCall() && !caller.isNode()) {
-                answer.accept(Failures.reply(request.getId(), Failures.of(Reason.DENIED, NodeRights.REFUSAL)));
+                answer.accept(Failures.reply(request.getId(), Failures.of(Reason.DENIED, REFUSAL)));
             } else {
                 checked.add(signed(withinRights(request)));
             }
@@ -86,14 +84,14 @@ public final class CallerIdentityService implements StoreService {
         boolean mayHaveNodeFields = request.getForwarded()
                 || request.hasSync()
                 || !request.getGroup().isEmpty();
-        if (!mayHaveNodeFields || isNode()) {
+        if (!mayHaveNodeFields || caller.isNode()) {
             return request;
         }
         Request.Builder ofClient = request.toBuilder().clearForwarded().clearGroup();
         return (request.hasSync() ? ofClient.setSync(Sync.getDefaultInstance()) : ofClient).build();
     }
 
-    /** Stamps a write with its caller. An older node forwards writes without one, so it counts as the caller itself. */
+    /** Stamps a write with its caller, unless a node has done so and forwarded it. */
     private Request signed(Request request) {
         return !request.hasWrite() || caller.isNode()
                 ? request
@@ -106,7 +104,7 @@ public final class CallerIdentityService implements StoreService {
 
     @Override
     public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
-        return node.snapshot(forwarded && isNode());
+        return node.snapshot(forwarded && caller.isNode());
     }
 
     @Override
@@ -126,12 +124,12 @@ public final class CallerIdentityService implements StoreService {
 
     @Override
     public CompletableFuture<Snapshot> snapshotOf(String group, boolean forwarded) {
-        return isNode() ? node.snapshotOf(group, forwarded) : CompletableFuture.failedFuture(refusal(group));
+        return caller.isNode() ? node.snapshotOf(group, forwarded) : CompletableFuture.failedFuture(refusal(group));
     }
 
     @Override
     public WatchReceiver.Source watch(WatchRequest request, WatchReceiver client) {
-        if (request.getGroup().isEmpty() || isNode()) {
+        if (request.getGroup().isEmpty() || caller.isNode()) {
             return node.watch(request, client);
         }
         client.fail(Failures.of(refusal(request.getGroup())));

@@ -76,13 +76,11 @@ public final class CompositeSnapshot implements VersionedSnapshot {
         }
     }
 
-    /** Returns none if an older node took the snapshot of a shard. */
     @Override
     public List<ReadPoint> readPoints() {
-        List<ReadPoint> all = parts.values().stream()
+        return parts.values().stream()
                 .flatMap(part -> VersionedSnapshot.readPointsOf(part).stream())
                 .toList();
-        return all.size() == parts.size() ? all : List.of();
     }
 
     @Override

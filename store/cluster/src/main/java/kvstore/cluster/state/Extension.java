@@ -13,8 +13,8 @@ import kvstore.WriteBatch;
  * A second state machine that shares the log and the store of the cluster's first group. It has its own commands and
  * its own key space, and is replicated, backed up and checked with the rest of the store. The etcd API is one.
  *
- * <p>The implementation is a {@link ServiceLoader service}. It runs only in a cluster that has enabled {@link
- * ClusterFeature#EXTENSION}.
+ * <p>The implementation is a {@link ServiceLoader service}. It runs only in a cluster that has enabled it through
+ * {@link Settings#FORMAT}.
  */
 public interface Extension {
     /** The first byte of every key that an extension stores. */

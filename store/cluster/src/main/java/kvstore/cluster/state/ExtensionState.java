@@ -43,7 +43,7 @@ public final class ExtensionState {
     void follow(Settings settings, boolean restoring) throws IOException {
         if (restoring) {
             active = null;
-        } else if (active == null && settings.format() >= ClusterFeature.EXTENSION.nodeFormat()) {
+        } else if (active == null && settings.format() >= Settings.EXTENSION) {
             Extension extension = Extension.load();
             active = new Active(extension, extension.open(store, settings.all()));
         }

@@ -57,9 +57,13 @@ public final class RestoredData implements Closeable {
                 StorageEngine.named("leveled").open(directory, options.withDurability(Durability.NONE)), revision);
     }
 
-    /** Adds a group's settings, such as users and limits. */
+    /** Adds a group's users and limits, and its format. The new cluster finds its own {@link ClusterVersion}. */
     public void addSettings(GroupStore group) {
-        group.settings().forEach((name, value) -> batch.put(Settings.record(name), value.toByteArray()));
+        group.settings().forEach((name, value) -> {
+            if (name.equals(Settings.FORMAT) || !ClusterVersion.isSetting(name)) {
+                batch.put(Settings.record(name), value.toByteArray());
+            }
+        });
     }
 
     /** Continues the revisions of the group's {@link Extension}, if it has one, and optionally adds its live data. */
@@ -79,8 +83,7 @@ public final class RestoredData implements Closeable {
     public KeyValueStore enableExtension() {
         batch.put(
                 Settings.record(Settings.FORMAT),
-                Settings.formatValue(ClusterFeature.UPGRADED_EXTENSION.nodeFormat())
-                        .toByteArray());
+                Settings.formatValue(Settings.UPGRADED_EXTENSION).toByteArray());
         return store;
     }
 
@@ -127,11 +130,6 @@ public final class RestoredData implements Closeable {
         store.write(batch);
         batch.clear();
         batchBytes = 0;
-    }
-
-    /** Returns the format that the data need. Call after {@link #finish}. */
-    public int format() throws IOException {
-        return Settings.load(store).format();
     }
 
     /** Flushes the store, as if the first entry of the new group's log had produced this state. */

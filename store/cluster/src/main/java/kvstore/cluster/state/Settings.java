@@ -21,8 +21,17 @@ import kvstore.net.v1.Write;
  * <p><b>Threads.</b> One writer; any number of readers.
  */
 public final class Settings {
-    /** The setting that enables the first {@link ClusterFeature}s. If it is absent, all releases can read the log. */
+    /** The setting that enables the {@link Extension} and names its format. It never decreases. */
     public static final String FORMAT = "format";
+
+    /** The highest value of {@link #FORMAT} without the extension. */
+    public static final int NO_EXTENSION = 3;
+
+    /** The extension's first record layout, which only stored data still has. */
+    public static final int EXTENSION = 4;
+
+    /** The extension's second record layout, and the rules that come with it. */
+    public static final int UPGRADED_EXTENSION = 5;
 
     private static final ByteString RECORD = ByteString.copyFrom(new byte[] {0, 'o'});
 
@@ -56,18 +65,24 @@ public final class Settings {
         return RECORD.concat(ByteString.copyFromUtf8(name)).toByteArray();
     }
 
-    /**
-     * Returns a compare-and-set write for a setting, which also raises the format. It uses a new change kind because an
-     * older node stops at an unknown kind, but would silently ignore a new field.
-     */
+    /** Returns a compare-and-set write for a setting. */
     public static Write change(String name, ByteString expected, ByteString value) {
         return Write.newBuilder()
-                .addConditions(Condition.newBuilder()
-                        .setKey(ByteString.copyFromUtf8(name))
-                        .setValue(expected))
-                .addChanges(change(FORMAT, formatValue(ClusterFeature.SETTINGS.nodeFormat())))
+                .addConditions(unchanged(name, expected))
                 .addChanges(change(name, value))
                 .build();
+    }
+
+    static Condition.Builder unchanged(String name, ByteString expected) {
+        return Condition.newBuilder().setKey(ByteString.copyFromUtf8(name)).setValue(expected);
+    }
+
+    public static boolean hasExtension(Map<String, ByteString> settings) {
+        return formatOf(settings) >= EXTENSION;
+    }
+
+    public static boolean hasUpgradedExtension(Map<String, ByteString> settings) {
+        return formatOf(settings) >= UPGRADED_EXTENSION;
     }
 
     /** Returns a write that raises the format. It has no effect if the format is already higher. */

@@ -11,7 +11,7 @@ import kvstore.net.v1.Write;
 
 /**
  * Encodes the steps of two-phase commit as writes, so that they are batched into log entries like any other. The step is
- * a change of a new kind, because an older node stops at an unknown kind but would ignore an unknown field.
+ * a change of a new kind, so that no replica can mistake it for a plain write.
  */
 public final class Steps {
 

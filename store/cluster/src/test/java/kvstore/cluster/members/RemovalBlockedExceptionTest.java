@@ -22,13 +22,6 @@ class RemovalBlockedExceptionTest {
     }
 
     @Test
-    void errorOfAnOlderNodeIsRecognizedByItsMessage() {
-        IOException older = received("the cluster could not be joined through a:1: " + MESSAGE, new Metadata());
-
-        assertThat(RemovalBlockedException.reasonIn(older)).contains(MESSAGE);
-    }
-
-    @Test
     void otherFailureIsNotABlockedRemoval() {
         IOException other = received("no leader", RemovalBlockedException.trailersFor(new IOException("no leader")));
 

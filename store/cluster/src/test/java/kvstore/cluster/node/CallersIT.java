@@ -79,11 +79,12 @@ class CallersIT {
     }
 
     @Test
-    void anyCallerMayBeAnOlderNodeWhileOneIsAway(@TempDir Path directory) throws Exception {
+    void clientIsNoNodeWhileOneIsDown(@TempDir Path directory) throws Exception {
         try (TestCluster own = TestCluster.started(3, directory)) {
             own.stop("n3");
 
-            Eventually.isTrue(() -> fetchState(own.address("n1")) == Status.Code.OK);
+            Eventually.isTrue(() -> own.node("n1").status().getHeardCount() == 1);
+            assertThat(fetchState(own.address("n1"))).isEqualTo(Status.Code.PERMISSION_DENIED);
         }
     }
 

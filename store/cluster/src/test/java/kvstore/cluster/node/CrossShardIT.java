@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -27,12 +26,9 @@ import kvstore.Reader;
 import kvstore.Snapshot;
 import kvstore.StoreTransaction;
 import kvstore.WriteBatch;
-import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.requests.ClusterLimits;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.Hold;
 import kvstore.cluster.v1.ShardCall;
-import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
 import kvstore.net.StoreConnection;
 import kvstore.net.Update;
@@ -46,16 +42,12 @@ import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Writes and reads without hash tags on a sharded cluster. Twenty keys are almost certainly in several shards. */
 @Timeout(600)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @LongTest
 class CrossShardIT {
 
@@ -97,38 +89,23 @@ class CrossShardIT {
     }
 
     @Test
-    @Order(1)
-    void readsAndPipelinesAcrossShardsDoNotRaiseTheFormat() throws IOException {
+    void pipelineAcrossShardsIsVisibleInASnapshot() throws IOException {
         redis.send(keys("pipeline").map(key -> "INCR " + key).collect(Collectors.joining("\r\n")));
         for (int i = 0; i < KEYS; i++) {
             assertThat(redis.line()).isEqualTo(":1");
         }
 
         assertThat(values(client.snapshot(), "pipeline")).containsOnly("1");
-        assertThat(settings()).doesNotContainKey(ClusterFeature.TWO_PHASE_COMMIT.setting());
     }
 
     @Test
-    @Order(2)
-    void oversizedBatchIsRejectedBeforeTheFormatRises() throws Exception {
+    void oversizedBatchIsRejected() throws Exception {
         Write.Builder write = putAll("oversized");
         write.getChangesBuilder(KEYS - 1).setValue(ByteString.copyFrom(new byte[ClusterLimits.MAX_VALUE_BYTES + 1]));
 
         Reply reply = ask(Request.newBuilder().setWrite(write).build());
 
         assertThat(reply.getFailure().getReason()).isEqualTo(Reason.INVALID);
-        assertThat(settings()).doesNotContainKey(ClusterFeature.TWO_PHASE_COMMIT.setting());
-    }
-
-    @Test
-    void firstBatchAcrossShardsRaisesTheFormatOfEveryNode() throws Exception {
-        client.write(batch("format", 1));
-
-        for (String name : cluster.statuses().keySet()) {
-            Eventually.isTrue(() -> NodeIdentity.read(cluster.directoryOf(name), RealDisk.instance())
-                            .format()
-                    == ClusterFeature.TWO_PHASE_COMMIT.nodeFormat());
-        }
     }
 
     @Test
@@ -287,12 +264,6 @@ class CrossShardIT {
             });
         }
         return replies.get(0);
-    }
-
-    private static Map<String, ByteString> settings() throws IOException {
-        try (NodeClient node = new NodeClient(cluster.address("n1"))) {
-            return node.settings().getSettingsMap();
-        }
     }
 
     /** Scans a snapshot, and closes it. */

@@ -61,19 +61,6 @@ class HotKeyIT {
     }
 
     @Test
-    void olderLeaderDeduplicatesSuccessorsWhoseReplyWasLost(TestCluster cluster) throws Exception {
-        try (Backlog backlog = new Backlog(cluster, "hot/older")) {
-            backlog.loseReply();
-
-            for (int i = 1; i < WRITES; i++) {
-                backlog.relay(request -> request.toBuilder().clearSuccessors().build());
-            }
-
-            backlog.assertAppliedOnceInOrder();
-        }
-    }
-
-    @Test
     void delayedAttemptDoesNotApplyACanceledWriteAfterLaterOnes(TestCluster cluster) throws Exception {
         try (Backlog backlog = new Backlog(cluster, "hot/delayed")) {
             Call delayed = backlog.calls.take();

@@ -126,7 +126,7 @@ class ReplacementIT extends ShardFixture {
     }
 
     @Test
-    void nodeThatAnOlderLeaderHasRemovedRunsUntilItsShardsHaveMoved() throws Exception {
+    void nodeThatIsRemovedTooEarlyRunsUntilItsShardsHaveMoved() throws Exception {
         startSharded(5);
         PlacedGroup shard = shard(0);
         List<String> nodes = nodesOf(shard);

@@ -34,6 +34,7 @@ import kvstore.net.KvClient;
 import kvstore.net.StoreConnection;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
+import kvstore.net.v1.Write;
 import kvstore.ports.FreePorts;
 import kvstore.waiting.Eventually;
 import kvstore.waiting.InParallel;
@@ -392,6 +393,11 @@ public final class TestCluster implements Closeable {
                 }
             }
         }
+    }
+
+    /** Proposes a write that no request can cause. */
+    public static void propose(ClusterNode leader, Write write) {
+        var unused = leader.groups().first().member().write(write).join();
     }
 
     /** Requests a client ID, retrying while the node knows no leader. */

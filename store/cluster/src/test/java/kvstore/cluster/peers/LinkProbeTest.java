@@ -1,10 +1,7 @@
 package kvstore.cluster.peers;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -12,11 +9,8 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.zip.CRC32C;
 import javax.net.ssl.SSLHandshakeException;
-import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.contacts.Echo;
 import kvstore.cluster.ratis.RaftEcho;
 import kvstore.cluster.ratis.Receiver;
@@ -156,30 +150,6 @@ class LinkProbeTest {
                 LinkProbe probe = probe(new RaftEcho(address(), receiver.contacts()))) {
             assertThat(causeAfter(20, probe)).isEmpty();
             assertThat(probe.isFailing()).isFalse();
-        }
-    }
-
-    @Test
-    void olderNodePassesByRejectingTheEcho() throws Exception {
-        FutureTask<Void> exchange = new FutureTask<>(() -> {
-            try (RaftEcho raft = new RaftEcho(address(), new Contacts())) {
-                raft.exchangeLarge();
-                return null;
-            }
-        });
-        new Thread(exchange).start();
-        byte[] rejection = "\5this node is older, and does not know messages of kind 8".getBytes(US_ASCII);
-        CRC32C checksum = new CRC32C();
-        checksum.update(rejection);
-        try (Socket older = port.accept()) {
-            DataInputStream in = new DataInputStream(older.getInputStream());
-            DataOutputStream out = new DataOutputStream(older.getOutputStream());
-            out.writeLong(in.readLong()); // the greeting
-            assertThat(in.readInt()).isGreaterThan(Echo.PADDING_BYTES);
-            out.writeInt(rejection.length - 1);
-            out.writeInt((int) checksum.getValue());
-            out.write(rejection);
-            exchange.get();
         }
     }
 }

@@ -33,11 +33,6 @@ class NextLeaderTest {
         assertThat(Fitness.of(health)).isEqualTo(expected);
     }
 
-    @Test
-    void releaseThatReportsNothingIsFit() {
-        assertThat(Fitness.of(ConfirmReply.getDefaultInstance())).isEqualTo(Fitness.FIT);
-    }
-
     @ParameterizedTest
     @CsvSource(textBlock = """
             # the preferred voter's fitness, failed transfer and last index; the same for the other; the next leader

@@ -20,7 +20,7 @@ class ProbeStreamTest {
     @Test
     void probesOfSeveralGroupsShareAMessage() {
         probe("first");
-        stream.onNext(reply(messages.remove(0), 1).setAcceptsBatches(true).build());
+        stream.onNext(reply(messages.remove(0), 1).build());
 
         probe("a", "b");
         ConfirmRequest batch = messages.get(0);
@@ -31,20 +31,10 @@ class ProbeStreamTest {
     }
 
     @Test
-    void olderNodeGetsOneMessageForEachGroup() {
-        probe("first");
-        stream.onNext(reply(messages.remove(0), 1).build());
-
-        probe("a", "b");
-
-        assertThat(messages).extracting(ConfirmRequest::getGroup).containsExactly("a", "b");
-    }
-
-    @Test
     void groupWithoutAReplicaIsNotConfirmedByTheNextReply() {
         probe("missing", "present");
 
-        stream.onNext(reply(messages.get(1), 3).build());
+        stream.onNext(reply(messages.get(0).getOthers(0), 3).build());
 
         assertThat(terms).containsExactly("present=3");
     }

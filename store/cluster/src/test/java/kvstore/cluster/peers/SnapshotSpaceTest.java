@@ -46,18 +46,6 @@ class SnapshotSpaceTest {
                 .withMessageContaining("free up 9 MiB");
     }
 
-    @Test
-    void snapshotFromAnOlderNodeStopsAtTheReserve() throws IOException {
-        disk.setFreeMegabytes(51);
-        space.admit(megabyteOf(0));
-
-        disk.setFreeMegabytes(50);
-
-        assertThatExceptionOfType(InsufficientSpaceException.class)
-                .isThrownBy(() -> space.admit(megabyteOf(0)))
-                .withMessageContaining("needs more than the 51 MiB");
-    }
-
     private static StateChunk megabyteOf(long totalMegabytes) {
         return StateChunk.newBuilder()
                 .setContent(ByteString.copyFrom(new byte[1 << 20]))

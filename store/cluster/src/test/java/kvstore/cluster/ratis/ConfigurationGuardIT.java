@@ -120,7 +120,7 @@ class ConfigurationGuardIT {
     }
 
     @Test
-    void snapshotOfAnOlderReleaseIsNotKeptWithoutAnotherNotification() throws Exception {
+    void snapshotIsNotKeptWithoutItsConfiguration() throws Exception {
         CountDownLatch requests = new CountDownLatch(2);
         try (RaftProxy source = respondAsLeader(index -> {
             requests.countDown();
@@ -133,21 +133,6 @@ class ConfigurationGuardIT {
         }
 
         assertThat(group.member("n1").applied()).isNegative();
-    }
-
-    @Test
-    void snapshotOfAnOlderReleaseTakesTheConfigurationOfTheNextNotification() throws Exception {
-        try (RaftProxy source = respondAsLeader(index -> Optional.empty())) {
-            leader.offerSnapshot(10, configuration(0, 1, 2, 3));
-            Eventually.isTrue(() -> {
-                leader.offerSnapshot(10, configuration(15, 1, 2, 4));
-                return group.member("n1").applied() == SNAPSHOT_INDEX;
-            });
-        }
-
-        restart();
-
-        assertThat(voters()).containsExactly("n1", "n2", "n4");
     }
 
     /** The recorded configuration is older than the log's, has the same index, or is beyond the log. */

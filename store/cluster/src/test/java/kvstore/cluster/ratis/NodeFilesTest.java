@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Properties;
 import java.util.UUID;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
@@ -113,16 +111,6 @@ class NodeFilesTest {
         for (long index : List.of(0L, 140L, 1L << 40)) {
             assertNeverDecodedDifferently(StoredMembers.encode(members(index)), StoredMembers::decode);
         }
-    }
-
-    @Test
-    void earlierReleaseReadsTheSameValues() throws IOException {
-        Properties vote = new Properties();
-        vote.load(new StringReader(Files.readString(node.resolve("log/raft-meta.forced"))));
-
-        assertThat(vote).containsEntry("term", "17").containsEntry("votedFor", VOTE.votedFor());
-        assertThat(LogEntryProto.parseFrom(Files.readAllBytes(node.resolve("log/raft-meta.conf.forced"))))
-                .isEqualTo(members(140));
     }
 
     @Test

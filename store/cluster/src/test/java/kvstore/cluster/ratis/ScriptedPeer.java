@@ -86,7 +86,7 @@ record ScriptedPeer(TestGroup group, String from, String to) {
                 Address.parse(absent.getLogAddress()), running, handler, BackgroundThreads.named("scripted-peer"));
     }
 
-    /** Responds with the committed configuration for an index or, if there is none, as a release before 0.5.0 does. */
+    /** Responds with the committed configuration for an index or, if there is none, with an error. */
     static RaftProxy serveConfiguration(
             Member absent, Receiver running, LongFunction<Optional<LogEntryProto>> committed) throws IOException {
         return serve(
@@ -97,8 +97,7 @@ record ScriptedPeer(TestGroup group, String from, String to) {
                                 .apply(((RequestVoteRequestProto) request.body())
                                         .getCandidateLastEntry()
                                         .getIndex())
-                                .orElseThrow(() ->
-                                        new IOException("this node is older, and does not know messages of kind 7"))
+                                .orElseThrow(() -> new IOException("no configuration"))
                         : rejection(request).build());
     }
 

@@ -126,18 +126,6 @@ class KeyHoldsTest {
                 .doesNotContain("next");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {0, 1})
-    void readsSucceedIfAnOlderLeaderHoldsItsWholeShard(int shard) {
-        leader(shard).ignoreKeysOfHolds();
-        write("a");
-        write("b");
-        LoopingClient reader = readSlowly();
-
-        assertThat(simulation.reachesWithin(5_000, () -> reader.successes() == 2))
-                .isTrue();
-    }
-
     private LoopingClient write(String keys) {
         return new LoopingClient(
                 "writer", new ShardClient(cluster, run), 10, client -> client.write(List.of(), run.puts(keys)));

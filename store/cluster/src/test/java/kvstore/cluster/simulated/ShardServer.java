@@ -35,7 +35,6 @@ final class ShardServer {
     private final Shards shards;
     private final Coverage coverage;
     private boolean disconnected;
-    private boolean ignoresKeysOfHolds;
 
     ShardServer(SimulatedNode node, ShardNetwork network, Coverage coverage) {
         this.node = node;
@@ -91,17 +90,9 @@ final class ShardServer {
         return replica.writeTogether(first, successors);
     }
 
-    /** Acts as a release that does not know {@code Hold.keys}. */
-    void ignoreKeysOfHolds() {
-        ignoresKeysOfHolds = true;
-    }
-
     CompletableFuture<ShardResult> serve(ShardCall call) {
-        ShardCall.Builder understood = call.toBuilder();
-        if (ignoresKeysOfHolds && call.hasHold()) {
-            understood.getHoldBuilder().clearKeys();
-        }
-        return replica.serve(understood.build()).thenApply(result -> {
+
+        return replica.serve(call).thenApply(result -> {
             if (result.hasDecision()) {
                 boolean committed = result.getDecision().hasAttempt();
                 coverage.count(committed ? Situation.RECOVERED_COMMIT : Situation.RECOVERED_ABORT);

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import kvstore.KeyRange;
 import kvstore.StoreOptions;
 import kvstore.TimeSource;
@@ -49,14 +50,15 @@ class RestoredDataTest {
     }
 
     @Test
-    void restoredClusterKeepsTheFormatForTransactionsWhenASettingChanges() throws IOException {
-        original.once(0, Settings.raiseFormat(ClusterFeature.TRANSACTIONS.nodeFormat()));
-        TestStore restored = restore(NOW, original);
+    void restoredClusterKeepsItsUsersButNeitherTheVersionNorItsHold() throws IOException {
+        original.once(
+                0,
+                ClusterVersion.raise(Map.of(), List.of(ClusterVersion.NEWEST), "group")
+                        .orElseThrow());
+        original.once(0, Settings.change(ClusterVersion.HOLD, TestStore.bytes(""), ClusterVersion.HELD));
+        original.once(0, Settings.change("user/a", TestStore.bytes(""), TestStore.bytes("rights")));
 
-        restored.once(0, Settings.change("user/a", TestStore.bytes(""), TestStore.bytes("rights")));
-
-        assertThat(restored.store().settings()).containsKey("user/a");
-        assertThat(Settings.formatOf(restored.store().settings())).isEqualTo(ClusterFeature.TRANSACTIONS.nodeFormat());
+        assertThat(restore(NOW, original).store().settings()).containsOnlyKeys("user/a", Settings.FORMAT);
     }
 
     @Test

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.util.Map;
 import kvstore.Reader;
 import kvstore.WriteBatch;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Extension;
+import kvstore.cluster.state.Settings;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v1.CommandResult;
 import kvstore.etcd.v1.KeySpaceState;
@@ -53,7 +53,7 @@ final class EtcdMachine implements Extension.Machine {
     @Override
     public void configure(Map<String, ByteString> settings) {
         limits = RequestLimits.in(settings);
-        if (ClusterFeature.UPGRADED_EXTENSION.isEnabled(settings) && !keys.isUpgraded()) {
+        if (Settings.hasUpgradedExtension(settings) && !keys.isUpgraded()) {
             migration.start();
         }
     }

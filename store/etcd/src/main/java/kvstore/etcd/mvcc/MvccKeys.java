@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import kvstore.Reader;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.Settings;
 import kvstore.etcd.v1.KeyChange;
 import kvstore.etcd.v1.KeySpaceState;
 import kvstore.etcd.v1.KeyVersion;
@@ -62,7 +62,7 @@ public final class MvccKeys {
 
     /** Upgrades a new or bulk-loaded key space, which has nothing to migrate. Its first change stores that state. */
     void adoptFormat(Map<String, ByteString> settings) {
-        if (ClusterFeature.UPGRADED_EXTENSION.isEnabled(settings) && !isUpgraded()) {
+        if (Settings.hasUpgradedExtension(settings) && !isUpgraded()) {
             state = state.toBuilder()
                     .setUpgraded(true)
                     .setShortRevisions(state.getShortRevisions() || revision() == 1)
@@ -71,8 +71,8 @@ public final class MvccKeys {
     }
 
     /**
-     * Returns whether cluster format 5 applies. If not, a command must read and write exactly the records that a node
-     * without that format would, because the budgets count them.
+     * Returns whether cluster format 5 applies. If not, a command must read and write exactly the records that it did
+     * when it was first applied, because the budgets count them.
      */
     boolean isUpgraded() {
         return state.getUpgraded();

@@ -3,7 +3,7 @@ package kvstore.etcd.mvcc;
 import com.google.protobuf.ByteString;
 import java.util.Map;
 import java.util.regex.Pattern;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.Settings;
 
 /**
  * The limits that are cluster settings, like etcd's {@code --max-request-bytes} and {@code --max-txn-ops}. Settings are
@@ -24,9 +24,9 @@ public record RequestLimits(int bytes, int operations) {
 
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
 
-    /** Returns the limits in force. While the cluster's format admits nodes that ignore the settings, all nodes do. */
+    /** Returns the limits in force. Log entries of format 4 were applied with the defaults. */
     public static RequestLimits in(Map<String, ByteString> settings) {
-        return ClusterFeature.UPGRADED_EXTENSION.isEnabled(settings)
+        return Settings.hasUpgradedExtension(settings)
                 ? new RequestLimits(
                         read(settings, BYTES_SETTING, DEFAULT.bytes, HIGHEST.bytes),
                         read(settings, OPERATIONS_SETTING, DEFAULT.operations, HIGHEST.operations))

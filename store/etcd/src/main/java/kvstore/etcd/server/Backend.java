@@ -21,8 +21,8 @@ import kvstore.CorruptionException;
 import kvstore.ReadSet.Read;
 import kvstore.cluster.requests.ExtensionHost;
 import kvstore.cluster.requests.InlineReads;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.RestoreApplier;
+import kvstore.cluster.state.Settings;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.CountCache;
 import kvstore.etcd.mvcc.EtcdException;
@@ -221,8 +221,8 @@ final class Backend implements Replica, Closeable {
     /**
      * Runs a client's write, unless its call ends before it is proposed.
      *
-     * <p>The right to use a lease is checked when the command is applied. While the cluster's format admits replicas
-     * that would skip that check, a read checks it instead.
+     * <p>The right to use a lease is checked when the command is applied. Format 4 skips that check, so a read
+     * performs it until the leader has upgraded the format.
      */
     <R> CompletableFuture<R> write(Command.Builder builder, Parser<R> response, Call<?> call) {
         Command command = builder.build();
@@ -232,7 +232,7 @@ final class Backend implements Replica, Closeable {
             return propose(command, response, call.ended()::isDone);
         }
         List<ByteString> writable = call.permissions().rights().writes();
-        if (ClusterFeature.UPGRADED_EXTENSION.isEnabled(host.settings())) {
+        if (Settings.hasUpgradedExtension(host.settings())) {
             return propose(
                     call.permissions().restrict(command.toBuilder(), true).build(), response, call.ended()::isDone);
         }

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Settings;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.testing.RandomRequests;
@@ -173,13 +172,13 @@ class EtcdMachineTest {
     @Test
     @LongTest
     void sizeOfTheValuesLimitsADeletionOnlyBeforeTheUpgrade() throws Exception {
-        try (LocalReplica older = new LocalReplica(ClusterFeature.EXTENSION.nodeFormat())) {
+        try (LocalReplica older = new LocalReplica(Settings.EXTENSION)) {
             for (int i = 0; i <= EtcdLimits.MAX_REVISION_VALUE_BYTES >> 20; i++) {
                 older.apply(put("p/" + i, MEGABYTE));
             }
             assertThatThrownBy(() -> older.apply(delete("p/"))).hasMessage(EtcdError.TOO_LARGE.text());
 
-            older.write(Settings.raiseFormat(ClusterFeature.UPGRADED_EXTENSION.nodeFormat()));
+            older.write(Settings.raiseFormat(Settings.UPGRADED_EXTENSION));
             older.apply(delete("p/"));
 
             assertThat(older.range(all()).getCount()).isZero();

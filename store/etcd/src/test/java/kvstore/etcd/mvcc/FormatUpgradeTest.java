@@ -19,7 +19,6 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Settings;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.testing.RandomRequests;
@@ -41,10 +40,10 @@ class FormatUpgradeTest {
     private static final String PREFIX = "a/" + "k".repeat(16_000);
 
     @AutoClose
-    private final LocalReplica replica = new LocalReplica(ClusterFeature.EXTENSION.nodeFormat());
+    private final LocalReplica replica = new LocalReplica(Settings.EXTENSION);
 
     @AutoClose
-    private final LocalReplica other = new LocalReplica(ClusterFeature.EXTENSION.nodeFormat());
+    private final LocalReplica other = new LocalReplica(Settings.EXTENSION);
 
     @Test
     @GateTest
@@ -87,7 +86,7 @@ class FormatUpgradeTest {
     }
 
     private static void upgrade(LocalReplica replica) throws IOException {
-        replica.write(Settings.raiseFormat(ClusterFeature.UPGRADED_EXTENSION.nodeFormat()));
+        replica.write(Settings.raiseFormat(Settings.UPGRADED_EXTENSION));
     }
 
     @Test

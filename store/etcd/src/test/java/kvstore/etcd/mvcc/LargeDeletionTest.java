@@ -24,8 +24,8 @@ import kvstore.KeyValueStore;
 import kvstore.Snapshot;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Extension.Restore;
+import kvstore.cluster.state.Settings;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.v1.CommandResult;
 import kvstore.etcd.v3.DeleteRangeResponse;
@@ -87,7 +87,7 @@ class LargeDeletionTest {
     @Test
     @GateTest
     void responsesAndEventsAreThoseOfADeletionInOneStep() throws Exception {
-        try (LocalReplica oneStep = new LocalReplica(ClusterFeature.EXTENSION.nodeFormat())) {
+        try (LocalReplica oneStep = new LocalReplica(Settings.EXTENSION)) {
             oneStep.putKeys(PREFIX, KEYS);
             for (TxnRequest.Builder request : List.of(
                     txn(put("a", "x"), delete("p/"), txn(put("b", "x"), delete("q/")), get("a"), put("c", "x")),

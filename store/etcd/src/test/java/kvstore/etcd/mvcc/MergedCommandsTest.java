@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.Settings;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.testing.RandomRequests;
 import kvstore.etcd.testing.Requests;
@@ -26,7 +26,7 @@ import kvstore.etcd.v3.RangeRequest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Merging is invisible: commands that share a log entry behave as if each had its own. */
 class MergedCommandsTest {
@@ -36,9 +36,8 @@ class MergedCommandsTest {
     private final RandomRequests requests = new RandomRequests(random.nextLong(), KEYS);
 
     @ParameterizedTest
-    @EnumSource(names = {"EXTENSION", "UPGRADED_EXTENSION"})
-    void responsesEventsAndRecordsDoNotDependOnMerging(ClusterFeature feature) throws IOException {
-        int format = feature.nodeFormat();
+    @ValueSource(ints = {Settings.EXTENSION, Settings.UPGRADED_EXTENSION})
+    void responsesEventsAndRecordsDoNotDependOnMerging(int format) throws IOException {
         try (LocalReplica merged = new LocalReplica(format);
                 LocalReplica serial = new LocalReplica(format)) {
             for (int round = 0; round < Sample.of(50, 1_000); round++) {

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Settings;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.v3.KeyValue;
@@ -48,7 +47,7 @@ class RequestLimitsTest {
 
     @Test
     void settingsAreIgnoredBeforeTheUpgrade() throws Exception {
-        try (LocalReplica older = new LocalReplica(ClusterFeature.EXTENSION.nodeFormat())) {
+        try (LocalReplica older = new LocalReplica(Settings.EXTENSION)) {
             set(older, RequestLimits.OPERATIONS_SETTING, "256");
 
             assertThatThrownBy(() -> older.apply(puts("p/", 0, 129))).hasMessage(EtcdError.TOO_MANY_OPERATIONS.text());

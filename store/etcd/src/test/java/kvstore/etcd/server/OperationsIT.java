@@ -32,9 +32,7 @@ import kvstore.KeyRange;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.RestoredData;
-import kvstore.cluster.v1.JoinRequest;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.BulkLoader;
 import kvstore.etcd.mvcc.MvccKeys;
@@ -92,7 +90,7 @@ class OperationsIT {
     }
 
     private void assertOlderReleasesRefuseNext() {
-        assertThat(directory.resolve("next/n1/NODE")).content().startsWith("kvstore node format 5");
+        assertThat(directory.resolve("next/n1/NODE")).content().startsWith("kvstore node format 7");
     }
 
     /** Checks the cluster that continues one that {@link #fill} has filled. */
@@ -365,21 +363,21 @@ class OperationsIT {
     }
 
     @Test
-    void nodeOfAnOlderReleaseCannotJoin() throws Exception {
-        try (EtcdCluster cluster = EtcdCluster.enabled(1, directory);
+    void formatFourUpgradesItselfOnceAllNodesHaveReported() throws Exception {
+        try (EtcdCluster cluster =
+                        new EtcdCluster(directory, Encryption.NONE, TestCluster.STABLE).createInFormatFour();
                 NodeClient admin = cluster.admin()) {
-            JoinRequest older = JoinRequest.newBuilder()
-                    .setMember(TestCluster.newMember("old"))
-                    .setLogVersion(ClusterFeature.TRANSACTIONS.logVersion())
-                    .build();
+            SettingsClient settings = new SettingsClient(admin);
+            EtcdClient client = cluster.leader().client();
+            fill(client);
+            RangeResponse before = client.range(all());
+            settings.enableEtcd();
+            assertThat(settings.hasUpgradedEtcd()).isFalse();
 
-            assertThatThrownBy(() -> admin.join(older)).hasMessageContaining("this cluster uses the etcd API");
-            assertThatThrownBy(() -> admin.join(older.toBuilder()
-                            .setLogVersion(ClusterFeature.EXTENSION.logVersion())
-                            .build()))
-                    .hasMessageContaining("this cluster uses a newer etcd format");
-            Eventually.isTrue(
-                    () -> Files.readString(directory.resolve("n1/NODE")).startsWith("kvstore node format 5"));
+            cluster.start("n3");
+
+            Eventually.isTrue(settings::hasUpgradedEtcd);
+            assertThat(client.range(all()).getKvsList()).isEqualTo(before.getKvsList());
         }
     }
 

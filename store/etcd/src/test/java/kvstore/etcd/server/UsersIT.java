@@ -25,9 +25,6 @@ import java.time.Clock;
 import java.util.List;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
-import kvstore.cluster.state.ClusterFeature;
-import kvstore.cluster.state.Settings;
-import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.etcd.mvcc.KeySpan;
 import kvstore.etcd.testing.EtcdClient;
 import kvstore.etcd.testing.EtcdCluster;
@@ -168,14 +165,11 @@ class UsersIT {
     void leaseOfAnotherUserIsAlsoProtectedBeforeTheFormatUpgrade(@TempDir Path home) throws Exception {
         Encryption tls = Login.certificates(certificates.of("127.0.0.1")).encryption();
         certificates.forUser("gus", CertificateAuthority.DEFAULT_VALIDITY);
-        try (EtcdCluster older = new EtcdCluster(home, tls, TestCluster.STABLE).create(1);
+        try (EtcdCluster older = new EtcdCluster(home, tls, TestCluster.STABLE).createInFormatFour();
                 NodeClient admin = older.admin();
                 EtcdClient gus =
                         EtcdClient.to(older.leader().server().url(), Login.certificates(certificates.of("gus")))) {
-            var unused = admin.changeSetting(ChangeSettingRequest.newBuilder()
-                    .setName(Settings.FORMAT)
-                    .setValue(Settings.formatValue(ClusterFeature.EXTENSION.nodeFormat()))
-                    .build());
+
             SettingsClient settings = new SettingsClient(admin);
             settings.enableEtcd();
             assertThat(settings.hasUpgradedEtcd()).as("enabling again upgrades").isFalse();

@@ -17,6 +17,7 @@ import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.node.NodeOptions;
 import kvstore.cluster.node.TestCluster;
+import kvstore.cluster.state.Settings;
 import kvstore.etcd.server.EtcdServer;
 import kvstore.io.DiskSpace;
 import kvstore.net.Login;
@@ -75,6 +76,16 @@ public final class EtcdCluster implements Closeable {
             start(name);
         }
         awaitReady();
+        return this;
+    }
+
+    /** Starts two of three nodes with the API in format 4, which lasts until n3 has been started. */
+    public EtcdCluster createInFormatFour() throws Exception {
+        var unused = TestCluster.createNodes(3, directory);
+        start("n1");
+        start("n2");
+        awaitReady();
+        TestCluster.propose(leader().node(), Settings.raiseFormat(Settings.EXTENSION));
         return this;
     }
 

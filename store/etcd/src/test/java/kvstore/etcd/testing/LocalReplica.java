@@ -20,7 +20,6 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.StoreOptions;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Settings;
@@ -54,7 +53,7 @@ public final class LocalReplica implements Replica, Closeable {
     private long clockMillis;
 
     public LocalReplica() {
-        this(ClusterFeature.UPGRADED_EXTENSION.nodeFormat());
+        this(Settings.UPGRADED_EXTENSION);
     }
 
     public LocalReplica(int format) {

@@ -62,8 +62,7 @@ public final class HandshakeState {
         if (isOfAnotherCluster(reply) && client.value() > GENERATION) {
             left.add(client.cluster());
         }
-        // An older node of the same cluster does not report the cluster ID.
-        client = new ClientId(reply.getClient(), reply.getCluster().isEmpty() ? client.cluster() : reply.getCluster());
+        client = new ClientId(reply.getClient(), reply.getCluster());
         last = reply;
     }
 

@@ -117,7 +117,7 @@ final class KeyOrder {
         }
         List<Pending> successors = successorsOf(write);
         if (!successors.isEmpty()) {
-            // That write starts only if this request applies no successor, as with an older leader. It then probes with
+            // That write starts only if this request applies no successor, as a leader may decide. It then probes with
             // a single one, so that not every request repeats the whole backlog.
             successors.get(0).maxSuccessors = 1;
         }

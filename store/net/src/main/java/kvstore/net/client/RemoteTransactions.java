@@ -74,13 +74,9 @@ public final class RemoteTransactions {
 
     private void checkSupported() {
         if (!greeting.has(ReadConditions.FEATURE)) {
-            throw unsupported();
+            throw new UnsupportedOperationException(
+                    "this server does not support transactions or atomic range deletion: engine=" + greeting.engine());
         }
-    }
-
-    private UnsupportedOperationException unsupported() {
-        return new UnsupportedOperationException("this server does not support transactions or atomic range deletion;"
-                + " upgrade it (in a cluster, all nodes): engine=" + greeting.engine());
     }
 
     /** Implements {@link KeyValueStore#writeIf}. */
@@ -101,17 +97,12 @@ public final class RemoteTransactions {
         }
     }
 
-    /**
-     * Returns the read point of the transaction's shard, or all read points if it spans shards. Rejects the latter if
-     * an older node took part in the snapshot.
-     */
-    private List<ReadPoint> readPoints(List<ReadPoint> shards, ReadSet reads, WriteBatch batch) {
-        if (shards.isEmpty()) {
-            throw unsupported(); // an older server or node took the snapshot
-        }
+    /** Returns the read point of the transaction's shard, or all read points if it spans shards. */
+    private static List<ReadPoint> readPoints(List<ReadPoint> shards, ReadSet reads, WriteBatch batch) {
+
         List<KeyRange> ranges = shards.size() == 1 ? List.of() : SingleShard.ranges(reads, batch);
         IntUnaryOperator shardOfSlot = slot -> indexOfShard(shards, slot);
-        if (shards.stream().allMatch(ReadPoint::getValidated) && !SingleShard.hasAll(ranges, shardOfSlot)) {
+        if (!SingleShard.hasAll(ranges, shardOfSlot)) {
             return shards;
         }
         return List.of(shards.get(ranges.isEmpty() ? 0 : SingleShard.of(ranges, shardOfSlot)));

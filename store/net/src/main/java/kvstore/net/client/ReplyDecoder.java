@@ -98,7 +98,7 @@ public final class ReplyDecoder {
         return stat == null ? 0 : stat.getValue();
     }
 
-    /** Returns the expiry time of an entry. Clusters and older servers report only the remaining TTL. */
+    /** Returns the expiry time of an entry. Clusters report only the remaining TTL. */
     static Optional<Instant> expiry(long ttlMillis, long deadlineMillis) {
         return deadlineMillis != 0
                 ? Optional.of(Instant.ofEpochMilli(deadlineMillis))

@@ -80,7 +80,7 @@ public final class WatchStream extends ClientCall.Listener<WatchReply> implement
     public void onClose(Status status, Metadata trailers) {
         end(
                 status.getCode() == Status.Code.UNIMPLEMENTED
-                        ? Failures.of(Reason.UNSUPPORTED, "this server does not support watches; upgrade it")
+                        ? Failures.of(Reason.UNSUPPORTED, "this server does not support watches")
                         : Failures.of(Reason.UNAVAILABLE, explain.apply(status)));
     }
 

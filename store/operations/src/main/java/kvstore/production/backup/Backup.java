@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.state.GroupStore;
+import kvstore.cluster.state.Settings;
 import kvstore.directory.CheckedText;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
@@ -95,7 +95,7 @@ record Backup(UUID cluster, String software, List<Group> groups, int format) {
         if (!group.extension().isActive()) {
             return 1;
         }
-        return ClusterFeature.UPGRADED_EXTENSION.isEnabled(group.settings()) ? WITH_UPGRADED_ETCD : WITH_ETCD;
+        return Settings.hasUpgradedExtension(group.settings()) ? WITH_UPGRADED_ETCD : WITH_ETCD;
     }
 
     boolean hasEtcd() {

@@ -15,12 +15,12 @@ import java.util.function.Consumer;
 import kvstore.KeyRange;
 import kvstore.StoreOptions;
 import kvstore.cluster.node.NodeClient;
-import kvstore.cluster.node.NodeName;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.InitialRevision;
 import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.state.RestoredData;
+import kvstore.cluster.state.Settings;
 import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.NodeStatus;
@@ -99,7 +99,7 @@ public final class ClusterRestore {
      * @param addresses one or more nodes, separated by commas
      * @param login an administrator's
      * @param listener called after each batch, by one thread at a time
-     * @throws IllegalArgumentException if the cluster has data, is restoring another backup, or cannot raise its format
+     * @throws IllegalArgumentException if the cluster has data, or is restoring another backup
      */
     public Result into(String addresses, Login login, Consumer<Progress> listener) throws IOException {
         try (RestoreTarget target = new RestoreTarget(addresses, login)) {
@@ -129,14 +129,9 @@ public final class ClusterRestore {
         }
     }
 
-    /** Returns the ID of the cluster's first group. The leader checks too, unless it is an older node itself. */
+    /** Returns the ID of the cluster's first group. A node that is too old would ignore the steps of a restore. */
     private static String requireSupport(List<NodeStatus> nodes) {
-        for (NodeStatus node : nodes) {
-            if (!ClusterFeature.RESTORE.isSupportedBy(node.getLogVersion())) {
-                throw new IllegalArgumentException(ClusterFeature.RESTORE.unsupportedMessage(
-                        "node " + NodeName.of(node.getNode()) + " runs an older release; upgrade it first"));
-            }
-        }
+        ClusterVersion.requireSupported(nodes);
         return nodes.get(0).getGroups(0).getGroup();
     }
 
@@ -242,16 +237,14 @@ public final class ClusterRestore {
      */
     private static List<String> copySettings(Map<String, ByteString> settings, String first, RestoreTarget target)
             throws IOException {
-        for (ClusterFeature feature : List.of(ClusterFeature.UPGRADED_EXTENSION, ClusterFeature.EXTENSION)) {
-            if (feature.isEnabled(settings)) {
-                var unused = target.call(first, node -> node.changeSetting(feature.request()));
-            }
+        if (Settings.hasExtension(settings)) {
+            var unused = target.call(first, NodeClient::enableExtension);
         }
         Map<String, ByteString> own = target.call(first, NodeClient::settings).getSettingsMap();
         List<String> kept = new ArrayList<>();
         for (Map.Entry<String, ByteString> setting : settings.entrySet()) {
             String name = setting.getKey();
-            if (ClusterFeature.isSetting(name)) {
+            if (ClusterVersion.isSetting(name)) {
                 continue;
             }
             if (!own.containsKey(name)) {

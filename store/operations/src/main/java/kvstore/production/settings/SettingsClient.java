@@ -8,7 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.peers.LeaderOnly;
-import kvstore.cluster.state.ClusterFeature;
+import kvstore.cluster.state.ClusterVersion;
+import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.ChangeSettingRequest;
 import kvstore.cluster.v1.SettingsReply;
 import kvstore.net.RefusedException;
@@ -38,29 +39,34 @@ public final class SettingsClient {
         return patiently(node::settings).getSettingsMap();
     }
 
-    /** Returns whether the cluster has ever stored a setting, after which older releases can no longer run it. */
-    public boolean hasRaisedFormat() throws IOException {
-        return ClusterFeature.SETTINGS.isEnabled(all());
-    }
-
     /** Returns whether the etcd API is enabled. */
     public boolean hasEtcd() throws IOException {
-        return ClusterFeature.EXTENSION.isEnabled(all());
+        return Settings.hasExtension(all());
     }
 
-    /** Enables the etcd API, which raises the cluster's format. Waits briefly until every reachable node knows. */
+    /** Enables the etcd API, unless that has been done. Waits briefly until every reachable node knows. */
     public void enableEtcd() throws IOException {
-        awaitAllNodes(patiently(node::enableExtension).getIndex());
+        SettingsReply known = patiently(node::settings);
+        // An API in format 4 is upgraded only by the leader, which first checks the releases of all members.
+        awaitAllNodes(
+                (Settings.hasExtension(known.getSettingsMap()) ? known : patiently(node::enableExtension)).getIndex());
     }
 
     /** Returns whether the etcd API is enabled in its newest format. */
     public boolean hasUpgradedEtcd() throws IOException {
-        return ClusterFeature.UPGRADED_EXTENSION.isEnabled(all());
+        return Settings.hasUpgradedExtension(all());
     }
 
-    /** Raises the etcd API to its newest format. Waits briefly until every reachable node knows. */
-    public void upgradeEtcd() throws IOException {
-        awaitAllNodes(patiently(node::upgradeExtension).getIndex());
+    /** Keeps the {@link ClusterVersion} from rising, or lets it rise again. */
+    public void holdVersion(boolean held) throws IOException {
+        if (!held) {
+            node.endHolds();
+            change(ClusterVersion.HOLD, before -> ByteString.EMPTY);
+        } else if (ClusterVersion.isRecorded(all())
+                || !node.statuses().stream()
+                        .allMatch(status -> status.getFormat().getHeld())) {
+            change(ClusterVersion.HOLD, before -> ClusterVersion.HELD); // a held leader of 0.7.0 may reject settings
+        }
     }
 
     /** Updates a setting by compare-and-set, then waits briefly until every reachable node has applied the change. */

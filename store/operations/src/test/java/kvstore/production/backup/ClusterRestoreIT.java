@@ -22,7 +22,6 @@ import kvstore.KeyRange;
 import kvstore.WriteBatch;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
-import kvstore.cluster.state.ClusterFeature;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.RestoreBatch;
 import kvstore.cluster.v1.RestorePlan;
@@ -184,7 +183,7 @@ class ClusterRestoreIT {
     }
 
     @Test
-    void clusterWithAKeyInOneShardIsRefusedAndKeepsItsFormat() throws Exception {
+    void clusterWithAKeyInOneShardIsRefusedAndUnchanged() throws Exception {
         cluster = sharded(directory, 2);
         try (KvClient client = cluster.client()) {
             client.put(key(1), value(2));
@@ -194,7 +193,7 @@ class ClusterRestoreIT {
                     .hasMessageContaining("has or had keys");
 
             assertThat(client.get(key(1))).isEqualTo(value(2));
-            assertThat(settings()).isEmpty();
+            assertThat(settings()).doesNotContainKey(LIMIT);
         }
     }
 
@@ -272,19 +271,6 @@ class ClusterRestoreIT {
         var unused = restore(backup, progress -> {});
 
         assertThatThrownBy(() -> restore(backup, progress -> {})).hasMessageContaining("already complete");
-    }
-
-    @Test
-    void formatHoldPreventsARestore() throws Exception {
-        cluster = TestCluster.started(1, directory);
-        try (NodeClient node = new NodeClient(cluster.address("n1"))) {
-            node.holdFormat(true);
-        }
-
-        assertThatThrownBy(() -> restore(backup, progress -> {})).hasMessageContaining("holds format changes");
-
-        assertThat(settings()).doesNotContainKey(ClusterFeature.RESTORE.setting());
-        assertThat(firstGroup().hasRestore()).isFalse();
     }
 
     @Test

@@ -5,19 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import kvstore.KeyRange;
-import kvstore.WriteBatch;
 import kvstore.cluster.node.NodeClient;
-import kvstore.cluster.node.TestCluster;
-import kvstore.cluster.state.ClusterFeature;
-import kvstore.cluster.v1.JoinRequest;
 import kvstore.net.KvClient;
 import kvstore.net.Login;
 import kvstore.net.RefusedException;
 import kvstore.net.link.Encryption;
-import kvstore.production.settings.SettingsClient;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AfterEach;
@@ -98,56 +91,6 @@ class ChangesIT {
     }
 
     @Test
-    void theFirstSettingWaitsForANodeThatMayBeOlder() throws Exception {
-        cluster.startAll(cluster.tls());
-        String away = cluster.followers().get(0);
-        cluster.stop(away);
-
-        assertThatThrownBy(() -> cluster.addUser("shop"))
-                .hasMessageContaining("nothing was changed")
-                .hasMessageContaining(away);
-        assertThat(cluster.withSettings(SettingsClient::all)).isEmpty();
-        assertThat(firstLineOf("n1")).isEqualTo("kvstore node format 1");
-    }
-
-    @Test
-    void afterTheFirstSettingOlderReleasesNeitherStartNorJoin() throws Exception {
-        cluster.startAll(cluster.tls());
-        cluster.addUser("shop");
-        JoinRequest ofOlder =
-                JoinRequest.newBuilder().setMember(TestCluster.newMember("n4")).build();
-
-        Eventually.isTrue(() -> firstLineOf("n1").equals("kvstore node format 2"));
-        try (NodeClient node = new NodeClient(cluster.member(cluster.leader()).getAddress(), Login.of(cluster.tls()))) {
-            assertThatThrownBy(() -> node.join(ofOlder)).hasMessageContaining("upgrade it first");
-        }
-    }
-
-    @Test
-    void afterTheFirstTransactionOlderReleasesNeitherStartNorJoin() throws Exception {
-        cluster.startAll(cluster.tls());
-        byte[] key = "key".getBytes(UTF_8);
-        JoinRequest ofOlder = JoinRequest.newBuilder()
-                .setMember(TestCluster.newMember("n4"))
-                .setLogVersion(ClusterFeature.SETTINGS.logVersion())
-                .build();
-        try (KvClient client = cluster.client(cluster.admin())) {
-            boolean exists = client.transact(transaction -> transaction.get(key) != null);
-            assertThat(exists).isFalse();
-            assertThat(cluster.withSettings(SettingsClient::all))
-                    .as("the settings after a read-only transaction")
-                    .isEmpty();
-
-            client.write(new WriteBatch().deleteRange(KeyRange.all()).put(key, key));
-        }
-
-        Eventually.isTrue(() -> firstLineOf("n1").equals("kvstore node format 3"));
-        try (NodeClient node = new NodeClient(cluster.member(cluster.leader()).getAddress(), Login.of(cluster.tls()))) {
-            assertThatThrownBy(() -> node.join(ofOlder)).hasMessageContaining("this cluster uses transactions");
-        }
-    }
-
-    @Test
     void aBackupIsNotedOnAllNodesAndLeavesTheWayBackOpen() throws Exception {
         cluster.startAll(Encryption.NONE);
 
@@ -214,10 +157,6 @@ class ChangesIT {
                 .containsPattern("kvstore_has_leader\\S* 0")
                 .doesNotContain("kvstore_info", "jvm_");
         assertThat(TlsLineClient.get(http, "/metrics", cluster.nobody())).startsWith("HTTP/1.1 401");
-    }
-
-    private String firstLineOf(String node) throws IOException {
-        return Files.readAllLines(cluster.directoryOf(node).resolve("NODE")).get(0);
     }
 
     private static byte[] bytes(String text) {

@@ -1,0 +1,124 @@
+package kvstore.cluster.state;
+
+import com.google.protobuf.ByteString;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Optional;
+import kvstore.cluster.contacts.NodeIds;
+import kvstore.cluster.v1.FormatStatus;
+import kvstore.cluster.v1.NodeStatus;
+import kvstore.net.v1.Write;
+
+/**
+ * The replicated cluster version, as in etcd: the newest log version that every member supports. The leader raises it
+ * once all members have reported theirs, and it never decreases.
+ *
+ * <p>Every feature up to {@link #OLDEST} is always available, because older nodes are refused. A new kind of log entry
+ * needs a higher {@link #NEWEST}, and may be proposed only once {@link #of} has reached that number.
+ */
+public final class ClusterVersion {
+    /** The log version of this release. */
+    public static final int NEWEST = 8;
+
+    /** The lowest log version that a member may have. */
+    public static final int OLDEST = 8;
+
+    /** The first release with {@link #OLDEST}. */
+    public static final String OLDEST_RELEASE = "0.7.0";
+
+    /** The setting with the version. It is absent until all members have reported once. */
+    public static final String SETTING = "cluster/version";
+
+    /** The setting that keeps the version from rising while it has any value, so that a rollback stays possible. */
+    public static final String HOLD = "cluster/hold";
+
+    /** The usual value of {@link #HOLD}. */
+    public static final ByteString HELD = ByteString.copyFromUtf8("on");
+
+    /** With the first group's ID as their value, these settings let 0.7.0 use all its features. */
+    private static final String TWO_PHASE_COMMIT = "two-phase-commit";
+
+    private static final String RESTORE = "restore";
+
+    private ClusterVersion() {}
+
+    public static int of(Map<String, ByteString> settings) {
+        return isRecorded(settings) ? Integer.parseInt(settings.get(SETTING).toStringUtf8()) : OLDEST;
+    }
+
+    /** Returns whether all members have reported a supported release, after which none can return to an older one. */
+    public static boolean isRecorded(Map<String, ByteString> settings) {
+        return settings.containsKey(SETTING);
+    }
+
+    /** Returns whether a setting describes the nodes or the format of a cluster, and is thus no user or limit. */
+    public static boolean isSetting(String name) {
+        return switch (name) {
+            case SETTING, HOLD, Settings.FORMAT, TWO_PHASE_COMMIT, RESTORE -> true;
+            default -> false;
+        };
+    }
+
+    /** Returns whether the members' reports could cause a {@link #raise}. */
+    public static boolean awaitsReports(Map<String, ByteString> settings) {
+        return raise(settings, Collections.singleton(NEWEST), "").isPresent();
+    }
+
+    /**
+     * Returns the write that raises the version and upgrades the {@link Extension}'s format, if either is due. It has no
+     * effect if the version or the hold changes first.
+     *
+     * @param reported the log version of every member
+     */
+    public static Optional<Write> raise(
+            Map<String, ByteString> settings, Collection<Integer> reported, String firstGroup) {
+        int common = Collections.min(reported);
+        int present = of(settings);
+        int next = settings.containsKey(HOLD) ? present : Math.max(present, common);
+        boolean upgrades = Settings.hasExtension(settings) && !Settings.hasUpgradedExtension(settings);
+        if (common < OLDEST || (isRecorded(settings) && next == present && !upgrades)) {
+            return Optional.empty();
+        }
+        Write.Builder write = baseline(firstGroup).toBuilder()
+                .addConditions(Settings.unchanged(SETTING, settings.getOrDefault(SETTING, ByteString.EMPTY)))
+                .addConditions(Settings.unchanged(HOLD, settings.getOrDefault(HOLD, ByteString.EMPTY)))
+                .addChanges(Settings.change(SETTING, ByteString.copyFromUtf8(Integer.toString(next))));
+        return Optional.of(
+                (upgrades ? write.mergeFrom(Settings.raiseFormat(Settings.UPGRADED_EXTENSION)) : write).build());
+    }
+
+    /** Returns the idempotent write after which a node of 0.7.0 uses all features, and refuses older releases. */
+    public static Write baseline(String firstGroup) {
+        return Settings.raiseFormat(Settings.NO_EXTENSION).toBuilder()
+                .addChanges(Settings.change(TWO_PHASE_COMMIT, ByteString.copyFromUtf8(firstGroup)))
+                .addChanges(Settings.change(RESTORE, ByteString.copyFromUtf8(firstGroup)))
+                .build();
+    }
+
+    public static FormatStatus status(Map<String, ByteString> settings) {
+        return FormatStatus.newBuilder()
+                .setRequiredLogVersion(of(settings))
+                .setOldestRelease(OLDEST_RELEASE)
+                .setHeld(settings.containsKey(HOLD))
+                .build();
+    }
+
+    /** Returns why a node cannot be in one cluster with this release, if it is too old. */
+    public static Optional<String> refusalOf(NodeStatus node) {
+        return node.getLogVersion() >= OLDEST
+                ? Optional.empty()
+                : Optional.of("node " + NodeIds.nameOf(node.getNode()) + " runs release " + node.getSoftware()
+                        + ", and this release works only beside " + OLDEST_RELEASE
+                        + " or later; stop all older nodes, and then start them with this release");
+    }
+
+    /** Throws {@link IllegalArgumentException} with the {@linkplain #refusalOf refusal} of a node that is too old. */
+    public static void requireSupported(Collection<NodeStatus> nodes) {
+        for (NodeStatus node : nodes) {
+            refusalOf(node).ifPresent(refusal -> {
+                throw new IllegalArgumentException(refusal);
+            });
+        }
+    }
+}
