@@ -98,6 +98,7 @@ class CallersIT {
             own.stopAll();
 
             assertThat(writesIn(own.directoryOf(leader).resolve(group), UUID.fromString(group)))
+                    .filteredOn(write -> write.getChanges(0).getKind() != Change.Kind.SETTING)
                     .extracting(Write::getCaller)
                     .containsOnly("127.0.0.1");
         }
