@@ -50,8 +50,8 @@ public enum StoreLocation {
      * @param what the command's operation, for the message
      */
     public static IOException nothingTo(String what, Path directory) {
-        return new IOException(
-                "there is no store in " + directory + ", so there is nothing to " + what + "; 'kv put' creates one");
+        return new IOException("there is no store in " + directory + ", so there is nothing to " + what
+                + "; name its directory with --data");
     }
 
     /**
