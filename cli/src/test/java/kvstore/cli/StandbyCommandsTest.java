@@ -44,8 +44,19 @@ class StandbyCommandsTest {
             try (Standby standby = Standby.open(engine.open(copy, OPTIONS), copy, OPTIONS, 1 << 20, link, () -> 1)) {
                 standby.copy(link, entries -> {});
             }
+            Path unfinished = temporary.resolve("unfinished");
+            Standby.open(engine.open(unfinished, OPTIONS), unfinished, OPTIONS, 1 << 20, link, () -> 2)
+                    .close();
         }
         run = new Run(copy);
+    }
+
+    @Test
+    void unfinishedCopyIsNotRead() {
+        Run reader = new Run(temporary.resolve("unfinished"));
+
+        assertThat(reader.kv("export", "-")).isEqualTo(4);
+        assertThat(reader.errors()).contains("is an unfinished copy", "kv follow");
     }
 
     @Test

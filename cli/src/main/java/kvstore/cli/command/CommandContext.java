@@ -151,11 +151,10 @@ public final class CommandContext {
         if (role.isEmpty() || role.get() == Role.LEADER) {
             return open();
         }
-        String what = switch (role.get()) {
-            case COPYING -> "is an unfinished copy";
-            case REPLACED -> "was replaced by a standby";
-            default -> "is a standby";
-        };
+        if (role.get() == Role.COPYING) {
+            throw new IOException(directory + " is an unfinished copy, which lacks keys; resume it with 'kv follow'");
+        }
+        String what = role.get() == Role.REPLACED ? "was replaced by a standby" : "is a standby";
         note("kv: " + directory + " " + what + ": reads may be stale");
         return openHere();
     }
