@@ -1,5 +1,8 @@
 package kvstore;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -19,6 +22,17 @@ public interface TimeSource {
         @Override
         public long steadyNanos() {
             return System.nanoTime();
+        }
+
+        /** Only Linux reports it: its uptime includes that time, and its monotonic clock does not. */
+        @Override
+        public long suspendedMillis() {
+            try {
+                String seconds = Files.readString(Path.of("/proc/uptime")).split(" ", 2)[0];
+                return (long) (Double.parseDouble(seconds) * 1000) - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+            } catch (IOException | NumberFormatException notLinux) {
+                return 0;
+            }
         }
 
         @Override
@@ -43,6 +57,14 @@ public interface TimeSource {
 
     /** Like {@link System#nanoTime}. */
     long steadyNanos();
+
+    /**
+     * Returns the time for which the machine has been suspended and {@link #steadyNanos} has stopped, from an arbitrary
+     * origin. It is constant if that is unknown.
+     */
+    default long suspendedMillis() {
+        return 0;
+    }
 
     /** Sleeps uninterruptibly, and preserves the interrupt status. */
     void sleep(long millis);

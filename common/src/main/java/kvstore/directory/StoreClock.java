@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import kvstore.TimeSource;
 
 /**
- * The monotonic clock by which a store's keys expire. It follows the machine's clock. If that is set back, this clock
- * keeps running from where it was, so TTLs stay exact; it is then <em>ahead</em> until the machine's clock catches up
- * or {@link ClockReset} is run.
+ * The monotonic clock by which a store's keys expire. It follows the machine's clock, but not its steps in either
+ * direction: it keeps running from where it was, so TTLs stay exact. It is then <em>ahead</em> until the machine's clock
+ * catches up or {@link ClockReset} is run, or <em>behind</em> until that clock is set back or the store is reopened.
  *
  * <p><b>Across restarts.</b> The file {@code CLOCK} holds a lower bound for the next process. Before a reader learns
  * that a key has expired, the bound is moved past the key's deadline, by at least a second so that few reads have to
@@ -27,20 +27,29 @@ final class StoreClock implements Closeable {
     private static final long AHEAD_MILLIS = 1000;
 
     /**
-     * If the machine's clock falls behind by at most this much, it counts as a routine correction, and this clock
-     * pauses until it catches up.
+     * A step of the machine's clock by at most this much counts as a routine correction. This clock follows it, or
+     * pauses until the machine's clock catches up.
      */
     private static final long MAX_CORRECTED_MILLIS = 1000;
+
+    /** The wall clock may gain one millisecond in this many on the monotonic clock without having been stepped. */
+    private static final long DRIFT_DIVISOR = 1000;
 
     private final DataDirectory directory;
     private final TimeSource source;
 
     private volatile long said;
 
-    /** The wall and monotonic times at which this clock last followed the machine's clock. Guarded by this. */
+    /** The last reading of this clock, before pauses, and the monotonic time of that reading. Guarded by this. */
     private long followedMillis;
 
     private long followedNanos;
+
+    /** The last result of {@link TimeSource#suspendedMillis}. Guarded by this. */
+    private long suspendedMillis;
+
+    /** The machine's time minus this clock's at the last reading. Guarded by this. */
+    private long offsetMillis;
 
     /** Whether the machine's clock was too far behind to be followed when it was last read. */
     private volatile boolean aheadOfMachine;
@@ -77,7 +86,8 @@ final class StoreClock implements Closeable {
         this.source = source;
         this.said = from;
         this.promised = from;
-        this.followedMillis = from;
+        this.suspendedMillis = source.suspendedMillis();
+        this.followedMillis = Math.max(from, source.wallMillis());
         this.followedNanos = source.steadyNanos();
     }
 
@@ -103,19 +113,47 @@ final class StoreClock implements Closeable {
 
     private synchronized long lookCloser(long wall) {
         long nanos = source.steadyNanos();
-        long goneOn = followedMillis + TimeUnit.NANOSECONDS.toMillis(nanos - followedNanos);
-        long now = goneOn;
-        aheadOfMachine = wall < goneOn - MAX_CORRECTED_MILLIS;
+        long elapsed = TimeUnit.NANOSECONDS.toMillis(nanos - followedNanos);
+        long tolerance = MAX_CORRECTED_MILLIS + elapsed / DRIFT_DIVISOR;
+        long now = followedMillis + elapsed;
+        boolean steppedForward = wall - now - offsetMillis > tolerance;
+        if (steppedForward) {
+            now += newlySuspendedMillis();
+        }
+        aheadOfMachine = wall < now - MAX_CORRECTED_MILLIS;
+        // Without TTLs, a step harms nothing, and it is often the first synchronization after a boot.
+        boolean behind = wall > now + tolerance && directory.mayHaveExpiringEntries();
+        offsetMillis = aheadOfMachine || behind ? wall - now : 0;
         if (aheadOfMachine) {
-            warnIfFarAhead(goneOn, wall);
-        } else {
+            warnIfFarAhead(now, wall);
+        } else if (!behind) {
             warned = false;
             now = wall;
-            followedMillis = wall;
-            followedNanos = nanos;
+        } else if (steppedForward) {
+            warnIfFarBehind();
         }
+        followedMillis = now;
+        followedNanos = aheadOfMachine || behind ? followedNanos + TimeUnit.MILLISECONDS.toNanos(elapsed) : nanos;
         said = Math.max(said, now);
         return said;
+    }
+
+    /** Returns the time that has really passed although the monotonic clock has missed it. */
+    private long newlySuspendedMillis() {
+        long before = suspendedMillis;
+        suspendedMillis = Math.max(before, source.suspendedMillis());
+        return suspendedMillis - before;
+    }
+
+    private void warnIfFarBehind() {
+        if (offsetMillis > ClockReset.TOLERANCE.toMillis()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the machine's clock was set forward, and is " + TimeUnit.MILLISECONDS.toSeconds(offsetMillis)
+                            + " s ahead of the clock of the store in " + directory.path()
+                            + "; TTLs are not affected, but absolute deadlines expire late. Correct the machine's clock,"
+                            + " or reopen the store, which shortens all TTLs by that time");
+        }
     }
 
     private void warnIfFarAhead(long storeMillis, long wallMillis) {

@@ -8,6 +8,7 @@ final class ManualTime implements TimeSource {
     long wallMillis = 1_000_000;
     long steadyMillis;
     long sleptMillis;
+    long suspendedMillis;
 
     void pass(long millis) {
         wallMillis += millis;
@@ -22,6 +23,11 @@ final class ManualTime implements TimeSource {
     @Override
     public long steadyNanos() {
         return TimeUnit.MILLISECONDS.toNanos(steadyMillis);
+    }
+
+    @Override
+    public long suspendedMillis() {
+        return suspendedMillis;
     }
 
     @Override

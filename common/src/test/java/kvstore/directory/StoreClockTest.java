@@ -35,11 +35,56 @@ class StoreClockTest {
     }
 
     @Test
-    void followsTheSystemClock() {
+    void followsTheSystemClockWhileNoKeyHasATtl() {
         assertThat(clock.now()).isEqualTo(time.wallMillis);
         time.pass(5);
         assertThat(clock.now()).isEqualTo(time.wallMillis);
         time.wallMillis += 3_600_000;
+        assertThat(clock.now()).isEqualTo(time.wallMillis);
+    }
+
+    @Test
+    void keepsItsRateIfTheSystemClockIsSetForwardAndBackAgain() throws IOException {
+        directory.allowExpiringEntries();
+        long before = clock.now();
+
+        time.wallMillis += 60_000;
+        for (int hours = 1; hours <= 24; hours++) {
+            time.pass(3_600_000);
+            assertThat(clock.now()).isEqualTo(before + hours * 3_600_000L);
+        }
+        time.wallMillis -= 60_000;
+
+        assertThat(clock.now()).isEqualTo(before + 86_400_000).isEqualTo(time.wallMillis);
+    }
+
+    @Test
+    void stepForwardThatIsUndoneAfterACrashExpiresNothing() throws IOException {
+        directory.allowExpiringEntries();
+        time.wallMillis += 86_400_000;
+        clock.promise(clock.nowForWrite() - 1);
+        time.wallMillis -= 86_400_000;
+
+        assertThat(reopened(disk.killed(), time).now()).isEqualTo(time.wallMillis);
+    }
+
+    @Test
+    void countsTheTimeForWhichTheMachineWasSuspended() throws IOException {
+        directory.allowExpiringEntries();
+
+        for (int i = 0; i < 2; i++) {
+            time.wallMillis += 3_600_000;
+            time.suspendedMillis += 3_600_000;
+            assertThat(clock.now()).isEqualTo(time.wallMillis);
+        }
+    }
+
+    @Test
+    void followsTheDriftOfAnIdleDay() throws IOException {
+        directory.allowExpiringEntries();
+        time.pass(86_400_000);
+        time.wallMillis += 5_000;
+
         assertThat(clock.now()).isEqualTo(time.wallMillis);
     }
 

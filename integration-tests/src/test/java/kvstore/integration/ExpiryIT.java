@@ -263,6 +263,22 @@ class ExpiryIT {
     }
 
     @Test
+    @DisplayName("P13.6: setting the clock forward does not change remaining TTLs")
+    void aClockThatIsSetForwardChangesNoTimeToLive() throws IOException {
+        store.put(KEY, bytes("v"), SECOND);
+        time.wallMillis.addAndGet(Duration.ofDays(1).toMillis());
+        store.put(bytes("later"), bytes("v"), Duration.ofSeconds(3));
+
+        time.pass(SECOND);
+        assertThat(contents(store)).hasToString("{k=v, later=v}");
+        time.wallMillis.addAndGet(-Duration.ofDays(1).toMillis());
+        time.pass(SECOND);
+        assertThat(contents(store)).hasToString("{later=v}");
+        time.pass(Duration.ofSeconds(2));
+        assertThat(contents(store)).isEmpty();
+    }
+
+    @Test
     @DisplayName("P13.6: a restart after the clock was set back does not revive a key")
     void aRestartAfterTheClockWasSetBackKeepsTheElapsedTime() throws IOException {
         store.put(KEY, bytes("v"), Duration.ofMinutes(1));

@@ -54,7 +54,7 @@ class ExpiryRacesTest {
 
         @Override
         public long steadyNanos() {
-            return 0;
+            return millis.get() * 1_000_000;
         }
 
         @Override
