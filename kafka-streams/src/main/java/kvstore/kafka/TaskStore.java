@@ -65,8 +65,7 @@ final class TaskStore implements Closeable {
         StoreOptions options = environment.options();
         StoreConfig config = StoreConfig.parse(context.appConfigs());
         Path task = context.stateDir().toPath();
-        if (options.disk().exists(task.resolve("rocksdb").resolve(name))) {
-            // Kafka Streams could apply RocksDB's checkpoint to the empty store, and skip the restoration.
+        if (!RocksDbFence.claim(options.disk(), task, name)) {
             throw incompatible(task, "RocksDB's files for this store");
         }
         SharedResources shared = SharedResources.acquire(config.budget());

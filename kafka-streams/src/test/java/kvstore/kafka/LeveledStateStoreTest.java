@@ -264,6 +264,15 @@ class LeveledStateStoreTest {
     }
 
     @Test
+    void storeKeepsItsDataAfterRocksDbHasFailedToOpenIt() throws IOException {
+        put("a");
+        store.close();
+        disk.createDirectories(Path.of("/state/0_3/rocksdb/counts"));
+
+        assertThat(keys(open(disk, "plain").all())).containsExactly("a");
+    }
+
+    @Test
     void otherValueFormatIsRejectedAndTheDirectoryReleased() {
         put("a");
         store.close();

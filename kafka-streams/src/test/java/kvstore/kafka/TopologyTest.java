@@ -1,7 +1,9 @@
 package kvstore.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.lang.reflect.Method;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -33,6 +35,7 @@ import org.apache.kafka.streams.query.QueryConfig;
 import org.apache.kafka.streams.query.TimestampedKeyQuery;
 import org.apache.kafka.streams.state.KeyValueStore;
 import org.apache.kafka.streams.state.ValueAndTimestamp;
+import org.apache.kafka.streams.state.internals.StoreQueryUtils;
 import org.apache.kafka.streams.test.TestRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -97,6 +100,19 @@ class TopologyTest {
                                     new QueryConfig(false))
                             .getResult())
                     .isEqualTo(ValueAndTimestamp.make(2L, 20));
+        }
+    }
+
+    /** Calls the method with which Kafka's RocksDB store reads its position when it opens. */
+    @Test
+    void switchToRocksDbFailsAndNamesTheRemedy() {
+        try (TopologyTestDriver driver = count(Materialized.as("counts"), properties())) {
+            send(driver, "tea", 10);
+            File task = directory.resolve("app/0_0").toFile();
+
+            assertThatThrownBy(() ->
+                            StoreQueryUtils.maybeMigrateExistingPositionFile(task, "counts", Position.emptyPosition()))
+                    .hasMessageContaining("KafkaStreams.cleanUp()");
         }
     }
 
