@@ -243,6 +243,11 @@ public final class ServedStore implements StoreService, Closeable {
         Get get = request.getGet();
         try {
             Found found = find(get.getKey(), true);
+            if (get.getWithStamp()) {
+                found = found.toBuilder()
+                        .setStamp(changes.stamps().of(get.getKey()))
+                        .build();
+            }
             return Reply.newBuilder()
                     .setId(request.getId())
                     .setFound(get.getWithoutValue() ? StoreService.withoutValue(found) : found)

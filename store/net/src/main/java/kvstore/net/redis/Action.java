@@ -14,7 +14,7 @@ sealed interface Action {
      * @param reads the keys whose values are needed
      * @param finds the keys for which only existence and expiry are needed; their values, which may be large, are left
      *     empty
-     * @param together whether the reads must be atomic even if nothing is changed
+     * @param watches the keys whose {@link KeyStamp} is needed
      * @param decide computes the reply, and must validate everything before making changes. It may be called again with
      *     newer entries after a conflict
      * @param parts per-key actions whose replies are summed, used if a cluster cannot execute this action atomically.
@@ -24,26 +24,25 @@ sealed interface Action {
     record OnEntries(
             List<ByteString> reads,
             List<ByteString> finds,
-            boolean together,
+            List<ByteString> watches,
             Function<WriteBuffer, Answer> decide,
             Supplier<List<OnEntries>> parts,
             boolean readOnly)
             implements Action {
-        OnEntries(
-                List<ByteString> reads,
-                List<ByteString> finds,
-                boolean together,
-                Function<WriteBuffer, Answer> decide,
-                Supplier<List<OnEntries>> parts) {
-            this(reads, finds, together, decide, parts, false);
-        }
-
-        OnEntries(List<ByteString> reads, boolean together, Function<WriteBuffer, Answer> decide) {
-            this(reads, List.of(), together, decide, List::of);
+        OnEntries(List<ByteString> reads, List<ByteString> finds, Function<WriteBuffer, Answer> decide) {
+            this(reads, finds, List.of(), decide, List::of, false);
         }
 
         OnEntries asReadOnly() {
-            return new OnEntries(reads, finds, together, decide, parts, true);
+            return new OnEntries(reads, finds, watches, decide, parts, true);
+        }
+
+        int keyCount() {
+            return reads.size() + finds.size();
+        }
+
+        boolean needs(ByteString key) {
+            return reads.contains(key) || finds.contains(key);
         }
     }
 
@@ -52,20 +51,20 @@ sealed interface Action {
 
     /** Returns an action with a fixed reply that does not access the store. */
     static OnEntries answer(Answer answer) {
-        return new OnEntries(List.of(), false, draft -> answer).asReadOnly();
+        return new OnEntries(List.of(), List.of(), draft -> answer).asReadOnly();
     }
 
     /** Returns a blind write: an action that reads nothing. */
     static OnEntries blind(Function<WriteBuffer, Answer> decide) {
-        return new OnEntries(List.of(), false, decide);
+        return new OnEntries(List.of(), List.of(), decide);
     }
 
     static OnEntries on(ByteString key, Function<WriteBuffer, Answer> decide) {
-        return new OnEntries(List.of(key), false, decide);
+        return new OnEntries(List.of(key), List.of(), decide);
     }
 
     static OnEntries on(List<ByteString> keys, Function<WriteBuffer, Answer> decide) {
-        return new OnEntries(keys, keys.size() > 1, decide);
+        return new OnEntries(keys, List.of(), decide);
     }
 
     /** Returns an action that needs a key's existence and expiry, but not its value. */
@@ -75,6 +74,6 @@ sealed interface Action {
 
     static OnEntries onPresence(
             List<ByteString> keys, Function<WriteBuffer, Answer> decide, Supplier<List<OnEntries>> parts) {
-        return new OnEntries(List.of(), keys, keys.size() > 1, decide, parts);
+        return new OnEntries(List.of(), keys, List.of(), decide, parts, false);
     }
 }

@@ -2,10 +2,12 @@ package kvstore.net.redis;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -22,7 +24,7 @@ import kvstore.net.v1.Request;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The read set of a batch of actions, fetched concurrently. Value sizes are unknown in advance, so values that exceed
+ * The read set of a batch of actions. Value sizes are unknown in advance, so values that exceed
  * the memory limit are dropped as they arrive.
  */
 final class BatchReads {
@@ -39,8 +41,8 @@ final class BatchReads {
     private final Map<ByteString, Failure> failed = new HashMap<>();
     private final Set<ByteString> dropped = new HashSet<>();
 
-    /** The stamps of keys that were read from a snapshot; see {@link #addStamps}. */
-    private final Map<ByteString, KeyStamp> laterStamps = new HashMap<>();
+    /** The watched keys with their stamps, if there are any; see {@link #addStamps}. */
+    private @Nullable BatchReads stamps;
 
     /** The gets that {@link StoreService#findNow} could not serve. */
     private final List<Request> slow = new ArrayList<>();
@@ -50,37 +52,39 @@ final class BatchReads {
     /** {@code null} if the keys are read separately; otherwise the threads for {@link StoreService#getAtomically}. */
     private final @Nullable Executor snapshotReaders;
 
-    private boolean needsVersions = true;
+    private boolean readOnly;
+    private int inOrder;
 
     private BatchReads(@Nullable Executor snapshotReaders) {
         this.snapshotReaders = snapshotReaders;
     }
 
     /**
-     * Reads each key separately, with its version unless all actions are read-only.
+     * Reads each key separately, with its version. Read-only actions need no versions, and get a snapshot unless their
+     * keys can be read in order.
      *
      * @param done called on the thread that reads the last entry, possibly before this method returns
      */
-    static void read(StoreService service, List<OnEntries> actions, Consumer<BatchReads> done) {
+    static void read(RedisServer.Shared shared, List<OnEntries> actions, Consumer<BatchReads> done) {
         BatchReads reads = new BatchReads(null);
-        reads.needsVersions = !actions.stream().allMatch(OnEntries::readOnly);
-        reads.fetch(service, actions, done);
+        reads.readOnly = actions.stream().allMatch(OnEntries::readOnly);
+        if (reads.addAll(shared.service(), actions)) {
+            reads.askForSlow(shared.service(), entries -> entries.addStamps(shared.service(), actions, done));
+        } else {
+            readAtomically(shared, actions, done);
+        }
     }
 
     /** Like {@link #read}, but reads all keys at one instant. The entries have no versions. */
     static void readAtomically(RedisServer.Shared shared, List<OnEntries> actions, Consumer<BatchReads> done) {
-        readSnapshot(shared, actions, SNAPSHOT_ATTEMPTS, snapshot -> {
-            if (actions.stream().allMatch(OnEntries::readOnly)) {
-                done.accept(snapshot);
-            } else {
-                snapshot.addStamps(shared.service(), actions, done);
-            }
-        });
+        readSnapshot(shared, actions, SNAPSHOT_ATTEMPTS, entries -> entries.addStamps(shared.service(), actions, done));
     }
 
     private static void readSnapshot(
             RedisServer.Shared shared, List<OnEntries> actions, int attempts, Consumer<BatchReads> done) {
-        new BatchReads(shared.readers()).fetch(shared.service(), actions, entries -> {
+        BatchReads snapshot = new BatchReads(shared.readers());
+        var unused = snapshot.addAll(shared.service(), actions);
+        snapshot.askForSlow(shared.service(), entries -> {
             if (attempts > 1 && entries.hasLostSnapshot()) {
                 readSnapshot(shared, actions, attempts - 1, done);
             } else {
@@ -94,51 +98,84 @@ final class BatchReads {
     }
 
     /**
-     * Adds the stamps that a snapshot lacks. They are read after the snapshot: a key that still has its watched
-     * stamp then, had it in the snapshot too.
+     * Reads the stamps of watched keys after all entries: a key that still has its watched stamp then, had it when the
+     * entries were read.
      */
     private void addStamps(StoreService service, List<OnEntries> actions, Consumer<BatchReads> done) {
-        BatchReads later = new BatchReads(null);
-        actions.stream()
-                .flatMap(action -> action.finds().stream())
-                .filter(key ->
-                        found.getOrDefault(key, Found.getDefaultInstance()).hasValue())
-                .forEach(key -> later.add(service, key, false));
-        later.askForSlow(service, versions -> {
-            versions.found.forEach(
-                    (key, entry) -> laterStamps.put(key, entry.hasValue() ? KeyStamp.of(entry) : KeyStamp.CHANGED));
-            found.keySet().removeAll(versions.failed.keySet());
-            failed.putAll(versions.failed);
+        BatchReads later = null;
+        for (OnEntries action : actions) {
+            for (ByteString key : action.watches()) {
+                later = later == null ? new BatchReads(null) : later;
+                if (later.found.put(key, Found.getDefaultInstance()) == null && !key.isEmpty()) {
+                    later.addSlow(
+                            Get.newBuilder().setKey(key).setWithoutValue(true).setWithStamp(true));
+                }
+            }
+        }
+        stamps = later;
+        if (later == null) {
             done.accept(this);
-        });
+        } else {
+            later.askForSlow(service, stamped -> done.accept(this));
+        }
     }
 
     boolean isAtomic() {
         return snapshotReaders != null;
     }
 
-    private void fetch(StoreService service, List<OnEntries> actions, Consumer<BatchReads> done) {
-        for (OnEntries action : actions) {
-            action.reads().forEach(key -> add(service, key, true));
+    /** Returns the number of leading actions that have at most one key, which was read after those of the earlier ones. */
+    int inOrder() {
+        return inOrder;
+    }
+
+    /** Returns false, and stops reading, if the actions are read-only and need a snapshot. */
+    private boolean addAll(StoreService service, List<OnEntries> actions) {
+        // A key is read once, so an action that does not need its value must fetch it for a later one that does.
+        Set<ByteString> valuesNeeded = null;
+        ByteString last = null;
+        for (int i = 0; i < actions.size(); i++) {
+            OnEntries action = actions.get(i);
+            if (inOrder == i && action.keyCount() == 0) {
+                inOrder++;
+            } else if (inOrder == i && action.keyCount() == 1) {
+                ByteString key = (action.reads().isEmpty() ? action.finds() : action.reads()).get(0);
+                inOrder += key.equals(last) || (slow.isEmpty() && !has(key)) ? 1 : 0;
+                last = key;
+            }
+            if (readOnly && inOrder <= i) {
+                return false;
+            }
+            for (ByteString key : action.reads()) {
+                add(service, key, true);
+            }
+            for (ByteString key : action.finds()) {
+                valuesNeeded = valuesNeeded == null ? valuesNeeded(actions) : valuesNeeded;
+                add(service, key, valuesNeeded.contains(key));
+            }
         }
-        for (OnEntries action : actions) {
-            action.finds().forEach(key -> add(service, key, false));
-        }
-        askForSlow(service, done);
+        return true;
+    }
+
+    private static Set<ByteString> valuesNeeded(List<OnEntries> actions) {
+        Set<ByteString> keys = new HashSet<>();
+        actions.forEach(action -> keys.addAll(action.reads()));
+        return keys;
+    }
+
+    private boolean has(ByteString key) {
+        return found.containsKey(key) || dropped.contains(key);
     }
 
     private void add(StoreService service, ByteString key, boolean value) {
-        if (found.containsKey(key) || dropped.contains(key)) {
+        if (has(key)) {
             return;
         }
         // The empty key never exists, but clients may request it.
         Found entry = key.isEmpty() ? Found.getDefaultInstance() : isAtomic() ? null : findNow(service, key);
         if (entry == null) {
             found.put(key, Found.getDefaultInstance());
-            slow.add(Request.newBuilder()
-                    .setId(slow.size())
-                    .setGet(Get.newBuilder().setKey(key).setWithoutValue(!value))
-                    .build());
+            addSlow(Get.newBuilder().setKey(key).setWithoutValue(!value));
         } else if (value && isTooMuch(entry)) {
             dropped.add(key);
         } else {
@@ -146,8 +183,12 @@ final class BatchReads {
         }
     }
 
+    private void addSlow(Get.Builder get) {
+        slow.add(Request.newBuilder().setId(slow.size()).setGet(get).build());
+    }
+
     private @Nullable Found findNow(StoreService service, ByteString key) {
-        return needsVersions ? service.findNow(key) : service.findNowWithoutVersion(key);
+        return readOnly ? service.findNowWithoutVersion(key) : service.findNow(key);
     }
 
     private void askForSlow(StoreService service, Consumer<BatchReads> done) {
@@ -159,9 +200,7 @@ final class BatchReads {
         AtomicInteger missing = new AtomicInteger(slow.size());
         Consumer<Reply> receiver = reply -> {
             int place = (int) reply.getId();
-            if (slow.get(place).getGet().getWithoutValue()) {
-                replies.set(place, withoutValue(reply));
-            } else if (!isTooMuch(reply.getFound())) {
+            if (!isTooMuch(reply.getFound())) {
                 replies.set(place, reply);
             }
             if (missing.decrementAndGet() == 0) {
@@ -176,15 +215,6 @@ final class BatchReads {
         } else {
             service.getAtomically(slow, snapshotReaders, receiver);
         }
-    }
-
-    /** Strips the value, which older cluster nodes send even when it was not requested. */
-    private static Reply withoutValue(Reply reply) {
-        return reply.getFound().getValue().isEmpty()
-                ? reply
-                : reply.toBuilder()
-                        .setFound(StoreService.withoutValue(reply.getFound()))
-                        .build();
     }
 
     private void keep(ByteString key, @Nullable Reply reply) {
@@ -208,7 +238,8 @@ final class BatchReads {
     /** Returns the number of leading actions for which no value was dropped. */
     int possible(List<OnEntries> actions) {
         for (int i = 0; i < actions.size() && !dropped.isEmpty(); i++) {
-            if (actions.get(i).reads().stream().anyMatch(dropped::contains)) {
+            OnEntries action = actions.get(i);
+            if (!Collections.disjoint(dropped, action.reads()) || !Collections.disjoint(dropped, action.finds())) {
                 return i;
             }
         }
@@ -235,8 +266,9 @@ final class BatchReads {
         throw RedisErrors.of(failure);
     }
 
-    KeyStamp stamp(ByteString key) {
-        return laterStamps.getOrDefault(key, KeyStamp.of(get(key)));
+    /** Like {@link #get}, for a watched key. The entry has a stamp, and no value. */
+    Found stamped(ByteString key) {
+        return Objects.requireNonNull(stamps).get(key);
     }
 
     static CommandException tooMuch() {

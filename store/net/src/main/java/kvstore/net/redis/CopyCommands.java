@@ -89,8 +89,6 @@ final class CopyCommands {
     /** Builds the action. The target key is read only if the outcome depends on whether it exists. */
     private static Action action(
             ByteString source, ByteString target, boolean replace, Function<WriteBuffer, Answer> decide) {
-        return replace
-                ? Action.on(source, decide)
-                : new OnEntries(List.of(source), List.of(target), true, decide, List::of);
+        return replace ? Action.on(source, decide) : new OnEntries(List.of(source), List.of(target), decide);
     }
 }

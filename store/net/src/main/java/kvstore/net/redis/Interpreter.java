@@ -4,14 +4,9 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Turns commands into actions. Between {@code MULTI} and {@code EXEC}, most commands are only queued. */
 final class Interpreter {
-    private static final Logger LOG = LoggerFactory.getLogger(Interpreter.class);
-
     private static final Set<String> AT_ONCE = Set.of("exec", "discard", "multi", "watch", "quit", "reset");
 
     /** Commands that need no authentication, and may change the identity used for later commands. */
@@ -30,8 +25,15 @@ final class Interpreter {
     private static final Set<String> SCRIPTS =
             Set.of("eval", "evalsha", "eval_ro", "evalsha_ro", "script", "fcall", "fcall_ro", "function");
 
+    /**
+     * Libraries hide an ordinary error: django-redis falls back to a read and a write that lose increments, and phpredis
+     * returns false. {@code NOAUTH} is the one prefix for which both throw without retrying. Closing the connection
+     * would give no reason, and clients that reconnect would send the script again.
+     */
+    private static final Answer NO_SCRIPTS = Answer.error("NOAUTH this server does not run Lua scripts, for any user;"
+            + " see docs/redis.md for libraries that need none");
+
     private final CommandTable table;
-    private final AtomicBoolean hasWarnedOfScripts = new AtomicBoolean();
 
     Interpreter(CommandTable table) {
         this.table = table;
@@ -60,15 +62,15 @@ final class Interpreter {
             }
         } catch (CommandException e) {
             String name = CommandArguments.lower(words.get(0));
-            if (SCRIPTS.contains(name)) {
-                warnOfScripts(name, session);
-            }
             if (HTTP.contains(name)) {
                 session.end();
                 return Action.answer(Answer.SILENCE);
             }
             if (transaction != null) {
                 transaction.breakOff();
+            }
+            if (SCRIPTS.contains(name)) {
+                return Action.answer(NO_SCRIPTS);
             }
             return Action.answer(e.answer());
         }
@@ -80,18 +82,6 @@ final class Interpreter {
             return command.prepare(words, session);
         } catch (CommandException e) {
             return Action.answer(e.answer());
-        }
-    }
-
-    /** Logs the first script, because some libraries hide the error from their application. */
-    private void warnOfScripts(String command, Session session) {
-        if (hasWarnedOfScripts.compareAndSet(false, true)) {
-            LOG.warn(
-                    "a Redis client sent {}, but Lua scripts are not supported. Some libraries hide the error:"
-                            + " django-redis loses concurrent increments, and Laravel does not release its locks; see"
-                            + " docs/redis.md for alternatives. Further scripts are not logged: client={}",
-                    command.toUpperCase(Locale.ROOT),
-                    session.address());
         }
     }
 

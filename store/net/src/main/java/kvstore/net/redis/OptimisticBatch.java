@@ -2,10 +2,7 @@ package kvstore.net.redis;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Collection;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import kvstore.net.link.Failures;
@@ -14,6 +11,7 @@ import kvstore.net.redis.Action.OnEntries;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Reply;
+import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>So 32 pipelined commands take one read and one write, and a transaction needs no special handling.
  *
- * <p>A batch that only reads needs no write. If one of its commands reads several keys, it reads a snapshot.
+ * <p><b>Order.</b> The commands take effect in their order, because the write is atomic, even across shards, and
+ * validates the reads; see {@link TentativeResults}. A batch that changes nothing reads its keys one after the other,
+ * or else from a snapshot. A batch that has to be split runs its parts one after the other.
  */
 final class OptimisticBatch {
     private final RedisServer.Shared shared;
@@ -91,62 +91,37 @@ final class OptimisticBatch {
     }
 
     private void read() {
-        if (needsOnlySnapshot()) {
-            readAtomically();
-        } else {
-            BatchReads.read(shared.service(), actions, entries -> loop.run(() -> decide(entries)));
-        }
-    }
-
-    private boolean needsOnlySnapshot() {
-        boolean severalKeys = false;
-        for (OnEntries action : actions) {
-            if (!action.readOnly()) {
-                return false;
-            }
-            severalKeys |= action.together();
-        }
-        return severalKeys;
-    }
-
-    private void readAtomically() {
-        BatchReads.readAtomically(shared, actions, entries -> loop.run(() -> decide(entries)));
+        BatchReads.read(shared, actions, entries -> loop.run(() -> decide(entries)));
     }
 
     private void decide(BatchReads entries) {
-        WriteBatcher outbox = new WriteBatcher();
-        decide(entries, outbox);
-        outbox.sendTo(shared.service());
-    }
-
-    /** @param outbox receives the write, if there is one; the caller must send it */
-    private void decide(BatchReads entries, WriteBatcher outbox) {
         int possible = entries.possible(actions);
         if (possible == 0 && actions.size() > 1) {
-            startFirstAlone();
+            startPart(actions.subList(0, 1), this::finish);
             return;
         }
         TentativeResults decisions = new TentativeResults(actions.subList(0, Math.max(1, possible)), entries);
-        if (entries.isAtomic() && decisions.hasChanges()) {
+        if (decisions.hasChanges() && entries.isAtomic()) {
             again(); // The keys have changed since the first read, and the write needs their versions.
-            return;
-        }
-        if (entries.isAtomic() || decisions.isDone()) {
+        } else if (decisions.hasChanges()) {
+            submit(decisions);
+        } else if (decisions.needsValidation() && !entries.isAtomic()) {
+            BatchReads.readAtomically(shared, actions, snapshot -> loop.run(() -> decide(snapshot)));
+        } else {
             finish(decisions.answers());
-            return;
         }
-        submit(decisions.write(), decisions, entries, outbox);
     }
 
-    private void submit(Write write, TentativeResults decisions, BatchReads entries, WriteBatcher outbox) {
-        Consumer<Reply> receiver = reply -> loop.run(() -> written(write, reply, decisions, entries));
+    private void submit(TentativeResults decisions) {
+        Write write = decisions.write();
+        Consumer<Reply> receiver = reply -> loop.run(() -> written(write, reply, decisions));
         try {
             checkSize(write);
         } catch (IllegalArgumentException e) {
             receiver.accept(Failures.reply(0, Failures.of(e)));
             return;
         }
-        outbox.add(write, receiver);
+        shared.service().ask(List.of(Request.newBuilder().setWrite(write).build()), receiver);
     }
 
     /**
@@ -161,49 +136,46 @@ final class OptimisticBatch {
         WriteLimits.OF_STORES.checkWrite(bytes);
     }
 
-    private void written(Write write, Reply reply, TentativeResults decisions, BatchReads entries) {
+    private void written(Write write, Reply reply, TentativeResults decisions) {
         int refused = reply.getWritten().getRefusedCondition();
-        if (refused > 0 && endOfTurn != null) {
-            read(); // Conflict with a client that was not queued for the key.
-        } else if (refused > 0) {
-            shared.contended().enter(new ContendedKeys.Key(shared.claim(), key(refused, write)), this);
+        if (refused > 0) {
+            retry(key(refused, write), decisions);
         } else if (!reply.hasFailure()) {
             finish(decisions.answers());
-        } else if (!nothingDone(reply.getFailure()) || !resubmit(write, reply.getFailure(), decisions, entries)) {
+        } else if (!nothingDone(reply.getFailure()) || !resubmit(reply.getFailure(), decisions.actions())) {
             finish(decisions.refused(RedisErrors.of(reply.getFailure()).answer()));
         }
     }
 
-    /**
-     * Continues a batch whose write the service has rejected, usually in parts. Returns false if there is no other way
-     * to execute it.
-     */
-    private boolean resubmit(Write write, Failure failure, TentativeResults decisions, BatchReads entries) {
-        List<OnEntries> together = decisions.actions();
-        if (write.getChangesCount() == 0) {
-            // Conditions across shards would need two-phase commit, but reads from a snapshot need no check.
-            readAtomically();
-        } else if (together.size() > 1) {
-            Collection<List<Integer>> groups = Failures.isCrossSlot(failure) ? decisions.bySlots() : List.of();
-            if (groups.size() > 1) {
-                startAtOnce(together, groups, entries, this::finish);
-            } else if (groups.size() == 1 && write.getOneShard() && decisions.hasWriteAcrossSlots()) {
-                // The commands depend on each other, so they share one two-phase commit instead of taking turns.
-                WriteBatcher outbox = new WriteBatcher();
-                submit(write.toBuilder().setOneShard(false).build(), decisions, entries, outbox);
-                outbox.sendTo(shared.service());
-            } else {
-                startHalves(together); // Bisect: one command is invalid, or the batch is too large.
-            }
+    /** Continues a batch after another client has changed a key that it read. */
+    private void retry(ByteString key, TentativeResults decisions) {
+        List<OnEntries> all = decisions.actions();
+        if (all.size() > 1 && !decisions.isReadByWriter(key)) {
+            // A read of a hot key could fail every validation. At the start of a batch, it needs none.
+            split(
+                    all,
+                    IntStream.range(1, all.size())
+                            .filter(i -> all.get(i).needs(key))
+                            .findFirst()
+                            .orElse(1));
+        } else if (endOfTurn != null) {
+            read(); // Conflict with a client that was not queued for the key.
         } else {
-            List<OnEntries> parts = together.get(0).parts().get();
-            if (parts.isEmpty() || failure.getReason() == Failure.Reason.DENIED) {
-                return false;
-            }
-            List<List<Integer>> each =
-                    IntStream.range(0, parts.size()).mapToObj(List::of).toList();
-            startAtOnce(parts, each, entries, counts -> finish(List.of(Answer.sum(counts))));
+            shared.contended().enter(new ContendedKeys.Key(shared.claim(), key), this);
         }
+    }
+
+    /** Continues a batch whose write the service has rejected. Returns false if there is no other way to execute it. */
+    private boolean resubmit(Failure failure, List<OnEntries> all) {
+        if (all.size() > 1) {
+            split(all, all.size() / 2); // Bisect: one command is invalid, or the batch is too large.
+            return true;
+        }
+        List<OnEntries> parts = all.get(0).parts().get();
+        if (parts.isEmpty() || failure.getReason() == Failure.Reason.DENIED) {
+            return false;
+        }
+        startPart(parts, counts -> finish(List.of(Answer.sum(counts))));
         return true;
     }
 
@@ -224,68 +196,27 @@ final class OptimisticBatch {
         };
     }
 
-    private void startFirstAlone() {
-        OptimisticBatch first = new OptimisticBatch(shared, loop, actions.subList(0, 1), done);
-        first.endOfTurn = endOfTurn;
-        first.again();
-    }
-
-    /**
-     * Executes groups of actions concurrently.
-     *
-     * @param groups the indexes of each group's actions
-     * @param entries the entries already read for the actions
-     */
-    private void startAtOnce(
-            List<OnEntries> all, Collection<List<Integer>> groups, BatchReads entries, Consumer<List<Answer>> then) {
-        Answer[] answers = new Answer[all.size()];
-        AtomicInteger missing = new AtomicInteger(groups.size());
-        WriteBatcher outbox = new WriteBatcher();
-        for (List<Integer> places : groups) {
-            part(places.stream().map(all::get).toList(), some -> {
-                        for (int i = 0; i < places.size(); i++) {
-                            answers[places.get(i)] = some.get(i);
-                        }
-                        if (missing.decrementAndGet() == 0) {
-                            then.accept(Arrays.asList(answers));
-                        }
-                    })
-                    .decide(entries, outbox);
-        }
-        outbox.sendTo(shared.service());
-    }
-
-    private void startHalves(List<OnEntries> all) {
-        int half = all.size() / 2;
-        part(
-                        all.subList(0, half),
-                        first -> part(all.subList(half, all.size()), second -> {
-                                    first.addAll(second);
-                                    finish(first);
-                                })
-                                .again())
-                .again();
-    }
-
-    /** Returns a run for a subset of the actions, which completes only when all of them have replies. */
-    private OptimisticBatch part(List<OnEntries> some, Consumer<List<Answer>> then) {
-        List<Answer> answers = new ArrayList<>(some.size());
-        OptimisticBatch part = new OptimisticBatch(shared, loop, some, more -> {
-            answers.addAll(more);
-            if (answers.size() == some.size()) {
-                then.accept(answers);
-            } else {
-                part(some.subList(answers.size(), some.size()), rest -> {
-                            answers.addAll(rest);
-                            then.accept(answers);
-                        })
-                        .again();
+    /** Executes the actions before an index, and then the others. */
+    private void split(List<OnEntries> all, int at) {
+        startPart(all.subList(0, at), first -> {
+            if (first.size() < at) {
+                finish(first); // large replies
+                return;
             }
+            startPart(all.subList(at, all.size()), second -> {
+                List<Answer> both = new ArrayList<>(first);
+                both.addAll(second);
+                finish(both);
+            });
         });
+    }
+
+    private void startPart(List<OnEntries> some, Consumer<List<Answer>> then) {
+        OptimisticBatch part = new OptimisticBatch(shared, loop, some, then);
         if (endOfTurn != null) {
             part.endOfTurn = () -> {}; // This run already holds the key, so the part must not queue for it.
         }
-        return part;
+        part.again();
     }
 
     private void finish(List<Answer> answers) {

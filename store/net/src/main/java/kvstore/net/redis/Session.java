@@ -1,9 +1,12 @@
 package kvstore.net.redis;
 
 import com.google.protobuf.ByteString;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import kvstore.net.store.ChangeStamps;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Session {
     private static final int NO_TRANSACTION = -1;
+    private static final int MAX_WATCHED_BYTES = ChangeStamps.MAX_BYTES / 2;
 
     private final long id;
     private final String address;
@@ -29,6 +33,8 @@ final class Session {
 
     /** The keys of {@code WATCH}, with their stamps at that time. */
     private Map<ByteString, KeyStamp> watched = new HashMap<>();
+
+    private int watchedBytes;
 
     Session(long id, String address, AuthState access) {
         this.access = access;
@@ -106,12 +112,33 @@ final class Session {
         return transaction == null ? 0 : transaction.bytes();
     }
 
+    /**
+     * Marks the keys that are not watched yet as changed, so that {@code EXEC} aborts if their stamps cannot be read.
+     *
+     * @return those keys
+     * @throws CommandException if the server could not remember so many stamps
+     */
+    List<ByteString> beginWatching(List<ByteString> keys) {
+        List<ByteString> added = new ArrayList<>();
+        for (ByteString key : keys) {
+            if (watchedBytes <= MAX_WATCHED_BYTES && watched.putIfAbsent(key, KeyStamp.CHANGED) == null) {
+                watchedBytes += ChangeStamps.bytes(key);
+                added.add(key);
+            }
+        }
+        if (watchedBytes > MAX_WATCHED_BYTES) {
+            throw new CommandException("ERR too many keys are watched; send UNWATCH, and use smaller transactions");
+        }
+        return added;
+    }
+
     void watch(ByteString key, KeyStamp stamp) {
-        watched.putIfAbsent(key, stamp);
+        watched.put(key, stamp);
     }
 
     void unwatch() {
         watched = new HashMap<>();
+        watchedBytes = 0;
     }
 
     /** Ends the transaction, and returns the watched stamps on which its success depends. */

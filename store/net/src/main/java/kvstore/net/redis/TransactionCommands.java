@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import kvstore.net.redis.Action.OnEntries;
 import kvstore.net.redis.Command.Keys;
 
@@ -57,16 +58,28 @@ final class TransactionCommands {
         }
         List<ByteString> reads = new ArrayList<>();
         List<ByteString> finds = new ArrayList<>(watched.keySet());
+        List<ByteString> guards = new ArrayList<>();
         List<OnEntries> actions = new ArrayList<>();
+        // A cluster's commit cannot detect that an absent key was created and deleted after its stamp was read. It does
+        // detect a change of any key of the transaction, so no update that the absent key guards is overwritten.
+        boolean guarded = watched.values().stream().anyMatch(stamp -> !stamp.exists());
         for (List<ByteString> words : transaction.commands()) {
             OnEntries action = prepare(words, session);
             reads.addAll(action.reads());
             finds.addAll(action.finds());
+            if (guarded && !action.readOnly()) {
+                guards.addAll(table.find(words).keys().in(words));
+            }
             actions.add(action);
         }
-        boolean together = reads.size() + finds.size() > 1;
-        boolean readOnly = watched.isEmpty() && actions.stream().allMatch(OnEntries::readOnly);
-        return new OnEntries(reads, finds, together, draft -> execute(draft, watched, actions), List::of, readOnly);
+        finds.addAll(guards);
+        return new OnEntries(
+                reads,
+                finds,
+                List.copyOf(watched.keySet()),
+                draft -> execute(draft, watched, guards, actions),
+                List::of,
+                actions.stream().allMatch(OnEntries::readOnly));
     }
 
     /** Prepares a queued command. Invalid arguments fail only that command; the others still execute. */
@@ -78,12 +91,15 @@ final class TransactionCommands {
         }
     }
 
-    private static Answer execute(WriteBuffer draft, Map<ByteString, KeyStamp> watched, List<OnEntries> actions) {
+    private static Answer execute(
+            WriteBuffer draft, Map<ByteString, KeyStamp> watched, List<ByteString> guards, List<OnEntries> actions) {
         for (Map.Entry<ByteString, KeyStamp> key : watched.entrySet()) {
             if (!draft.stamp(key.getKey()).equals(key.getValue())) {
                 return Answer.NO_ARRAY;
             }
         }
+        watched.keySet().forEach(draft::dependOnStamp);
+        guards.forEach(draft::get);
         return Answer.all(actions.stream()
                 .map(action -> TentativeResults.decide(action, draft))
                 .toList());
@@ -93,15 +109,11 @@ final class TransactionCommands {
         if (session.transaction() != null) {
             throw new CommandException("ERR WATCH inside MULTI is not allowed");
         }
-        List<ByteString> keys = words.subList(1, words.size());
-        return new OnEntries(
-                List.of(),
-                keys,
-                false,
-                draft -> {
-                    keys.forEach(key -> session.watch(key, draft.stamp(key)));
-                    return Answer.OK;
-                },
-                List::of);
+        List<ByteString> keys = session.beginWatching(words.subList(1, words.size()));
+        Function<WriteBuffer, Answer> remember = draft -> {
+            keys.forEach(key -> session.watch(key, draft.stamp(key)));
+            return Answer.OK;
+        };
+        return new OnEntries(List.of(), List.of(), keys, remember, List::of, true);
     }
 }

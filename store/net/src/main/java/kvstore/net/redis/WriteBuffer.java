@@ -2,6 +2,7 @@ package kvstore.net.redis;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -24,16 +25,23 @@ final class WriteBuffer {
     static final long FOR_EVER = 0;
 
     private final BatchReads read;
-    private final Map<ByteString, Condition> conditions = new LinkedHashMap<>();
+
+    /** The keys that must be unchanged at the commit. */
+    private final Set<ByteString> validated = new LinkedHashSet<>();
+
+    /** The keys whose stored entries the current command has used. */
+    private final List<ByteString> used = new ArrayList<>();
+
+    /** The keys whose stamps a transaction has compared. */
+    private final Set<ByteString> stamped = new HashSet<>();
 
     /** The keys whose stored expiry a command has used. A touch changes the expiry without changing the version. */
-    private final Set<ByteString> expiryReads = new LinkedHashSet<>();
+    private final Set<ByteString> expiryReads = new HashSet<>();
 
     /** Only the last change of each key, because the earlier ones are never visible. */
     private final Map<ByteString, Change> changes = new LinkedHashMap<>();
 
-    /** The keys of all changes, in order. */
-    private final List<ByteString> changed = new ArrayList<>();
+    private int changeCount;
 
     WriteBuffer(BatchReads read) {
         this.read = read;
@@ -46,6 +54,9 @@ final class WriteBuffer {
      */
     Found get(ByteString key) {
         Change change = changes.get(key);
+        if (change == null || change.getKeepTtl() || change.getKind() == Change.Kind.TOUCH) {
+            used.add(key);
+        }
         if (change == null) {
             return read.get(key);
         }
@@ -64,7 +75,7 @@ final class WriteBuffer {
         };
     }
 
-    /** Like {@link #get}, but {@link #require} then also requires the key's expiry to be unchanged. */
+    /** Like {@link #get}, but {@link #endCommand} then also requires the key's expiry to be unchanged. */
     Found getWithExpiry(ByteString key) {
         Change change = changes.get(key);
         if (change == null || change.getKeepTtl()) {
@@ -73,18 +84,15 @@ final class WriteBuffer {
         return get(key);
     }
 
-    /** Returns a key's stamp, including buffered changes. Their versions and deadlines are assigned at the commit. */
+    /** Returns a watched key's stamp, including buffered changes. */
     KeyStamp stamp(ByteString key) {
-        Change change = changes.get(key);
-        if (change == null) {
-            expiryReads.add(key);
-            return read.stamp(key);
-        }
-        return switch (change.getKind()) {
-            case DELETE -> KeyStamp.ABSENT;
-            case TOUCH -> change.getTtlMillis() == FOR_EVER ? read.stamp(key).withoutDeadline() : KeyStamp.CHANGED;
-            default -> KeyStamp.CHANGED;
-        };
+        return changes.containsKey(key) ? KeyStamp.CHANGED : KeyStamp.of(read.stamped(key));
+    }
+
+    /** Makes the current command depend on a watched key, which has no buffered change. */
+    void dependOnStamp(ByteString key) {
+        stamped.add(key);
+        var unused = getWithExpiry(key);
     }
 
     private static Found withExpiry(Found.Builder entry, long ttlMillis, long deadlineMillis) {
@@ -140,7 +148,7 @@ final class WriteBuffer {
 
     private void add(Change.Builder change) {
         changes.put(change.getKey(), change.build());
-        changed.add(change.getKey());
+        changeCount++;
     }
 
     /** Puts a value with a TTL, or deletes the key if the TTL is not positive. */
@@ -168,57 +176,41 @@ final class WriteBuffer {
     }
 
     int changeCount() {
-        return changed.size();
-    }
-
-    /** Returns the keys of the changes with indexes from {@code from} (inclusive) to {@code to} (exclusive). */
-    List<ByteString> changed(int from, int to) {
-        return changed.subList(from, to);
-    }
-
-    /** Makes the commit conditional on these keys being unchanged since they were read. */
-    void require(List<ByteString> keys) {
-        for (ByteString key : keys) {
-            if (!key.isEmpty()) {
-                conditions.computeIfAbsent(key, k -> unchanged(k, read.get(k)));
-            }
-        }
-    }
-
-    private static Condition unchanged(ByteString key, Found entry) {
-        return Condition.newBuilder().setKey(key).setVersion(entry.getVersion()).build();
-    }
-
-    /** Whether nothing must be written or checked. */
-    boolean isEmpty() {
-        return changes.isEmpty() && conditions.isEmpty();
+        return changeCount;
     }
 
     /**
-     * @param apart whether the changes need not be atomic, because they come from separate commands
-     * @param oneShard whether a cluster should reject an atomic write that spans shards
+     * Ends a command.
+     *
+     * @param validate whether to make the commit conditional on the entries that the command has used
      */
-    Write write(boolean apart, boolean oneShard) {
-        return Write.newBuilder()
-                .addAllConditions(conditions.values())
-                .addAllConditions(deadlineConditions())
-                .addAllChanges(changes.values())
-                .setOneShard(oneShard)
-                .setApart(apart && conditions.isEmpty() && changes.size() > 1)
-                .build();
-    }
-
-    private List<Condition> deadlineConditions() {
-        List<Condition> deadlines = new ArrayList<>();
-        for (ByteString key : expiryReads) {
-            KeyStamp stored = read.stamp(key);
-            if (conditions.containsKey(key) && read.get(key).hasValue() && stored.isDeadlineKnown()) {
-                deadlines.add(Condition.newBuilder()
-                        .setKey(key)
-                        .setDeadlineMillis(stored.deadlineMillis())
-                        .build());
+    void endCommand(boolean validate) {
+        for (int i = 0; validate && i < used.size(); i++) {
+            if (!used.get(i).isEmpty()) {
+                validated.add(used.get(i));
             }
         }
-        return deadlines;
+        used.clear();
+    }
+
+    boolean hasConditions() {
+        return !validated.isEmpty();
+    }
+
+    Write write() {
+        Write.Builder write = Write.newBuilder().addAllChanges(changes.values());
+        for (ByteString key : validated) {
+            Found entry = read.get(key);
+            long stamp = stamped.contains(key) ? read.stamped(key).getStamp() : 0;
+            write.addConditions(Condition.newBuilder()
+                    .setKey(key)
+                    .setVersion(entry.getVersion())
+                    .setStamp(stamp));
+            if (entry.hasValue() && expiryReads.contains(key)) {
+                long deadline = Math.max(entry.getDeadlineMillis(), entry.getLogicalDeadlineMillis());
+                write.addConditions(Condition.newBuilder().setKey(key).setDeadlineMillis(deadline));
+            }
+        }
+        return write.build();
     }
 }

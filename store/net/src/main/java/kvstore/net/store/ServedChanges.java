@@ -45,6 +45,7 @@ public final class ServedChanges implements WatchedEntries {
     private final KeyValueStore store;
     private final String group;
     private final EntryVersions versions;
+    private final ChangeStamps stamps = new ChangeStamps();
     private final Expirations expirations = new Expirations();
     private final CommitTracker commits = new CommitTracker();
 
@@ -83,6 +84,10 @@ public final class ServedChanges implements WatchedEntries {
         return versions;
     }
 
+    public ChangeStamps stamps() {
+        return stamps;
+    }
+
     CommitTracker commits() {
         return commits;
     }
@@ -105,7 +110,7 @@ public final class ServedChanges implements WatchedEntries {
     <T> T write(Function<WriteGroup, T> write) {
         order.lock();
         try {
-            WriteGroup group = new WriteGroup(store, versions, expirations, revision, this::take);
+            WriteGroup group = new WriteGroup(store, versions, stamps, expirations, revision, this::take);
             try {
                 return write.apply(group);
             } finally {

@@ -2,6 +2,7 @@ package kvstore.net.store;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import kvstore.KeyValueStore;
@@ -31,6 +32,11 @@ final class WriteGroup {
     private final PendingBatch pending;
     private final WriteEvaluator<Value> evaluator;
     private final Commits commits;
+    private final ChangeStamps stamps;
+
+    /** The keys of all changes so far. Unlike the batch, they include touches that keep the deadline. */
+    private final List<ByteString> changedKeys = new ArrayList<>();
+
     private boolean written;
 
     /** The transactions that have been validated for queued writes. */
@@ -41,8 +47,15 @@ final class WriteGroup {
     }
 
     /** @param revision the last revision before this group */
-    WriteGroup(KeyValueStore store, EntryVersions versions, Expirations expirations, long revision, Commits commits) {
+    WriteGroup(
+            KeyValueStore store,
+            EntryVersions versions,
+            ChangeStamps stamps,
+            Expirations expirations,
+            long revision,
+            Commits commits) {
         this.store = store;
+        this.stamps = stamps;
         this.commits = commits;
         this.pending = new PendingBatch(store, versions, expirations, revision);
         this.evaluator = new WriteEvaluator<>(pending);
@@ -84,6 +97,7 @@ final class WriteGroup {
         }
         if (snapshot != null) {
             Refusal<Value> refusal = evaluator.check(write);
+            refusal = refusal == null ? checkStamps(write) : refusal;
             if (refusal != null) {
                 return refused(refusal.position() + (commit == null ? 0 : commit.size()), refusal.current());
             }
@@ -92,7 +106,21 @@ final class WriteGroup {
         return apply(write);
     }
 
+    private @Nullable Refusal<Value> checkStamps(Write write) throws IOException {
+        for (int i = 0; i < write.getConditionsCount(); i++) {
+            ByteString key = write.getConditions(i).getKey();
+            long stamp = write.getConditions(i).getStamp();
+            if (stamp != 0 && (stamp != stamps.of(key) || changedKeys.contains(key))) {
+                return new Refusal<>(i + 1, pending.find(key));
+            }
+        }
+        return null;
+    }
+
     private Written apply(Write write) throws IOException {
+        for (int i = 0; i < write.getChangesCount(); i++) {
+            changedKeys.add(write.getChanges(i).getKey());
+        }
         long version = evaluator.apply(write);
         pending.end(write, version);
         return Written.newBuilder().setVersion(version).build();
@@ -111,7 +139,12 @@ final class WriteGroup {
     }
 
     void write() throws IOException {
-        store.write(pending.batch());
+        stamps.begin(changedKeys);
+        try {
+            store.write(pending.batch());
+        } finally {
+            stamps.end();
+        }
         written = true;
     }
 

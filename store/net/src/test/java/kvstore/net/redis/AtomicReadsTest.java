@@ -74,7 +74,7 @@ class AtomicReadsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"w, *2 $1 2 $1 2", "absent, *2 $1 2 $1 2", "a, *-1"})
+    @CsvSource({"w, *2 $1 1 $1 1", "absent, *2 $1 1 $1 1", "a, *-1"})
     void watchedKeyIsCheckedAtTheInstantOfTheReads(String watched, String reply) throws IOException {
         reader.ask("WATCH " + watched);
         interleaved.add("MSET a 2 b 2");

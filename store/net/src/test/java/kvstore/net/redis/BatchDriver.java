@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -26,22 +27,22 @@ import kvstore.StoreOptions;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
-import kvstore.net.CrossSlotException;
 import kvstore.net.Protection;
 import kvstore.net.ServedStore;
-import kvstore.net.Slots;
 import kvstore.net.SteppedTime;
 import kvstore.net.StoreService;
 import kvstore.net.link.Failures;
 import kvstore.net.redis.Action.OnEntries;
-import kvstore.net.v1.Change;
 import kvstore.net.v1.Condition;
 import kvstore.net.v1.Failure.Reason;
+import kvstore.net.v1.Found;
+import kvstore.net.v1.Get;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Write;
+import org.jspecify.annotations.Nullable;
 
 /** Executes the commands of several connections as one batch, on the test's thread and without sockets. */
 final class BatchDriver implements StoreService, Closeable {
@@ -58,8 +59,14 @@ final class BatchDriver implements StoreService, Closeable {
     /** Runs before each write, and returns the reason to fail it, if any. */
     Function<Write, Optional<Reason>> beforeWrite = write -> Optional.empty();
 
-    /** Whether to act as a cluster in which each slot is a shard. */
-    boolean sharded;
+    /** Runs after each get, including those of a snapshot. */
+    Runnable afterRead = () -> {};
+
+    /** Whether reads are served at once, like those of a single server from memory. */
+    boolean quickReads;
+
+    /** Whether to ignore the stamps of conditions, like a cluster. */
+    boolean ignoresStamps;
 
     private final KeyValueStore store = StorageEngine.named("map")
             .open(
@@ -128,27 +135,48 @@ final class BatchDriver implements StoreService, Closeable {
         return buffer.toString(UTF_8).replace("\r\n", " ").strip();
     }
 
+    /** Serves concurrent requests in reverse, because a service may choose any order. */
     @Override
     public void ask(List<Request> requests, Consumer<Reply> answer) {
-        for (Request request : requests) {
-            if (sharded && request.getWrite().getOneShard() && needsTwoPhases(request.getWrite())) {
-                answer.accept(Failures.reply(request.getId(), Failures.of(new CrossSlotException("several shards"))));
-                continue;
-            }
-            Optional<Reason> failure = request.hasWrite() ? beforeWrite.apply(request.getWrite()) : Optional.empty();
-            CompletableFuture<Reply> reply = new CompletableFuture<>();
-            failure.ifPresentOrElse(
-                    reason -> reply.complete(Failures.reply(request.getId(), Failures.of(reason, "injected failure"))),
-                    () -> served.ask(List.of(request), reply::complete));
-            answer.accept(reply.join());
+        for (int i = requests.size() - 1; i >= 0; i--) {
+            answer.accept(serve(requests.get(i)));
         }
     }
 
-    static boolean needsTwoPhases(Write write) {
-        Stream<ByteString> keys = Stream.concat(
-                write.getConditionsList().stream().map(Condition::getKey),
-                write.getChangesList().stream().map(Change::getKey));
-        return !write.getApart() && keys.map(Slots::of).distinct().count() > 1;
+    @Override
+    public @Nullable Found findNow(ByteString key) {
+        return quickReads
+                ? serve(Request.newBuilder()
+                                .setGet(Get.newBuilder().setKey(key))
+                                .build())
+                        .getFound()
+                : null;
+    }
+
+    @Override
+    public void getAtomically(List<Request> gets, Executor workers, Consumer<Reply> answer) {
+        StoreService.super.getAtomically(gets, workers, reply -> {
+            afterRead.run();
+            answer.accept(reply);
+        });
+    }
+
+    private Reply serve(Request request) {
+        Optional<Reason> failure = request.hasWrite() ? beforeWrite.apply(request.getWrite()) : Optional.empty();
+        if (failure.isPresent()) {
+            return Failures.reply(request.getId(), Failures.of(failure.get(), "injected failure"));
+        }
+        Request.Builder sent = request.toBuilder();
+        if (ignoresStamps && request.hasWrite()) {
+            sent.getWriteBuilder().getConditionsBuilderList().forEach(Condition.Builder::clearStamp);
+        }
+        CompletableFuture<Reply> pending = new CompletableFuture<>();
+        served.ask(List.of(sent.build()), pending::complete);
+        Reply reply = pending.join();
+        if (request.hasGet()) {
+            afterRead.run();
+        }
+        return reply;
     }
 
     @Override

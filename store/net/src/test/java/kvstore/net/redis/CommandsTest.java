@@ -38,7 +38,7 @@ class CommandsTest {
 
         @Override
         public long steadyNanos() {
-            return 0;
+            return millis.get() * 1_000_000;
         }
 
         @Override
@@ -191,6 +191,13 @@ class CommandsTest {
             })
     void answersAsRedisDoes(String example) throws IOException {
         assertLastReply(client, example);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EVAL 'return 1' 0", "evalsha 0 0", "SCRIPT LOAD 'return 1'", "FCALL f 0"})
+    void scriptFailsWithAnErrorThatLibrariesDoNotHide(String command) throws IOException {
+        assertThat(client.ask(command)).startsWith("-NOAUTH ").contains("Lua scripts", "docs/redis.md");
+        assertThat(client.ask("PING")).isEqualTo("+PONG");
     }
 
     private static void assertLastReply(RawClient connection, String example) throws IOException {

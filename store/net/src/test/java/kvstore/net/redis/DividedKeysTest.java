@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import kvstore.net.FakeShardedCluster;
+import kvstore.net.v1.Write;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,8 +19,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(300)
 @SuppressWarnings("NullAway.Init")
 class DividedKeysTest {
-    private static final int KEYS = 20;
-
     private static FakeShardedCluster cluster;
     private static RedisServer server;
     private static RawClient client;
@@ -121,56 +120,16 @@ class DividedKeysTest {
     }
 
     @Test
-    void commandsThatArriveTogetherAreStillOneWrite() throws IOException {
+    void writesOfAPipelineReachTheirShardsInOrder() throws IOException {
         int before = cluster.writes().size();
 
-        client.sendAll(List.of(List.of("SET", "a", "5"), List.of("SET", "b", "6")));
+        client.sendAll(List.of(List.of("SET", "a", "5"), List.of("SET", "b", "6"), List.of("SET", "{a}c", "7")));
 
-        assertThat(List.of(client.reply(), client.reply())).containsOnly("+OK");
-        assertThat(cluster.writes()).hasSize(before + 1);
-        assertThat(client.ask("MGET a b")).isEqualTo("*2 $1 5 $1 6");
-    }
-
-    /** A thousand sequential writes would take a minute. */
-    @ParameterizedTest
-    @ValueSource(strings = {"INCR # -> :2", "APPEND # 2 -> :2", "GETDEL # -> $1 1", "DEL # -> :1"})
-    void changesOfDifferentKeysAreWrittenAtTheSameTime(String example) throws IOException {
-        String[] parts = example.split(" -> ", 2);
-        fillKeys();
-        try (RedisServer slow = RedisServer.start(new WriteBarrier(cluster.node(0), KEYS), "127.0.0.1", 0);
-                RawClient sender = new RawClient(slow.port())) {
-            StringBuilder commands = new StringBuilder();
-            for (int i = 0; i < KEYS; i++) {
-                commands.append(parts[0].replace("#", "key" + i)).append("\r\n");
-            }
-            sender.send(commands.toString());
-
-            for (int i = 0; i < KEYS; i++) {
-                assertThat(sender.reply()).isEqualTo(parts[1]);
-            }
-        }
-    }
-
-    /**
-     * If the cluster rejects the deletes as a single write, they are resubmitted together and need only one log entry.
-     */
-    @Test
-    void theKeysOfOneCommandAreDeletedTogether() throws IOException {
-        String all = fillKeys();
-        WriteBarrier service = new WriteBarrier(cluster.node(0), KEYS);
-        try (RedisServer slow = RedisServer.start(service, "127.0.0.1", 0);
-                RawClient sender = new RawClient(slow.port())) {
-            assertThat(sender.ask("DEL" + all)).isEqualTo(":" + KEYS);
-            assertThat(service.calls).containsExactly(1L, (long) KEYS);
-        }
-    }
-
-    private static String fillKeys() throws IOException {
-        StringBuilder all = new StringBuilder();
-        for (int i = 0; i < KEYS; i++) {
-            client.ask("SET key" + i + " 1");
-            all.append(" key").append(i);
-        }
-        return all.toString();
+        assertThat(List.of(client.reply(), client.reply(), client.reply())).containsOnly("+OK");
+        assertThat(cluster.writes().stream().skip(before))
+                .noneMatch(Write::getApart)
+                .flatExtracting(Write::getChangesList)
+                .extracting(change -> change.getKey().toStringUtf8())
+                .containsExactly("a", "b", "{a}c");
     }
 }

@@ -21,7 +21,7 @@ import kvstore.repeat.Setting;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the same random commands of several connections on two stores: as one batch, and one at a time. */
 class MergedCommandsTest {
@@ -55,23 +55,22 @@ class MergedCommandsTest {
 
     @Test
     @GateTest
-    void mergingAcrossShardsChangesNoReplyAndNoState() {
-        merged.sharded = true;
+    void mergingWithQuickReadsChangesNoReplyAndNoState() {
+        merged.quickReads = true;
 
         compare(write -> Optional.empty(), reply -> false);
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "MULTI; INCR a; INCR b; EXEC, 1",
-        "MULTI; GET a; INCR b; EXEC, 1",
-        "MSET a 1 b 2, 1",
-        "MSET a 1 b 2; MSET c 3 d 4, 2",
-        "INCR a; INCR b; MGET a b, 0"
-    })
-    void onlyAtomicWritesOfTheSameKeysShareATwoPhaseCommit(String commands, int commits) {
+    @ValueSource(
+            strings = {
+                "MULTI; INCR a; INCR b; EXEC",
+                "MULTI; GET a; INCR b; EXEC",
+                "MSET a 1 b 2; MSET c 3 d 4",
+                "INCR a; INCR b; MGET a b"
+            })
+    void adjacentCommandsShareOneAtomicWrite(String commands) {
         List<Write> writes = new ArrayList<>();
-        merged.sharded = true;
         merged.beforeWrite = write -> {
             writes.add(write);
             return Optional.empty();
@@ -82,7 +81,7 @@ class MergedCommandsTest {
                 .flatMap(connection -> Stream.of(commands.split("; ")).map(command -> new Sent(connection, command)))
                 .toList());
 
-        assertThat(writes.stream().filter(BatchDriver::needsTwoPhases).count()).isEqualTo(commits);
+        assertThat(writes).hasSize(1).noneMatch(Write::getApart);
     }
 
     @Test

@@ -1,0 +1,69 @@
+package kvstore.net.store;
+
+import com.google.protobuf.ByteString;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Detects writes of individual keys, for Redis' {@code WATCH}. Versions cannot do that: an absent key has none, and a
+ * touch keeps it.
+ *
+ * <p>A key gets a stamp on request, and loses it with its next write. Stamps are kept only in memory, and the least
+ * recently used ones are evicted, so losing one is safe: the key then appears changed.
+ *
+ * <p><b>Threads.</b> One writer; concurrent readers.
+ */
+public final class ChangeStamps {
+    /** The memory limit, as counted by {@link #bytes}. */
+    public static final int MAX_BYTES = 4 << 20;
+
+    private static final int OVERHEAD_BYTES = 100;
+
+    // Guarded by this.
+    private final Map<ByteString, Long> stamps = new LinkedHashMap<>(16, 0.75f, true);
+    private int bytes;
+    private List<ByteString> beingWritten = List.of();
+
+    /** Starts at random, so that the stamps of other replicas and earlier processes do not match. */
+    private long last = ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2);
+
+    /** Returns the memory that the stamp of a key takes. */
+    public static int bytes(ByteString key) {
+        return key.size() + OVERHEAD_BYTES;
+    }
+
+    /** Returns a key's stamp, which is positive. Call after reading the key. */
+    public synchronized long of(ByteString key) {
+        Long known = stamps.get(key);
+        if (known != null) {
+            return known;
+        }
+        last++;
+        if (!beingWritten.contains(key)) {
+            stamps.put(ByteString.copyFrom(key.toByteArray()), last); // the key may be a slice of a large request
+            bytes += bytes(key);
+            for (Iterator<ByteString> oldest = stamps.keySet().iterator(); bytes > MAX_BYTES; oldest.remove()) {
+                bytes -= bytes(oldest.next());
+            }
+        }
+        return last;
+    }
+
+    /** Removes the stamps of keys before their write can become visible. They get no lasting ones until {@link #end}. */
+    public synchronized void begin(List<ByteString> keys) {
+        beingWritten = keys;
+        for (int i = 0; i < keys.size() && !stamps.isEmpty(); i++) {
+            if (stamps.remove(keys.get(i)) != null) {
+                bytes -= bytes(keys.get(i));
+            }
+        }
+    }
+
+    /** Call after the write is visible or has failed, and before it is acknowledged. */
+    public synchronized void end() {
+        beingWritten = List.of();
+    }
+}
