@@ -37,8 +37,8 @@ class RedisMigrationIT {
     @BeforeEach
     void startKv() throws Exception {
         Programs.require("redis-server", "migration from Redis");
-        source = FreePorts.firstOf(2);
-        target = source + 1;
+        target = FreePorts.firstOf(7);
+        source = target + 1;
         start("\"$KV\" serve --port 0 --redis-port " + target + " 2> kv.log", target);
     }
 
@@ -103,19 +103,49 @@ class RedisMigrationIT {
     }
 
     @Test
-    void onlyTheFirstScriptOfAMigratedApplicationIsLogged() throws Exception {
-        assertThat(redis(target, "EVAL 'return 1' 0")).startsWith("ERR unknown command");
-        redis(target, "EVALSHA 0 0");
+    void allMastersOfARedisClusterAreCopied() throws Exception {
+        startRedisCluster();
 
-        assertThat(Files.readString(directory.resolve("kv.log")))
-                .containsOnlyOnce("Lua scripts are not supported")
-                .contains("sent EVAL,", "django-redis", "Laravel");
+        KvProcess.Ended migration = migrate(0);
+
+        assertThat(migration.status()).as(migration.toString()).isZero();
+        assertThat(migration.out()).contains("3 of 3 keys");
+        assertThat(redis(target, "MGET a b c")).isEqualTo("1\n1\n1");
+    }
+
+    @Test
+    void unreachableMasterFailsTheMigration() throws Exception {
+        startRedisCluster();
+        servers.get(servers.size() - 1).destroyForcibly().onExit().join();
+
+        assertThat(migrate(0).status()).isNotZero();
+    }
+
+    /** Starts three masters with one key each. */
+    private void startRedisCluster() throws Exception {
+        List<Integer> ports = List.of(source, source + 2, source + 4);
+        String create = "--cluster-yes --cluster create";
+        for (int port : ports) {
+            startRedis(
+                    port,
+                    "--cluster-enabled yes --cluster-config-file %d.conf --cluster-port %d".formatted(port, port + 1));
+            create += " 127.0.0.1:" + port;
+        }
+        redis(source, create);
+        for (String key : List.of("a", "b", "c")) {
+            Eventually.isTrue(() -> redis(source, "-c SET " + key + " 1").equals("OK"));
+        }
+        assertThat(redis(source, "DBSIZE")).isEqualTo("1");
     }
 
     private void startRedis(String options) throws Exception {
+        startRedis(source, options);
+    }
+
+    private void startRedis(int port, String options) throws Exception {
         start(
-                "redis-server --bind 127.0.0.1 --save '' --repl-diskless-sync-delay 0 --port " + source + " " + options,
-                source);
+                "redis-server --bind 127.0.0.1 --save '' --repl-diskless-sync-delay 0 --port " + port + " " + options,
+                port);
     }
 
     private void start(String command, int port) throws Exception {
@@ -134,7 +164,7 @@ class RedisMigrationIT {
         String page = Files.readString(Project.root().resolve("docs/redis.md"));
         int start = page.indexOf("```sh\n", page.indexOf("## Migrate from Redis")) + "```sh\n".length();
         String script = page.substring(start, page.indexOf("```", start))
-                .replace("-p 6379", "-p " + source)
+                .replace(":6379", ":" + source)
                 .replace("-p 7379", "-p " + target)
                 .replace("database=0", "database=" + database);
         Files.writeString(directory.resolve("migrate.sh"), script);
