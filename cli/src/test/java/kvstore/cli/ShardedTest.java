@@ -93,12 +93,12 @@ class ShardedTest {
     }
 
     @Test
-    void oneServerOfSeveralIsReadAloneAndNotWrittenTo() {
+    void oneServerOfSeveralIsNeitherReadNorWrittenAlone() {
         sharded(3, "put", "user:1", "Alice");
 
         assertThat(run.kv("--connect", addresses(1), "put", "user:1", "Bob")).isEqualTo(2);
         assertThat(run.errors()).contains("use --sharded --connect " + addresses(3));
-        assertThat(run.kv("--connect", addresses(1), "scan")).isZero();
+        assertThat(run.kv("--connect", addresses(1), "scan")).isEqualTo(2);
         assertThat(run.errors()).contains("this server holds only one shard");
     }
 

@@ -136,7 +136,7 @@ public final class CommandContext {
     public KeyValueStore openExisting(String what) throws IOException {
         Optional<String> server = flags.server();
         if (server.isPresent()) {
-            return RemoteStores.openToRead(server.get(), flags.login(), flags.sharded, this::note);
+            return RemoteStores.open(server.get(), flags.login(), flags.sharded, this::note);
         }
         requireNoNode(flags.directoryPath());
         flags.tuning.requireSettingsOf(engine()); // a mistyped option is reported before a missing store

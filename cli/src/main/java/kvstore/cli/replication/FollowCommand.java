@@ -137,7 +137,7 @@ public final class FollowCommand extends Subcommand {
     }
 
     private Reads serve(Standby standby, Following following, Address address, Login login) throws IOException {
-        ServedStore copy = new ServedStore(standby.store(), StandbyService.ENGINE);
+        ServedStore copy = ServedStore.ofReplica(standby.store(), StandbyService.ENGINE);
         StandbyService service = new StandbyService(copy, leader, following::progress);
         try {
             return new Reads(

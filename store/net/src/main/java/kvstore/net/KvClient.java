@@ -40,6 +40,7 @@ import kvstore.net.client.Route;
 import kvstore.net.client.Writes;
 import kvstore.net.link.HostResolver;
 import kvstore.net.link.Ranges;
+import kvstore.net.link.WholeStore;
 import kvstore.net.v1.Compact;
 import kvstore.net.v1.Flush;
 import kvstore.net.v1.Get;
@@ -94,8 +95,8 @@ public final class KvClient implements ClusterStore {
     /** Shared with the views that {@link #withTimeout} returns. */
     private final AtomicBoolean closed;
 
-    private KvClient(List<Address> addresses, Login login, Duration maxWait) {
-        this.greeting = new HandshakeState(login);
+    private KvClient(List<Address> addresses, HandshakeState greeting, Duration maxWait) {
+        this.greeting = greeting;
         this.route = new Route(addresses, greeting, maxWait);
         this.writes = new OrderedWrites(greeting, route);
         this.timeout = CallTimeout.NONE;
@@ -142,9 +143,18 @@ public final class KvClient implements ClusterStore {
 
     /** Connects with a login and a retry timeout, as in {@link #connect(String, Duration)}. */
     public static KvClient connect(String addresses, Login login, Duration maxWait) throws IOException {
+        return connect(addresses, new HandshakeState(login, WholeStore.expected()), maxWait);
+    }
+
+    /** Connects to one server of a sharded store, which other clients cannot read. For {@code ShardedStore}. */
+    public static KvClient connectToShard(String address, Login login) throws IOException {
+        return connect(address, new HandshakeState(login), TIMEOUT);
+    }
+
+    private static KvClient connect(String addresses, HandshakeState greeting, Duration maxWait) throws IOException {
         List<Address> parsed = Address.parseAll(addresses);
         parsed.forEach(address -> HostResolver.SYSTEM.prefetch(address.host()));
-        KvClient client = new KvClient(parsed, login, maxWait);
+        KvClient client = new KvClient(parsed, greeting, maxWait);
         try {
             FirstConnection.await(client.route, parsed);
             return client;

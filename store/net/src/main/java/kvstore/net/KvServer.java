@@ -17,6 +17,7 @@ import kvstore.net.link.Authentication;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Listeners;
 import kvstore.net.link.NetworkThread;
+import kvstore.net.link.WholeStore;
 import kvstore.net.link.Workers;
 import kvstore.net.server.OpenSnapshots;
 import kvstore.net.server.ReaderBudget;
@@ -71,7 +72,7 @@ public final class KvServer implements Closeable {
         this.server = Listeners.forGrpc(address, loops, limit, authentication)
                 .addTransportFilter(singleCalls)
                 // The last interceptor runs first, so a call that was queued still has its caller.
-                .addService(ServerInterceptors.intercept(endpoint, authentication, singleCalls))
+                .addService(ServerInterceptors.intercept(endpoint, new WholeStore(), authentication, singleCalls))
                 .addServices(Stream.concat(others.stream(), wellKnown.all().stream())
                         .map(other -> ServerInterceptors.intercept(
                                 other, authentication.guard().observers()))

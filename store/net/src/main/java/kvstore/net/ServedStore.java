@@ -29,6 +29,7 @@ import kvstore.net.store.LatencyAverage;
 import kvstore.net.store.ServedChanges;
 import kvstore.net.store.ServedTransactions;
 import kvstore.net.store.ServedWatches;
+import kvstore.net.v1.Failure;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Get;
@@ -48,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  * same way before it joins the writes, so later writes may overtake it. Each long-running request, such as a
  * compaction, gets its own thread.
  *
+ * <p>If the store is one shard of a sharded store, only {@link #asShard} serves its keys.
+ *
  * <p><b>Lifecycle.</b> This service does not own the store. Close the server, then this service, then the store.
  */
 public final class ServedStore implements StoreService, Closeable {
@@ -62,6 +65,7 @@ public final class ServedStore implements StoreService, Closeable {
     private final KeyValueStore store;
     private final String engine;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(Workers.named("kv-write"));
+    private final ShardGuard shard;
     private final ServedChanges changes;
     private final GroupedWrites writes;
     private final ServedTransactions transactions;
@@ -75,7 +79,17 @@ public final class ServedStore implements StoreService, Closeable {
 
     /** @param engine the name of the store's engine, for clients */
     public ServedStore(KeyValueStore store, String engine) {
+        this(store, engine, false);
+    }
+
+    /** Serves the store of a standby, which replication changes directly. */
+    public static ServedStore ofReplica(KeyValueStore store, String engine) {
+        return new ServedStore(store, engine, true);
+    }
+
+    private ServedStore(KeyValueStore store, String engine, boolean isReplica) {
         this.store = store;
+        this.shard = new ShardGuard(store, isReplica);
         this.engine = engine;
         this.changes = new ServedChanges(store);
         this.writes = new GroupedWrites(store, changes, writer);
@@ -100,22 +114,57 @@ public final class ServedStore implements StoreService, Closeable {
     }
 
     @Override
+    public StoreService asShard() {
+        return new StoreService() {
+            @Override
+            public CompletableFuture<HelloReply> hello(HelloRequest request) {
+                return ServedStore.this.hello(request);
+            }
+
+            @Override
+            public void ask(List<Request> requests, Consumer<Reply> answer) {
+                serve(requests, false, answer);
+            }
+
+            @Override
+            public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
+                return open(transactions::snapshot, readers);
+            }
+
+            @Override
+            public WatchReceiver.Source watch(WatchRequest request, WatchReceiver client) {
+                return startWatch(request, client);
+            }
+        };
+    }
+
+    @Override
     public void ask(List<Request> requests, Consumer<Reply> answer) {
+        serve(requests, true, answer);
+    }
+
+    private void serve(List<Request> requests, boolean wholeStore, Consumer<Reply> answer) {
         List<Request> reads = new ArrayList<>();
         for (Request request : requests) {
             switch (request.getOperationCase()) {
-                case WRITE -> addWrite(request, answer);
+                case WRITE -> {
+                    Consumer<Reply> admitted = shard.admitWrite(request, wholeStore, answer);
+                    if (admitted != null) {
+                        addWrite(request, admitted);
+                    }
+                }
                 case GET -> reads.add(request);
                 default -> maintain(request, answer);
             }
         }
         writes.begin();
+        Consumer<Reply> found = wholeStore ? shard.checkingReads(answer) : answer;
         for (int from = 0; from < reads.size(); from += READS_AT_ONCE) {
             List<Request> some = reads.subList(from, Math.min(from + READS_AT_ONCE, reads.size()));
             if (readSpeed.isQuick()) {
-                get(some, answer);
+                get(some, found);
             } else {
-                readers.execute(() -> get(some, answer));
+                readers.execute(() -> get(some, found));
             }
         }
     }
@@ -144,12 +193,16 @@ public final class ServedStore implements StoreService, Closeable {
 
     @Override
     public @Nullable Found findNow(ByteString key) {
-        return findIfQuick(key, true);
+        return checked(findIfQuick(key, true));
     }
 
     @Override
     public @Nullable Found findNowWithoutVersion(ByteString key) {
-        return findIfQuick(key, false);
+        return checked(findIfQuick(key, false));
+    }
+
+    private @Nullable Found checked(@Nullable Found found) {
+        return shard.refusal() == null ? found : null; // ask() reports the refusal
     }
 
     private @Nullable Found findIfQuick(ByteString key, boolean withVersion) {
@@ -183,14 +236,23 @@ public final class ServedStore implements StoreService, Closeable {
         Executor thread = readSpeed.isQuick() && gets.size() <= READS_AT_ONCE ? Runnable::run : readers;
         thread.execute(() -> {
             long began = System.nanoTime();
-            SnapshotGets.serve(open(store::snapshot, Runnable::run), gets, Runnable::run, answer);
+            SnapshotGets.serve(open(() -> checked(store.snapshot()), Runnable::run), gets, Runnable::run, answer);
             readSpeed.done(began, gets.size());
         });
     }
 
     @Override
     public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
-        return open(transactions::snapshot, readers);
+        return open(() -> checked(transactions.snapshot()), readers);
+    }
+
+    private Snapshot checked(Snapshot snapshot) throws IOException {
+        Failure refusal = shard.refusal();
+        if (refusal != null) {
+            snapshot.close();
+            throw new RefusedException(refusal.getReason(), refusal.getMessage());
+        }
+        return snapshot;
     }
 
     private static CompletableFuture<Snapshot> open(SnapshotSource source, Executor thread) {
@@ -207,6 +269,15 @@ public final class ServedStore implements StoreService, Closeable {
 
     @Override
     public WatchReceiver.Source watch(WatchRequest request, WatchReceiver client) {
+        Failure refusal = shard.refusal();
+        if (refusal != null) {
+            client.fail(refusal);
+            return WatchReceiver.NOTHING;
+        }
+        return startWatch(request, shard.checking(client));
+    }
+
+    private WatchReceiver.Source startWatch(WatchRequest request, WatchReceiver client) {
         if (!request.getGroup().isEmpty()) {
             client.fail(Failures.of(
                     Reason.UNSUPPORTED,

@@ -153,8 +153,9 @@ public final class StoreConnection implements Closeable, ReadConnection {
         return open(address, Login.NONE, timeout);
     }
 
-    public static StoreConnection open(Address address, Login login, Duration timeout) {
-        return new StoreConnection(address, login, timeout, ClientLoop::acquire);
+    public static StoreConnection open(
+            Address address, Login login, Duration timeout, ClientInterceptor... interceptors) {
+        return new StoreConnection(address, login, timeout, ClientLoop::acquire, interceptors);
     }
 
     /**

@@ -48,6 +48,14 @@ public interface StoreService {
         return this;
     }
 
+    /**
+     * Returns a view that also serves reads if the store is one shard of a sharded store. The service itself rejects
+     * them, because a missing key may be on another server.
+     */
+    default StoreService asShard() {
+        return this;
+    }
+
     /** Describes the store and its limits. */
     CompletableFuture<HelloReply> hello(HelloRequest request);
 

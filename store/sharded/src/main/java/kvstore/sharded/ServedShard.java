@@ -47,7 +47,7 @@ final class ServedShard implements Shard {
             throw new IllegalStateException("the store is closed");
         }
         if (client == null) {
-            KvClient connected = KvClient.connect(server.address(), login);
+            KvClient connected = KvClient.connectToShard(server.address(), login);
             if (connected.engine().equals("cluster")) {
                 connected.close();
                 throw new IllegalArgumentException(server.address()

@@ -102,6 +102,14 @@ final class NetworkServers implements Closeable {
         return at(name).store();
     }
 
+    String addressOf(char name) {
+        return at(name).server().address();
+    }
+
+    ServedStore serviceOf(char name) {
+        return at(name).service();
+    }
+
     private Served at(char name) {
         return Objects.requireNonNull(byName.get(name));
     }

@@ -45,6 +45,11 @@ public final class QuorumReads implements StoreService {
         return service.hello(request);
     }
 
+    @Override
+    public StoreService asShard() {
+        return new QuorumReads(service.asShard(), store);
+    }
+
     /** Rejects watches, because a watch on a replaced leader would silently stop receiving events. */
     @Override
     public WatchReceiver.Source watch(WatchRequest request, WatchReceiver client) {

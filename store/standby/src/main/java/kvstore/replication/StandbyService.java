@@ -54,6 +54,11 @@ public final class StandbyService implements StoreService {
     }
 
     @Override
+    public StoreService asShard() {
+        return new StandbyService(copy.asShard(), leader, progress);
+    }
+
+    @Override
     public void ask(List<Request> requests, Consumer<Reply> answer) {
         Progress now = progress.get();
         long staleMillis = now.lag().map(Duration::toMillis).orElse(Long.MAX_VALUE);

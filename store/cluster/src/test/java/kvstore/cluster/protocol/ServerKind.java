@@ -4,8 +4,6 @@ package kvstore.cluster.protocol;
 enum ServerKind {
     SINGLE,
     STANDBY,
-    /** One of several single servers over which the clients distribute the keys. */
-    SHARDED,
     CLUSTER,
     SHARDED_CLUSTER;
 

@@ -21,7 +21,6 @@ import kvstore.net.ServedStore;
 import kvstore.net.StoreService;
 import kvstore.replication.Progress;
 import kvstore.replication.StandbyService;
-import kvstore.sharded.ShardedStore;
 
 /** One running server of each kind. */
 final class Servers {
@@ -45,10 +44,6 @@ final class Servers {
         Moment freshAt = Moment.now().plusMillis(-STANDBY_LAG.toMillis());
         Progress progress = new Progress(Progress.Phase.FOLLOWING, 0, 0, 0, "", freshAt);
         connect(ServerKind.STANDBY, serve(new StandbyService(single, primary, () -> progress)));
-
-        String shard = serve(store("a"));
-        own(ShardedStore.connect("a=" + shard + ",b=" + serve(store("b")))).put(new byte[] {1}, new byte[] {1});
-        connect(ServerKind.SHARDED, shard);
 
         TestCluster cluster = own(TestCluster.started(3, directory.resolve("cluster"), TestCluster.STABLE));
         connect(ServerKind.CLUSTER, cluster.address(cluster.follower()));

@@ -1,10 +1,13 @@
 package kvstore.net.client;
 
+import io.grpc.ClientInterceptor;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import kvstore.net.Address;
 import kvstore.net.Login;
+import kvstore.net.StoreConnection;
 import kvstore.net.link.HostResolver;
 import kvstore.net.link.SoftwareVersion;
 import kvstore.net.link.WriteLimits;
@@ -20,6 +23,7 @@ public final class HandshakeState {
     private static final long GENERATION = 1L << 39;
 
     private final Login login;
+    private final ClientInterceptor[] interceptors;
 
     // Network threads replace the values of all these fields.
     private volatile List<Address> addresses = List.of();
@@ -33,12 +37,13 @@ public final class HandshakeState {
     private final Set<String> left = new HashSet<>();
 
     /** @param login the credentials for every server */
-    public HandshakeState(Login login) {
+    public HandshakeState(Login login, ClientInterceptor... interceptors) {
         this.login = login;
+        this.interceptors = interceptors.clone();
     }
 
-    Login login() {
-        return login;
+    StoreConnection connect(Address address, Duration timeout) {
+        return StoreConnection.open(address, login, timeout, interceptors);
     }
 
     HelloRequest request() {

@@ -160,7 +160,7 @@ public final class Subchannel {
         if (closed) {
             return CompletableFuture.failedFuture(new IllegalStateException("the client is closed"));
         }
-        StoreConnection opened = StoreConnection.open(address, greeting.login(), timeout);
+        StoreConnection opened = greeting.connect(address, timeout);
         connection = opened;
         CompletableFuture<StoreConnection> greeted = new CompletableFuture<>();
         Callbacks.whenDone(

@@ -34,12 +34,6 @@ final class FlushCommands {
     private static final int MAX_BATCH_KEYS = 1000;
     private static final int MAX_BATCH_BYTES = 256 << 10;
 
-    /**
-     * Sharded servers keep their membership under this prefix. Without it, clients could not reach the other shards
-     * either.
-     */
-    private static final ByteString SHARD_METADATA = ByteString.copyFromUtf8("\0kv-shards");
-
     private final Executor workers;
 
     FlushCommands(Executor workers) {
@@ -100,11 +94,8 @@ final class FlushCommands {
             int bytes = 0;
             while (batch.getChangesCount() < MAX_BATCH_KEYS && bytes < MAX_BATCH_BYTES && cursor.next()) {
                 ByteString key = ByteString.copyFrom(cursor.key());
-                if (!key.startsWith(SHARD_METADATA)) {
-                    batch.addChanges(
-                            Change.newBuilder().setKind(Change.Kind.DELETE).setKey(key));
-                    bytes += key.size();
-                }
+                batch.addChanges(Change.newBuilder().setKind(Change.Kind.DELETE).setKey(key));
+                bytes += key.size();
             }
             return batch.build();
         }

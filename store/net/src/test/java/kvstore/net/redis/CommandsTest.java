@@ -277,15 +277,6 @@ class CommandsTest {
     }
 
     @Test
-    void flushKeepsTheMetadataOfShardedServers() throws IOException {
-        client.ask("SET \"\\x00kv-shards\" servers");
-
-        client.ask("FLUSHALL");
-
-        assertThat(client.ask("GETDEL \"\\x00kv-shards\"")).isEqualTo("$7 servers");
-    }
-
-    @Test
     void anEntryIsGoneWhenItsTimeIsOver() throws Exception {
         client.ask("SET text 1 PX 20");
 

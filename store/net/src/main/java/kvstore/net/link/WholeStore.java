@@ -1,0 +1,40 @@
+package kvstore.net.link;
+
+import io.grpc.ClientInterceptor;
+import io.grpc.Context;
+import io.grpc.Contexts;
+import io.grpc.Metadata;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
+import io.grpc.stub.MetadataUtils;
+
+/**
+ * The gRPC header by which a client declares that it expects the whole store, so that one server of a sharded store
+ * rejects its reads. Sharded clients and standbys omit it.
+ */
+public final class WholeStore implements ServerInterceptor {
+    private static final Metadata.Key<String> HEADER =
+            Metadata.Key.of("kv-whole-store", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Context.Key<Boolean> EXPECTED = Context.keyWithDefault("kvstore.wholeStore", false);
+
+    /** Returns an interceptor that adds the header to outgoing calls. */
+    public static ClientInterceptor expected() {
+        Metadata headers = new Metadata();
+        headers.put(HEADER, "true");
+        return MetadataUtils.newAttachHeadersInterceptor(headers);
+    }
+
+    /** Returns whether the call that the current thread is handling has the header. */
+    public static boolean isExpected() {
+        return EXPECTED.get();
+    }
+
+    @Override
+    public <Q, A> ServerCall.Listener<Q> interceptCall(
+            ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
+        return headers.containsKey(HEADER)
+                ? Contexts.interceptCall(Context.current().withValue(EXPECTED, true), call, headers, next)
+                : next.startCall(call, headers);
+    }
+}
