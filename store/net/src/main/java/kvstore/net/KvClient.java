@@ -114,8 +114,9 @@ public final class KvClient implements ClusterStore {
     /**
      * Connects to a server.
      *
-     * @param addresses one or more addresses of the same store, such as {@code 127.0.0.1:7401,127.0.0.1:7402}
-     * @throws IllegalArgumentException if an address is malformed
+     * @param addresses one or more addresses of the same store, such as {@code 127.0.0.1:7401,127.0.0.1:7402}; a standby
+     *     is used only if it is the only one
+     * @throws IllegalArgumentException if an address is malformed, or two of the servers have different stores
      * @throws IOException if no server answers
      */
     public static KvClient connect(String addresses) throws IOException {

@@ -5,6 +5,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -65,6 +66,7 @@ public final class ServedStore implements StoreService, Closeable {
     private final KeyValueStore store;
     private final String engine;
     private final ExecutorService writer = Executors.newSingleThreadExecutor(Workers.named("kv-write"));
+    private final StoreId.Source identity;
     private final ShardGuard shard;
     private final ServedChanges changes;
     private final GroupedWrites writes;
@@ -89,6 +91,8 @@ public final class ServedStore implements StoreService, Closeable {
 
     private ServedStore(KeyValueStore store, String engine, boolean isReplica) {
         this.store = store;
+        StoreId own = new StoreId(UUID.randomUUID().getMostSignificantBits(), 0);
+        this.identity = store instanceof StoreId.Source source ? source : () -> own;
         this.shard = new ShardGuard(store, isReplica);
         this.engine = engine;
         this.changes = new ServedChanges(store);
@@ -98,7 +102,10 @@ public final class ServedStore implements StoreService, Closeable {
 
     @Override
     public CompletableFuture<HelloReply> hello(HelloRequest request) {
+        StoreId id = identity.storeId();
         return CompletableFuture.completedFuture(HelloReply.newBuilder()
+                .setStore(id.value())
+                .setPromotions(id.promotions())
                 .setServerSoftware(SoftwareVersion.VERSION)
                 .setEngine(engine)
                 .setMaxKeyBytes(Limits.MAX_KEY_BYTES)

@@ -195,7 +195,7 @@ class RemoteTransactionsTest {
         try (KvClient client = connect();
                 StoreTransaction transaction = client.beginTransaction()) {
             putIfAbsent(transaction);
-            front.hello = hello -> hello.setClient(8).setCluster("new");
+            front.hello = hello -> hello.setClient((1L << 40) + 8).setCluster("restored");
             proxy.cut();
             client.get(KEY); // reconnects
 

@@ -186,13 +186,26 @@ class RepeatedRequestsTest {
             client.put(KEY, KEY);
             assertThat(service.asked)
                     .extracting(request -> request.getWrite().getClient())
-                    .containsExactly(1L, 2L);
+                    .containsExactly(ofCluster(1).getClient(), ofCluster(2).getClient());
         }
     }
 
+    @Test
+    void addressesOfTwoClustersAreRefused() throws IOException {
+        try (KvServer one = KvServer.start(
+                        new ScriptedService(ofCluster(1), request -> Reply.newBuilder()), "127.0.0.1", 0);
+                KvServer other = KvServer.start(
+                        new ScriptedService(ofCluster(2), request -> Reply.newBuilder()), "127.0.0.1", 0)) {
+            assertThatThrownBy(() -> KvClient.connect(one.address() + "," + other.address()))
+                    .isInstanceOf(IllegalArgumentException.class)
+                    .hasMessageContaining("are not of the same cluster");
+        }
+    }
+
+    /** Each cluster is restored from the one before, and so assigns far higher client IDs. */
     private static HelloReply ofCluster(int number) {
         return HelloReply.newBuilder()
-                .setClient(number)
+                .setClient((long) number << 40)
                 .setCluster("cluster " + number)
                 .build();
     }

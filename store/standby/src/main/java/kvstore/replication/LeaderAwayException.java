@@ -6,7 +6,19 @@ import java.io.IOException;
 public final class LeaderAwayException extends IOException {
     private static final long serialVersionUID = 1L;
 
+    private final boolean denied;
+
     public LeaderAwayException(String message, Throwable cause) {
+        this(message, cause, false);
+    }
+
+    LeaderAwayException(String message, Throwable cause, boolean denied) {
         super(message, cause);
+        this.denied = denied;
+    }
+
+    /** Returns whether the leader is running, and the connection failed because of a certificate. */
+    boolean isDenied() {
+        return denied;
     }
 }

@@ -5,8 +5,10 @@ import java.io.InterruptedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import kvstore.CheckpointMode;
 import kvstore.Cursor;
 import kvstore.Durability;
@@ -22,6 +24,7 @@ import kvstore.StoreStats;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.codec.Operations;
+import kvstore.net.StoreId;
 import kvstore.replication.v1.FetchReply;
 import kvstore.replication.v1.FetchRequest;
 import kvstore.replication.v1.Refusal;
@@ -41,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Lifecycle.</b> Owns and closes the underlying store.
  */
-public final class LeadingStore implements LocalStore {
+public final class LeadingStore implements LocalStore, StoreId.Source {
     private final ReplicatedStore replicated;
     private final KeyValueStore store;
     private final LeaderOptions leading;
@@ -53,6 +56,9 @@ public final class LeadingStore implements LocalStore {
 
     /** Notified after a write, when a confirmation round starts, and on close. */
     private final Object changeSignal = new Object();
+
+    /** The ID of a store that has never had a standby; 0 until it is needed. Its lineage will adopt it. */
+    private final AtomicLong firstId = new AtomicLong();
 
     private volatile boolean closed;
 
@@ -221,7 +227,7 @@ public final class LeadingStore implements LocalStore {
         ReplicationState state = replicated.state();
         // Only an older standby can lack the store's format, which is read from disk.
         int format = request.getFormat() < DivergenceCheck.FORMAT ? replicated.format() : DivergenceCheck.FORMAT;
-        Optional<Refusal> refusal = state != null && state.role() != Role.LEADER
+        Optional<Refusal> refusal = state != null && state.role() != Role.LEADER && !state.isFencedBy(request.getCopy())
                 ? Optional.of(DivergenceCheck.replaced(state))
                 : DivergenceCheck.refusal(request, format, lineage, last);
         if (refusal.isPresent()) {
@@ -239,7 +245,24 @@ public final class LeadingStore implements LocalStore {
             boolean ours = request.getNewestReign() == lineage.newest().id();
             copies.heard(request.getCopy(), request.getAfter(), ours ? request.getRound() : 0);
         }
-        return changes(request, lineage, last);
+        return request.getFence() ? fence(request, lineage) : changes(request, lineage, last);
+    }
+
+    /** Stops accepting requests, and returns changes up to a last operation that is final. */
+    private FetchReply fence(FetchRequest request, Lineage lineage) throws IOException {
+        synchronized (writing) {
+            ReplicationState state = Objects.requireNonNull(replicated.state());
+            if (state.role() == Role.LEADER) {
+                replicated.become(state.fencedBy(request.getCopy()));
+            } else if (!state.isFencedBy(request.getCopy())) {
+                return FetchReply.newBuilder()
+                        .setRefusal(DivergenceCheck.replaced(state))
+                        .build();
+            }
+        }
+        return changes(request, lineage, replicated.position()).toBuilder()
+                .setFenced(true)
+                .build();
     }
 
     private FetchReply changes(FetchRequest request, Lineage lineage, long last) throws IOException {
@@ -273,13 +296,20 @@ public final class LeadingStore implements LocalStore {
         }
     }
 
+    @Override
+    public StoreId storeId() {
+        ReplicationState state = replicated.state();
+        return state == null
+                ? new StoreId(firstId.updateAndGet(id -> id == 0 ? leading.ids().getAsLong() : id), 0)
+                : new StoreId(state.lineage().store(), state.lineage().newest().epoch() - 1);
+    }
+
     /** Returns the store's lineage, creating it when the first standby connects. */
     private Lineage lineage() throws IOException {
         synchronized (writing) {
             ReplicationState state = replicated.state();
             if (state == null) {
-                Lineage first =
-                        Lineage.begin(leading.ids().getAsLong(), leading.ids().getAsLong());
+                Lineage first = Lineage.begin(storeId().value(), leading.ids().getAsLong());
                 state = new ReplicationState(Role.LEADER, leading.ids().getAsLong(), 0, 0, "", first);
                 replicated.become(state);
             }
@@ -324,7 +354,7 @@ public final class LeadingStore implements LocalStore {
     private void abdicate(String successor) throws IOException {
         synchronized (writing) {
             ReplicationState state = replicated.state();
-            if (state != null && state.role() == Role.LEADER) {
+            if (state != null && (state.role() == Role.LEADER || (state.isFenced() && !successor.isEmpty()))) {
                 replicated.become(state.as(Role.REPLACED).at(successor));
             }
         }

@@ -54,13 +54,13 @@ public final class RemoteLeader implements LeaderLink {
             if (e.getStatus().getCode() == Status.Code.UNIMPLEMENTED) {
                 throw new IOException(
                         "the server at " + address
-                                + " cannot be followed; start one of this version with kv serve, not a cluster or a standby",
+                                + " cannot be followed; it is a standby or a cluster node, so name a primary that runs kv serve",
                         e);
             }
             channel.resetConnectBackoff();
             Optional<String> refusal = ConnectionProblem.refusal(Address.parse(address), e.getStatus());
             if (refusal.isPresent()) {
-                throw new LeaderAwayException(refusal.get(), e); // retryable: the certificate may be renewed
+                throw new LeaderAwayException(refusal.get(), e, true); // retryable: the certificate may be renewed
             }
             String why = e.getStatus().getDescription();
             throw new LeaderAwayException(

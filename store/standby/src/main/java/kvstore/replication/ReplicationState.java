@@ -41,6 +41,7 @@ record ReplicationState(Role role, long copy, long offset, long wholeAt, String 
 
     private static final String DIRECTORY = "replication";
     private static final String FILE = "STATE";
+    private static final String FENCED_BY = "standby-";
     private static final int MAX_BYTES = 256 << 10;
     private static final Pattern TEXT =
             Pattern.compile("kvstore replication format ([0-9]{1,9})\n(.*)", Pattern.DOTALL);
@@ -79,6 +80,19 @@ record ReplicationState(Role role, long copy, long offset, long wholeAt, String 
 
     ReplicationState as(Role changed) {
         return new ReplicationState(changed, copy, offset, wholeAt, leader, lineage);
+    }
+
+    /** Returns the state of a leader that a standby has fenced. The standby has no address yet, so its ID is recorded. */
+    ReplicationState fencedBy(long standby) {
+        return as(Role.REPLACED).at(FENCED_BY + hex(standby));
+    }
+
+    boolean isFenced() {
+        return role == Role.REPLACED && leader.startsWith(FENCED_BY) && !leader.contains(":");
+    }
+
+    boolean isFencedBy(long standby) {
+        return equals(fencedBy(standby));
     }
 
     ReplicationState with(Lineage changed) {

@@ -48,6 +48,8 @@ public final class StandbyService implements StoreService {
         return copy.hello(request)
                 .thenApply(reply -> reply.toBuilder()
                         .setEngine(ENGINE)
+                        .clearStore()
+                        .clearPromotions()
                         .clearFeatures()
                         .addAllFeatures(FEATURES)
                         .build());

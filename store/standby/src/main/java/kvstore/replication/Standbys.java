@@ -30,7 +30,7 @@ public final class Standbys {
     }
 
     static NotLeaderException notLeader(ReplicationState state) {
-        String leader = state.leader().isEmpty() ? "another server" : state.leader();
+        String leader = state.leader().isEmpty() || state.isFenced() ? "another server" : state.leader();
         return new NotLeaderException(
                 switch (state.role()) {
                     case COPYING ->
@@ -47,7 +47,7 @@ public final class Standbys {
 
     /**
      * Promotes a standby to leader and starts a new epoch. The epoch lets the old leader and its standbys detect that
-     * the old leader was replaced.
+     * the old leader was replaced. This method does not contact the old leader; {@link Promotion} does.
      *
      * @param store the open store, whose replication must have stopped
      * @param options the options that the store was opened with
@@ -56,20 +56,26 @@ public final class Standbys {
      */
     public static String promote(KeyValueStore store, Path directory, StoreOptions options, LongSupplier ids)
             throws IOException {
-        ReplicationState state = ReplicationState.read(directory, options.disk())
-                .filter(found -> found.role() == Role.STANDBY || found.role() == Role.COPYING)
-                .orElseThrow(
-                        () -> new IllegalArgumentException("there is no standby to promote: directory=" + directory));
+        ReplicationState state = promotable(store, directory, options);
         long position = ReplicatedStore.lastOperation(store) + state.offset();
-        if (state.role() == Role.COPYING || position < state.wholeAt()) {
-            throw new IllegalArgumentException(
-                    "the first copy was not finished, so this is not a consistent state of the leader; resume it with kv follow"
-                            + " first: directory=" + directory);
-        }
         store.sync();
         state.as(Role.LEADER)
                 .with(state.lineage().promoted(ids.getAsLong(), position))
                 .write(directory, options.disk());
         return state.leader();
+    }
+
+    /** Returns the state of a standby, or throws as {@link #promote} does. */
+    static ReplicationState promotable(KeyValueStore store, Path directory, StoreOptions options) throws IOException {
+        ReplicationState state = ReplicationState.read(directory, options.disk())
+                .filter(found -> found.role() == Role.STANDBY || found.role() == Role.COPYING)
+                .orElseThrow(
+                        () -> new IllegalArgumentException("there is no standby to promote: directory=" + directory));
+        if (state.role() == Role.COPYING || ReplicatedStore.lastOperation(store) + state.offset() < state.wholeAt()) {
+            throw new IllegalArgumentException(
+                    "the first copy was not finished, so this is not a consistent state of the leader; resume it with kv follow"
+                            + " first: directory=" + directory);
+        }
+        return state;
     }
 }

@@ -33,7 +33,7 @@ final class Machine {
         this.disk = disk;
     }
 
-    private static long nextId() {
+    static long nextId() {
         return ++lastId;
     }
 

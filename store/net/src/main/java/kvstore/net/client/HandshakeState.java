@@ -72,11 +72,14 @@ public final class HandshakeState {
     }
 
     /**
-     * Whether the server belongs to a superseded cluster. Abandoned nodes may be restarted after a disaster recovery.
+     * Whether the server belongs to another cluster that does not succeed the client's own. Only a restored cluster
+     * can: a new one is empty, and abandoned nodes may be restarted after a disaster recovery.
      */
-    synchronized boolean isOfEarlierCluster(HelloReply reply) {
+    synchronized boolean isOfWrongCluster(HelloReply reply) {
         return isOfAnotherCluster(reply)
-                && (client.value() - reply.getClient() > GENERATION || left.contains(reply.getCluster()));
+                && (reply.getClient() <= GENERATION
+                        || client.value() - reply.getClient() > GENERATION
+                        || left.contains(reply.getCluster()));
     }
 
     private boolean isOfAnotherCluster(HelloReply reply) {

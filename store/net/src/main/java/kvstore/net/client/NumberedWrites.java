@@ -192,7 +192,7 @@ public final class NumberedWrites {
         if (reply.hasFailure()) {
             return CompletableFuture.failedFuture(Failures.exception(reply.getFailure()));
         }
-        if (greeting.isOfEarlierCluster(reply)) {
+        if (greeting.isOfWrongCluster(reply)) {
             return CompletableFuture.failedFuture(
                     new RefusedException(Reason.UNAVAILABLE, "a node of an earlier cluster has answered"));
         }

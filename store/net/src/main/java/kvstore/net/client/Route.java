@@ -2,6 +2,7 @@ package kvstore.net.client;
 
 import com.google.protobuf.ByteString;
 import java.io.Closeable;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class Route implements Closeable {
     private final List<Address> given;
     private final HandshakeState greeting;
+    private final ListedServers listed;
     private final Duration timeout;
 
     /** Keeps the network threads running between connections. */
@@ -49,8 +51,16 @@ public final class Route implements Closeable {
         this.given = given;
         this.greeting = greeting;
         this.timeout = timeout;
-        this.current = new Subchannel(given.get(0), greeting, timeout);
+        this.listed = new ListedServers(given);
+        this.current = new Subchannel(given.get(0), greeting, listed, timeout);
         subchannels.put(given.get(0), current);
+    }
+
+    /** Rejects a list whose running servers have different stores; see {@link ListedServers#compare}. */
+    void compareServers() throws IOException {
+        if (given.size() > 1) {
+            listed.compare(FirstConnection.probe(given, greeting, timeout));
+        }
     }
 
     /** Returns the retry timeout, which is also the response timeout for gets and writes. */
@@ -172,6 +182,6 @@ public final class Route implements Closeable {
     }
 
     private Subchannel subchannel(Address address) {
-        return subchannels.computeIfAbsent(address, missing -> new Subchannel(missing, greeting, timeout));
+        return subchannels.computeIfAbsent(address, missing -> new Subchannel(missing, greeting, listed, timeout));
     }
 }

@@ -35,6 +35,7 @@ public final class Subchannel {
 
     private final Address address;
     private final HandshakeState greeting;
+    private final ListedServers listed;
     private final Duration timeout;
 
     // Guarded by this.
@@ -50,7 +51,8 @@ public final class Subchannel {
     private boolean closed;
 
     /** @param timeout the response timeout for gets and writes */
-    Subchannel(Address address, HandshakeState greeting, Duration timeout) {
+    Subchannel(Address address, HandshakeState greeting, ListedServers listed, Duration timeout) {
+        this.listed = listed;
         this.address = address;
         this.greeting = greeting;
         this.timeout = timeout;
@@ -171,6 +173,7 @@ public final class Subchannel {
                     Throwable problem = problem(reply, failure);
                     if (problem == null) {
                         greeting.received(reply);
+                        listed.accepted(address, reply);
                         if (reply.getClient() != 0) { // writes are deduplicated, so failover may be possible
                             opened.noticeSilence();
                         }
@@ -202,13 +205,18 @@ public final class Subchannel {
         if (failure != null) {
             return failure;
         }
-        if (greeting.isOfEarlierCluster(reply)) {
+        if (greeting.isOfWrongCluster(reply)) {
             return new ConnectionLostException(
                     address
-                            + " is of another cluster than the restored one that this client has used; stop that node if it was given up, or start this program again",
+                            + " is of another cluster than the one that this client has used; stop that node if it was abandoned or has lost its data, or start this program again",
                     false,
                     null);
         }
-        return reply.hasFailure() ? Failures.exception(reply.getFailure()) : null;
+        if (reply.hasFailure()) {
+            return Failures.exception(reply.getFailure());
+        }
+        return listed.refusal(address, reply)
+                .map(reason -> new ConnectionLostException(reason, false, null))
+                .orElse(null);
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.time.Duration;
+import java.util.List;
 import kvstore.net.Address;
 import kvstore.net.ConnectionLostException;
 import kvstore.net.KvServer;
@@ -25,16 +26,22 @@ class HandshakeStateTest {
     void aClientNeverGoesBackToAClusterThatWasGivenUp() {
         greeting.received(RECOVERED);
 
-        assertThat(greeting.isOfEarlierCluster(GIVEN_UP)).isTrue();
-        assertThat(greeting.isOfEarlierCluster(RECOVERED)).isFalse();
+        assertThat(greeting.isOfWrongCluster(GIVEN_UP)).isTrue();
+        assertThat(greeting.isOfWrongCluster(RECOVERED)).isFalse();
     }
 
     @Test
     void clientFollowsToTheSuccessorCluster() {
         greeting.received(GIVEN_UP);
 
-        assertThat(greeting.isOfEarlierCluster(RECOVERED)).isFalse();
-        assertThat(greeting.isOfEarlierCluster(from("new and empty", 1))).isFalse();
+        assertThat(greeting.isOfWrongCluster(RECOVERED)).isFalse();
+    }
+
+    @Test
+    void clientDoesNotFollowToAClusterThatStartedEmpty() {
+        greeting.received(GIVEN_UP);
+
+        assertThat(greeting.isOfWrongCluster(from("new and empty", 1))).isTrue();
     }
 
     @Test
@@ -42,7 +49,7 @@ class HandshakeStateTest {
         greeting.received(RECOVERED);
         greeting.received(from("restored once more", RECOVERED.getClient()));
 
-        assertThat(greeting.isOfEarlierCluster(RECOVERED)).isTrue();
+        assertThat(greeting.isOfWrongCluster(RECOVERED)).isTrue();
     }
 
     @Test
@@ -50,7 +57,9 @@ class HandshakeStateTest {
     void connectionToASupersededClusterIsDropped() throws Exception {
         try (KvServer survivor =
                 KvServer.start(new ScriptedService(GIVEN_UP, request -> Reply.newBuilder()), "127.0.0.1", 0)) {
-            Subchannel way = new Subchannel(Address.parse(survivor.address()), greeting, Duration.ofMinutes(1));
+            Address address = Address.parse(survivor.address());
+            Subchannel way =
+                    new Subchannel(address, greeting, new ListedServers(List.of(address)), Duration.ofMinutes(1));
             try {
                 Eventually.isTrue(() -> way.ready()
                         .handle((connection, failure) -> failure == null)
