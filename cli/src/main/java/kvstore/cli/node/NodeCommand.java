@@ -36,6 +36,7 @@ import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.LostNodeCheck;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.node.NodeOptions;
 import kvstore.cluster.node.SoleVoterRecovery;
@@ -317,6 +318,9 @@ public final class NodeCommand extends Subcommand {
             return join(joining, directory, place, options);
         }
         if (begin) {
+            if (!isNode) {
+                LostNodeCheck.run(place, options, LostNodeCheck.WAIT);
+            }
             ClusterBootstrap.in(directory, Optional.ofNullable(name), place);
         } else if (!isNode) {
             throw new IllegalArgumentException("there is no node in " + directory + "; " + adviceForEmptyDirectory());
