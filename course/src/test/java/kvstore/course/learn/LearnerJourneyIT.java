@@ -59,10 +59,28 @@ class LearnerJourneyIT {
                     .content()
                     .contains("updated commands", "SETNX");
             kv(second, "export", store.directory().toString());
+            assertCopiesPassInMaven(second);
         }
 
         assertThat(store.verify()).contains("SimpleMapCrashTest", "SimpleGrpcTest", "Week8SimulationTest");
         assertWritesSurviveTheLeader(store, directory.resolve("log.txt"));
+    }
+
+    /** Tests a new copy, and edited ones of version 0.7 with deeper exercises. */
+    private static void assertCopiesPassInMaven(Path clone) throws IOException {
+        assertThat(mavenTest(clone, clone.resolve("learn/week1"))).contains("SimpleMapCrashTest");
+        Student earlier = new Student(clone.resolve("earlier"));
+        for (Week week : List.of(WEEK1, WEEK6)) {
+            Version07.restore(week, earlier);
+            Version07.addOwnTest(week, earlier);
+            kv(clone, "check", week.toString(), "--into=" + earlier.copy(week));
+            assertThat(mavenTest(clone, earlier.copy(week))).contains("MyLibraryTest", "kvstore.simple.");
+        }
+    }
+
+    private static String mavenTest(Path clone, Path copy) throws IOException {
+        String maven = MavenFiles.command(System.getenv("PATH"), copy, clone);
+        return ExportedStore.run(new ProcessBuilder(maven, "-B", "--offline", "test"), copy);
     }
 
     /** Adds {@code SETNX} outside the markers, with a class in the student's own package. */

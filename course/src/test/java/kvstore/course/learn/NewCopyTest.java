@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import kvstore.cli.Run;
@@ -14,9 +15,10 @@ import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Tests that a new copy has only the code of the student's store, and gets the rest of its module on request. */
+/** Tests that a new copy has only the code of the student's store, and gets the production code on request. */
 class NewCopyTest {
     private static final int MAX_JAVA_LINES = 3_500;
 
@@ -59,6 +61,29 @@ class NewCopyTest {
         assertThat(Compilation.compileWithNeeded(
                         sources, support, ClassPath.of(week.module(), root), copy.file("target"), copy.module()))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(Week.class)
+    void hasOnlyTheWeeksOwnFiles(Week week) throws IOException {
+        WorkingCopy copy = start(week);
+
+        assertThat(copy.sources())
+                .filteredOn(name -> !name.endsWith("/FirstTest.java"))
+                .allSatisfy(name -> assertThat(root.resolve(name)).exists());
+        assertThat(copy.files().read(week.pom())).doesNotContain("<artifactId>wal<", "<artifactId>net<");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Week.class)
+    void noNameStandsForTwoOfOurFiles(Week week) throws IOException {
+        Origins origins = new Origins(week, root);
+        List<String> names = new ArrayList<>();
+        for (Origins.Kind kind : Origins.Kind.values()) {
+            names.addAll(origins.names(kind));
+        }
+
+        assertThat(names).doesNotHaveDuplicates();
     }
 
     @Test

@@ -11,6 +11,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
@@ -22,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Tests the update of copies that versions 0.4 to 0.6 have made. Those of 0.4 have checksums, but no base text. */
+/** Tests the update of copies that versions 0.2 to 0.7 have made. Those of 0.4 have checksums, but no base text. */
 class ReleasedCopyTest {
     private static final String VERSION_06 = "baea370a";
     private static final String OWN_LINE = "// my own line\n";
@@ -53,6 +55,86 @@ class ReleasedCopyTest {
         assertThat(baseFile)
                 .as("the base, which version 0.5 needs after a rollback")
                 .hasBinaryContent(base);
+    }
+
+    @ParameterizedTest
+    @EnumSource(Week.class)
+    @LongTest
+    void solvedCopyOfVersion07KeepsItsEditsAndPasses(Week week) throws IOException {
+        Version07.restore(week, student);
+        Version07.addOwnTest(week, student);
+        Student.edit(student.copy(week).resolve("pom.xml"), "</modules>", "<module>tools</module>$0");
+        Files.createDirectory(student.copy(week).resolve("tools"));
+        List<String> sources = Exercises.sources(student.copy(week), week.module() + "/src").stream()
+                .filter(name -> name.matches(".*/kvstore/.*/\\w+\\.java") && !name.endsWith("/FirstTest.java"))
+                .toList();
+
+        assertEditsAreMerged(week, sources);
+
+        assertThat(student.copy(week).resolve(week.pom())).content().containsOnlyOnce("<!-- my library -->");
+        assertThat(MavenFiles.modulesOf(student.copy(week)))
+                .contains("tools")
+                .doesNotHaveDuplicates()
+                .allSatisfy(
+                        module -> assertThat(student.copy(week).resolve(module)).isDirectory());
+        assertPasses(week);
+    }
+
+    @Test
+    @LongTest
+    void solutionsOfWeek12InVersion07BecomeItsDeeperTrack() throws IOException {
+        Version07.restore(Week.WEEK12, student);
+        student.prepend(Week.WEEK12, "etcd/mvcc/RevisionWriter", "put", "// my solution");
+        Exercises exercises = Exercises.of(Week.WEEK12, StarterHarness.root());
+
+        WorkingCopy copy = CopyUpdate.open(exercises, student.copy(Week.WEEK12), note -> {});
+
+        assertThat(exercises.named("put").track()).isEqualTo(Track.TUNED);
+        assertThat(copy.stateOf(exercises, exercises.named("put"))).isEqualTo(WorkingCopy.State.OWN);
+        assertThat(copy.unwritten(exercises, Track.MAIN)).isEmpty();
+    }
+
+    @Test
+    @LongTest
+    void interruptedUpdateOfVersion07IsCompletedByTheNext() throws IOException {
+        AtomicInteger steps = new AtomicInteger();
+        Map<String, String> expected = updateVersion07("complete", steps::incrementAndGet);
+        assertThat(steps).hasValueGreaterThan(3);
+
+        for (int step = 0; step < steps.get(); step++) {
+            AtomicInteger left = new AtomicInteger(step);
+            assertThat(updateVersion07("step" + step, () -> {
+                        if (left.getAndDecrement() == 0) {
+                            throw new CancellationException();
+                        }
+                    }))
+                    .as("step %d", step)
+                    .isEqualTo(expected);
+        }
+    }
+
+    /** Updates an edited copy with both tracks, first with a hook and then without. Returns its files. */
+    private Map<String, String> updateVersion07(String name, Runnable beforeWrite) throws IOException {
+        Student other = new Student(student.directory().resolve(name));
+        Path directory = other.copy(Week.WEEK1);
+        Version07.restore(Week.WEEK1, other);
+        Version07.addOwnTest(Week.WEEK1, other);
+        other.prepend(Week.WEEK1, "naive/map/NaiveStore", "naive-write", "// my solution");
+        Exercises exercises = Exercises.of(Week.WEEK1, StarterHarness.root());
+        WorkingCopy copy =
+                WorkingCopy.in(directory, Week.WEEK1, exercises.root(), new CopyFiles(directory, false, beforeWrite));
+        try {
+            new CopyUpdate(exercises, copy, note -> {}).run(Track.MAIN);
+        } catch (CancellationException e) {
+            CopyUpdate.open(exercises, directory, note -> {});
+        }
+        Map<String, String> files = new TreeMap<>();
+        for (String file : Exercises.sources(directory, "")) {
+            if (!file.startsWith("backup/")) {
+                files.put(file, Baseline.read(directory.resolve(file)));
+            }
+        }
+        return files;
     }
 
     @ParameterizedTest
@@ -129,8 +211,16 @@ class ReleasedCopyTest {
                 .isZero();
     }
 
-    /** Edits every file and every solution, and updates the copy twice, with the edited files restored in between. */
+    /** For a copy with all tracks. */
     private void assertEditsSurvive(Week week, List<String> sources) throws IOException {
+        assertEditsAreMerged(week, sources);
+        assertThat(WorkingCopy.in(student.copy(week), week, StarterHarness.root())
+                        .compile(student.directory().resolve("classes")))
+                .isEmpty();
+    }
+
+    /** Edits every file and every solution, and updates the copy twice, with the edited files restored in between. */
+    private void assertEditsAreMerged(Week week, List<String> sources) throws IOException {
         Map<String, String> edited = new TreeMap<>();
         for (String name : sources) {
             edited.put(
@@ -148,9 +238,6 @@ class ReleasedCopyTest {
                 assertMerged(week, file.getKey(), file.getValue());
             }
         }
-        assertThat(WorkingCopy.in(student.copy(week), week, StarterHarness.root())
-                        .compile(student.directory().resolve("classes")))
-                .isEmpty();
     }
 
     /** Returns the name of a file after the update, which may have moved it to another package. */

@@ -18,7 +18,7 @@ class RenamesTest {
     RenamesTest(@TempDir Path directory) throws IOException {
         this.directory = directory;
         exercises = Exercises.of(Week.WEEK12, StarterHarness.root());
-        new Starter(exercises, exercises.root()).writeTo(directory);
+        new Starter(exercises, exercises.root()).writeTo(directory, Track.TUNED);
     }
 
     @Test
