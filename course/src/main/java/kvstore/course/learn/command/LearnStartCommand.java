@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "",
             "A directory that is not empty is refused; nothing is overwritten. With TASK, removes that"
                     + " exercise's lines from an existing copy, and saves your version next to the file, as"
-                    + " FILE.mine. A TASK outside the main path first adds the rest of the week's module."
+                    + " FILE.mine. A TASK outside the main path first adds the week's production code."
         })
 @Uses({})
 final class LearnStartCommand implements Callable<Integer> {
