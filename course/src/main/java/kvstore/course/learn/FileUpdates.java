@@ -86,7 +86,10 @@ final class FileUpdates {
                 write(name, merged(oldName, name));
             } else if (introducesFinishedWeek(name)) {
                 write(name, newer(name));
-                note(name, "is new. It has our solutions, because you have written the rest of the week.");
+                note(
+                        name,
+                        "is new. It has our solutions, because you have written the rest of the week. To write one: kv learn start "
+                                + week + " TASK");
             } else {
                 write(name, moved.insert(initial(name, newer(name)), "", newer(name)));
                 added.add(name);

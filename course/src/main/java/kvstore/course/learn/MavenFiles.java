@@ -175,13 +175,12 @@ final class MavenFiles {
     static String aggregator(Week week, Path directory, Path root) throws IOException {
         List<String> modules = new ArrayList<>();
         for (String module : modulesOf(root)) {
-            if (module.equals(week.module())) {
-                // After a rollback, version 0.7 misses its own spelling, and so replaces the modules that it lacks.
-                modules.add("    <module>./" + module + "</module>\n");
-            } else if (USABLE.matcher(module).lookingAt()) {
+            if (USABLE.matcher(module).lookingAt() && !module.equals(week.module())) {
                 modules.add("    <module>" + relative(directory, root.resolve(module)) + "</module>\n");
             }
         }
+        // Version 0.7 looks for this entry without "./". After a rollback, it therefore rewrites the list.
+        modules.add("    <module>./" + week.module() + "</module>\n");
         return String.format(Locale.ROOT, """
                 <?xml version="1.0" encoding="UTF-8"?>
                 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
@@ -191,7 +190,7 @@ final class MavenFiles {
                   <version>1</version>
                   <packaging>pom</packaging>
 
-                  <!-- Yours begins with "./"; the others are the repository's own. -->
+                  <!-- Yours is the last one; those before it are the repository's own. -->
                   <modules>
                 %s  </modules>
                 </project>
