@@ -44,7 +44,7 @@ class CorruptBackupTest {
             var unused = store.apply(1, 1, entry);
             store.flush();
             backup.add(group, store, Optional.empty());
-            backup.finish(UUID.randomUUID(), group);
+            backup.finish(UUID.randomUUID(), group, false);
         }
     }
 

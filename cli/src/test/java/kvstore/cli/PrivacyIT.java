@@ -5,8 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -24,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Protected data stays protected across restarts, copies and mistakes. In a command, {@code @} is the test's directory. */
@@ -74,6 +81,83 @@ class PrivacyIT {
         stopServers();
         start("Serving", "serve --data @/store --port " + port);
         assertThat(succeeds("get secret --connect " + address)).contains("tea");
+    }
+
+    @Test
+    void standbyOfAProtectedStoreNeedsTls() throws Exception {
+        start("Serving", "serve --data @/store --port " + port + CERTS);
+        start(address, "follow " + address + " --data @/standby" + CERTS);
+        stopServers();
+
+        assertNeedsDecision("follow " + address + " --data @/standby --port 0");
+        assertNeedsDecision("serve --port 0 --data @/standby");
+    }
+
+    @Test
+    void everyRestoreOfAClusterWithTlsNeedsTls() throws Exception {
+        startNode("--data @/node --new" + CERTS);
+        succeeds(admin + "put secret tea");
+        succeeds(admin + "backup @/backups");
+        stopServers();
+
+        assertThat(succeeds("restore @/backups --data @/restored")).contains("--certs DIR");
+        succeeds("cluster recover --from @/node --data @/recovered");
+        succeeds("cluster recover --from @/node --backup @/offline");
+        succeeds("restore @/offline --data @/second");
+
+        for (String name : List.of("restored", "recovered", "second")) {
+            assertNeedsDecision("node --data @/" + name);
+        }
+        startNode("--data @/plain --new");
+        assertNeedsDecision("restore @/backups --into-empty --connect " + address);
+        succeeds("restore @/backups --into-empty --no-certs --connect " + address);
+    }
+
+    /** Like a backup by 0.7.0, this one does not record TLS. */
+    @Test
+    void restoreOfABackupWithUsersNeedsTls() throws Exception {
+        startNode("--data @/node --new" + CERTS);
+        succeeds(admin + "users add shop --read-all --yes");
+        stopServers();
+        startNode("--data @/node --no-certs");
+        succeeds("backup @/backups --connect " + address);
+
+        assertNeedsDecision("restore @/backups --connect " + address);
+        succeeds("restore @/backups --data @/restored");
+        assertNeedsDecision("node --data @/restored");
+    }
+
+    @Test
+    @DisabledOnOs(OS.WINDOWS)
+    void onlyTheOwnerCanReadTheFilesOfANodeInAnExistingDirectory() throws Exception {
+        Path data = Files.createDirectory(directory.resolve("node"));
+        startNode("--data @/node --new");
+        succeeds("put secret tea --connect " + address);
+        Eventually.isTrue(() -> sharedFiles(data).isEmpty());
+    }
+
+    private static List<Path> sharedFiles(Path data) throws IOException {
+        List<Path> shared = new ArrayList<>();
+        Files.walkFileTree(data, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
+                try {
+                    if (!PosixFilePermissions.toString(Files.getPosixFilePermissions(file))
+                            .endsWith("------")) {
+                        shared.add(file);
+                    }
+                } catch (NoSuchFileException e) {
+                    // The node has renamed a temporary file.
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException e) throws IOException {
+                return e instanceof NoSuchFileException ? FileVisitResult.CONTINUE : super.visitFileFailed(file, e);
+            }
+        });
+        return shared;
     }
 
     @Test

@@ -161,7 +161,7 @@ class ServiceIT {
                 .as(admin.errors())
                 .isZero();
         assertThat(admin.kv("node", "--data", exposed)).isEqualTo(ExitStatus.USAGE);
-        assertThat(admin.errors()).contains("start the node with --certs DIR, or with --no-certs");
+        assertThat(admin.errors()).contains("add --certs DIR", "--insecure");
 
         assertThat(next.setUp("join", old.address())).isEqualTo(ExitStatus.IO_ERROR);
         assertThat(next.run().errors()).contains("belongs to another cluster");

@@ -70,11 +70,6 @@ public interface Disk {
         return create(file);
     }
 
-    /** Like {@link #create}, but only the owner may read the file, if the file system supports permissions. */
-    default AppendFile createPrivate(Path file) throws IOException {
-        return create(file);
-    }
-
     /**
      * Opens an existing file for many small appends. Until it is closed, the file may be preallocated with zeros beyond
      * the appended data, so that appends and fsyncs need not extend it each time.

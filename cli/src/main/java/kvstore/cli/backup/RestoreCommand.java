@@ -71,6 +71,9 @@ public final class RestoreCommand extends Subcommand {
                     + " until the restore is complete.")
     boolean intoEmpty;
 
+    @Option(names = "--no-certs", description = "Restore a backup of a cluster with TLS or users into one without TLS.")
+    boolean noCerts;
+
     /** When progress is printed next. Written by one of the restore's threads at a time. */
     private long nextProgressNanos = System.nanoTime();
 
@@ -104,6 +107,7 @@ public final class RestoreCommand extends Subcommand {
     private String intoEmpty(StoredBackup backup, Path scratch) throws IOException, InterruptedException {
         node.requireNone();
         ClusterNodes nodes = ClusterCommand.nodes(context);
+        requireProtection(backup, nodes, scratch);
         String addresses = BackupCommand.addresses(nodes.ask(NodeClient::address), nodes);
         context.note("kv: restoring " + backup.name());
         if (prefix != null) {
@@ -139,8 +143,22 @@ public final class RestoreCommand extends Subcommand {
         Path data = context.flags().directoryPath();
         try (ContinuedCluster next =
                 ContinuedCluster.begin(data, node.member(), context.flags().storeOptions())) {
+            if (needsTls(backup, scratch)) {
+                next.protect();
+            }
             backup.restore(next, range, scratch, context.flags().storeOptions());
             return node.finish(next, data);
+        }
+    }
+
+    private boolean needsTls(StoredBackup backup, Path scratch) throws IOException {
+        return !noCerts && backup.isProtected(scratch, context.flags().storeOptions());
+    }
+
+    private void requireProtection(StoredBackup backup, ClusterNodes nodes, Path scratch) throws IOException {
+        if (nodes.login().encryption().certificates().isEmpty() && needsTls(backup, scratch)) {
+            throw new IllegalArgumentException("the backup is of a cluster with TLS or users; restore it into a cluster"
+                    + " with --certs, or add --no-certs to allow unauthenticated access");
         }
     }
 
@@ -160,6 +178,7 @@ public final class RestoreCommand extends Subcommand {
                 .build());
         UUID id = UUID.fromString(reached.getCluster());
         StoredBackup backup = backups.forCluster(id);
+        requireProtection(backup, nodes, scratch);
         context.note("kv: restoring " + backup.name()
                 + (backup.cluster().equals(id) ? "" : ", a backup of another cluster (" + backup.cluster() + ")"));
         warnOfEtcd(backup);

@@ -94,6 +94,7 @@ public final class NodeProcesses {
         command.addAll(arguments);
         Files.deleteIfExists(log);
         ProcessBuilder process = new ProcessBuilder(command);
+        process.environment().remove("KV_CERTS"); // a new node without TLS would refuse to start
         process.environment().putIfAbsent("MALLOC_ARENA_MAX", MALLOC_ARENAS);
         return process.redirectInput(ProcessBuilder.Redirect.from(ProcessBuilder.Redirect.DISCARD.file()))
                 .redirectErrorStream(true)

@@ -1,7 +1,6 @@
 package kvstore.cli.cluster;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.Failures;
 import kvstore.cluster.v1.NodeStatus;
+import kvstore.io.RealDisk;
 import kvstore.net.Address;
 
 /**
@@ -41,7 +41,7 @@ final class StartingNodes implements AutoCloseable {
                 List.of("node", "--data", node.directory().toAbsolutePath().toString()));
         arguments.addAll(more);
         try {
-            Files.createDirectories(node.directory());
+            RealDisk.instance().createDirectories(node.directory());
             started.put(node, processes.start(arguments, node.log()));
         } catch (IOException e) {
             notBegun.add(new FailedStart(node, false, Failures.message(e)));

@@ -158,7 +158,12 @@ public final class EtcdCommand extends CommandGroup {
                     Optional.ofNullable(key),
                     Optional.ofNullable(context.environment().variable("ETCDCTL_USER")));
             try (SourceEtcd etcd = SourceEtcd.connect(options, RealDisk.instance())) {
-                return createNode((cluster, progress) -> EtcdImport.run(etcd, cluster, progress));
+                return createNode((cluster, progress) -> {
+                    if (certificate != null || options.user().isPresent()) {
+                        cluster.protect();
+                    }
+                    return EtcdImport.run(etcd, cluster, progress);
+                });
             }
         }
 

@@ -60,7 +60,7 @@ final class RememberedOptions {
         }
         Optional<String> value = option.read(directory);
         if (option == CERTS && value.equals(Optional.of(PersistentOption.UNDECIDED))) {
-            throw new IllegalArgumentException("this restored data needs protection; start the node with"
+            throw new IllegalArgumentException("this restored data was protected; start the node with"
                     + " --certs DIR, or with --no-certs to allow unauthenticated access");
         }
         value.ifPresent(text -> restored.put(option, text));

@@ -19,6 +19,7 @@ import kvstore.cli.server.HangupHandler;
 import kvstore.cli.server.PlaintextGuard;
 import kvstore.cli.server.ServeCommand;
 import kvstore.cli.server.ServerFlags;
+import kvstore.cli.server.TlsChoice;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
@@ -82,6 +83,9 @@ public final class FollowCommand extends Subcommand {
     @Mixin
     PlaintextGuard plaintext = new PlaintextGuard();
 
+    @Mixin
+    TlsChoice tls = new TlsChoice();
+
     public FollowCommand(CommandContext context) {
         super(context);
     }
@@ -92,7 +96,8 @@ public final class FollowCommand extends Subcommand {
         if (port != null) {
             ServeCommand.checkPort("--port", port);
         }
-        Login login = context.flags().login();
+        Login login = tls.noCerts ? Login.NONE : context.flags().login();
+        tls.check(context, login.encryption());
         Optional<Certificates> certificates = login.encryption().certificates();
         if (port != null) {
             plaintext.check(context.flags(), host, login.encryption());
@@ -104,7 +109,7 @@ public final class FollowCommand extends Subcommand {
         try (HangupHandler hangup = HangupHandler.install(
                         login.encryption(), context.environment().terminals(), line -> context.note("kv: " + line));
                 RemoteLeader link = new RemoteLeader(DefaultPort.addedTo(leader), login);
-                Standby standby = open(link);
+                Standby standby = open(link, login);
                 Following following = new Following(standby, link);
                 Reads reads = port == null ? null : serve(standby, following, new Address(host, port), login);
                 ShutdownHook ignored = ShutdownHook.closes(
@@ -125,10 +130,10 @@ public final class FollowCommand extends Subcommand {
         return ExitStatus.DONE;
     }
 
-    private Standby open(LeaderLink link) throws IOException {
+    private Standby open(LeaderLink link, Login login) throws IOException {
         long keepBytes = ByteSize.parse(keepChanges);
         return Standby.open(
-                context.openHere(),
+                tls.record(context.openHere(), context.flags(), login.encryption()),
                 context.flags().directoryPath(),
                 context.flags().storeOptions(),
                 keepBytes,

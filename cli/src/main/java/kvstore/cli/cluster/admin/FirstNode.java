@@ -49,13 +49,11 @@ public final class FirstNode {
         return EntryCount.format(entries) + " in " + data + "; " + nextStep(data, hasEtcd);
     }
 
-    /** Makes a node that other machines can reach require a decision about TLS, and returns how to start it. */
+    /** Returns how to start the node. */
     public String nextStep(Path data, boolean hasEtcd) throws IOException {
-        boolean isExposed = !Address.parse(member().getAddress()).isOnlyHere();
-        if (isExposed) {
-            PersistentOption.CERTS.write(data, PersistentOption.UNDECIDED);
-        }
-        return "'kv node --data " + data + (hasEtcd ? " --etcd-port 2379" : "") + (isExposed ? " --certs DIR" : "")
+        boolean needsTls = !Address.parse(member().getAddress()).isOnlyHere()
+                || PersistentOption.CERTS.read(data).isPresent();
+        return "'kv node --data " + data + (hasEtcd ? " --etcd-port 2379" : "") + (needsTls ? " --certs DIR" : "")
                 + "' starts the new cluster, and other nodes can join it";
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import kvstore.CorruptionException;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
@@ -20,6 +21,7 @@ import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.OwnedSlots;
 import kvstore.cluster.v1.PlacedGroup;
+import kvstore.directory.FileNames;
 import kvstore.io.Closing;
 import kvstore.io.Disk;
 import kvstore.io.FileLockedException;
@@ -37,6 +39,13 @@ public final class ContinuedCluster implements Closeable {
     private static final String MARKER_PREFIX = "UNFINISHED-";
     private static final Pattern MARKER = Pattern.compile(MARKER_PREFIX + "[0-9a-f-]{36}");
 
+    /** Names a node's certificates. If it is empty, the next start must enable or disable TLS explicitly. */
+    private static final String CERTS = "CERTS";
+
+    /** The files that {@link #finish} writes before the node exists. */
+    private static final List<String> EARLY_FILES =
+            List.of(CERTS, FileNames.temporary(CERTS), NodeIdentity.TEMPORARY_FILE);
+
     private final Path directory;
     private final Member self;
     private final Disk disk;
@@ -44,6 +53,7 @@ public final class ContinuedCluster implements Closeable {
     private final RestoredData data;
     private final Closeable lock;
     private boolean hasExtension;
+    private boolean isProtected;
     private boolean finished;
 
     private ContinuedCluster(Path directory, Member self, Disk disk, UUID group, RestoredData data, Closeable lock) {
@@ -87,7 +97,8 @@ public final class ContinuedCluster implements Closeable {
         }
         Set<String> allowed = new HashSet<>(Set.of("lost+found"));
         for (String group : unfinishedGroups(directory, disk)) {
-            allowed.addAll(List.of(group, MARKER_PREFIX + group, NodeIdentity.TEMPORARY_FILE));
+            allowed.addAll(List.of(group, MARKER_PREFIX + group));
+            allowed.addAll(EARLY_FILES);
         }
         if (!disk.list(directory).stream().allMatch(name -> name.startsWith(".") || allowed.contains(name))) {
             throw new FileSystemException(
@@ -121,8 +132,10 @@ public final class ContinuedCluster implements Closeable {
                 return; // the build was completed after all
             }
             Directories.remove(disk, directory.resolve(group));
-            if (disk.exists(directory.resolve(NodeIdentity.TEMPORARY_FILE))) {
-                disk.delete(directory.resolve(NodeIdentity.TEMPORARY_FILE));
+            for (String name : EARLY_FILES) {
+                if (disk.exists(directory.resolve(name))) {
+                    disk.delete(directory.resolve(name));
+                }
             }
             disk.forceDirectory(directory);
         }
@@ -163,11 +176,28 @@ public final class ContinuedCluster implements Closeable {
         data.add(earlier, KeyRange.all(), slots);
     }
 
+    /** Returns whether a node's directory records that the node needs TLS. */
+    public static boolean isProtected(Path node, Disk disk) throws IOException {
+        try {
+            return new SettingFile(node, CERTS, disk).read().isPresent();
+        } catch (CorruptionException e) {
+            return true; // the setting exists, and its value does not matter
+        }
+    }
+
+    /** Makes the node's first start enable or disable TLS explicitly, because the earlier cluster was protected. */
+    public void protect() {
+        isProtected = true;
+    }
+
     /** Turns the directory into that of a node, ready to start. Returns the number of keys. */
     public long finish() throws IOException {
         data.finish();
         NodeIdentity identity = new NodeIdentity(UUID.randomUUID(), group, self, List.of(self));
         data.close();
+        if (isProtected) {
+            new SettingFile(directory, CERTS, disk).write("\n");
+        }
         ClusterNode.create(directory, identity, disk);
         finished = true;
         lock.close();

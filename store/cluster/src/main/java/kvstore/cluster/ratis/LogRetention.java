@@ -17,6 +17,7 @@ import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.io.Disk;
 import kvstore.io.DiskSpace;
+import kvstore.io.OwnerOnly;
 import kvstore.io.RealDisk;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -109,6 +110,7 @@ final class LogRetention {
 
     /** Purges the log if possible, and flushes the store if necessary. Call periodically. */
     void look() throws IOException {
+        OwnerOnly.restrictFilesIn(directory); // Ratis creates its files with the default mode
         List<LogSegment> segments = LogSegment.in(directory, DISK);
         outpaced.keySet().retainAll(Transport.of(member).catchingUp());
         farBehind.keySet().retainAll(Transport.of(member).catchingUp());

@@ -16,7 +16,6 @@ public final class FailingDisk {
     private static final Set<String> CHANGES = Set.of(
             "createDirectories",
             "create",
-            "createPrivate",
             "openLog",
             "rename",
             "link",

@@ -38,8 +38,11 @@ import kvstore.io.Disk;
  * @param groups the shards, starting with the cluster's first Raft group
  * @param format 1, or with the etcd API 2 or 3, depending on its layout. The lines are the same; the number makes an
  *     older release refuse a backup that it would restore incorrectly
+ * @param usedTls whether the cluster had certificates. It is stored as a suffix of the software version, because
+ *     0.7.0 rejects unknown lines
  */
-record Backup(UUID cluster, String software, List<Group> groups, int format) {
+record Backup(UUID cluster, String software, List<Group> groups, int format, boolean usedTls) {
+    private static final String TLS = "+tls";
     private static final int WITH_ETCD = 2;
     private static final int WITH_UPGRADED_ETCD = 3;
     private static final int FORMAT_VERSION = WITH_UPGRADED_ETCD;
@@ -87,7 +90,7 @@ record Backup(UUID cluster, String software, List<Group> groups, int format) {
     }
 
     Backup(UUID cluster, String software, List<Group> groups) {
-        this(cluster, software, groups, 1);
+        this(cluster, software, groups, 1, false);
     }
 
     /** Returns the format that a backup of a group needs. */
@@ -124,8 +127,8 @@ record Backup(UUID cluster, String software, List<Group> groups, int format) {
     }
 
     byte[] encode() {
-        StringBuilder lines = new StringBuilder(
-                "kvstore backup format " + format + "\ncluster " + cluster + "\nsoftware " + software + "\n");
+        StringBuilder lines = new StringBuilder("kvstore backup format " + format + "\ncluster " + cluster
+                + "\nsoftware " + software + (usedTls ? TLS : "") + "\n");
         for (Group group : groups) {
             lines.append("group ")
                     .append(group.id)
@@ -162,11 +165,14 @@ record Backup(UUID cluster, String software, List<Group> groups, int format) {
                     path, "backup format", Integer.parseInt(format.group(1)), FORMAT_VERSION);
         }
         Matcher parts = CheckedText.parts(path, text, FORM, "a backup manifest");
+        String software = parts.group(3);
+        boolean usedTls = software.endsWith(TLS);
         return new Backup(
                 UUID.fromString(parts.group(2)),
-                parts.group(3),
+                usedTls ? software.substring(0, software.length() - TLS.length()) : software,
                 groups(path, parts.group(4)),
-                Integer.parseInt(parts.group(1)));
+                Integer.parseInt(parts.group(1)),
+                usedTls);
     }
 
     private static List<Group> groups(Path path, String lines) throws CorruptionException {

@@ -140,7 +140,7 @@ public final class BackupDirectory extends BackupTarget {
             arrived.move(needed, path.resolve(FILES));
             String name = nextName();
             Path temporary = arrived.path().resolve(name);
-            try (AppendFile file = disk.createPrivate(temporary)) {
+            try (AppendFile file = disk.create(temporary)) {
                 byte[] text = backup.encode();
                 file.append(text, 0, text.length);
                 file.force();

@@ -117,7 +117,7 @@ public final class BackupRun {
             Optional<String> name;
             do {
                 List<Backup.Group> groups = copyAll(any.getGroups(0).getGroup(), files);
-                backup = new Backup(cluster, any.getSoftware(), groups, format);
+                backup = new Backup(cluster, any.getSoftware(), groups, format, any.getCertificateExpirySeconds() != 0);
                 name = backups.add(backup, files); // a retry transfers only the files that were pruned meanwhile
             } while (name.isEmpty());
 

@@ -5,7 +5,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import kvstore.io.AppendFile;
 import kvstore.io.Disk;
 import kvstore.io.ForwardingDisk;
 import kvstore.io.ReadFile;
@@ -81,11 +80,6 @@ final class BucketDisk extends ForwardingDisk {
     public void delete(Path file) throws IOException {
         disk.delete(file);
         pointers.remove(file.toAbsolutePath());
-    }
-
-    @Override
-    public AppendFile createPrivate(Path file) throws IOException {
-        return disk.createPrivate(file);
     }
 
     @Override

@@ -24,7 +24,7 @@ final class IncomingFile implements Closeable {
         if (disk.exists(path)) {
             disk.delete(path); // left by a failed transfer from another node
         }
-        this.file = disk.createPrivate(path);
+        this.file = disk.create(path);
     }
 
     Path path() {

@@ -89,9 +89,9 @@ public final class OfflineBackup implements Closeable {
     }
 
     /** Commits the backup, and returns the path or URL of its manifest. */
-    public String finish(UUID cluster, String firstGroup) throws IOException {
+    public String finish(UUID cluster, String firstGroup, boolean usedTls) throws IOException {
         groups.sort(Comparator.comparing(group -> !group.id().equals(firstGroup)));
-        return target.describe(target.add(new Backup(cluster, SoftwareVersion.VERSION, groups, format), files)
+        return target.describe(target.add(new Backup(cluster, SoftwareVersion.VERSION, groups, format, usedTls), files)
                 .orElseThrow(() -> new IOException("no backup was written, because " + target + " has a backup with"
                         + " newer data than these nodes, or was pruned meanwhile; restore that backup, or choose"
                         + " another location")));

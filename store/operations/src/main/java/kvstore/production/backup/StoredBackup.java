@@ -17,6 +17,7 @@ import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.state.GroupStore;
 import kvstore.io.Disk;
 import kvstore.net.ClusterStore;
+import kvstore.production.users.User;
 
 /**
  * A committed backup that can be verified and restored. Neither operation modifies it.
@@ -85,6 +86,20 @@ public final class StoredBackup {
     /** Returns whether the backup has keys of the etcd API, which only a complete restore into a new cluster restores. */
     public boolean hasEtcd() {
         return backup.hasEtcd();
+    }
+
+    /** Returns whether the cluster had TLS or users. A backup by 0.7.0 or earlier records only the users. */
+    public boolean isProtected(Path scratch, StoreOptions options) throws IOException {
+        boolean[] found = {backup.usedTls()};
+        if (!found[0]) {
+            verifyFiles(file -> !file.isTable());
+            use(
+                    backup.groups().get(0),
+                    scratch,
+                    options,
+                    first -> found[0] = User.existsIn(first.store().settings()));
+        }
+        return found[0];
     }
 
     /** The number of keys and the total file size of a verified backup. */

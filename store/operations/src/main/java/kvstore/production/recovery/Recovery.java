@@ -50,6 +50,8 @@ public final class Recovery {
 
     private final UnresolvedTransactions transactions = new UnresolvedTransactions();
 
+    private boolean usedTls;
+
     /**
      * One node's replica of a Raft group.
      *
@@ -104,6 +106,9 @@ public final class Recovery {
                     "these directories belong to different clusters; give the directories of one cluster only");
         }
         Recovery recovery = new Recovery(nodes, scratch, options);
+        for (Path directory : directories) {
+            recovery.usedTls |= ContinuedCluster.isProtected(directory, options.disk());
+        }
         recovery.look();
         return recovery;
     }
@@ -249,6 +254,9 @@ public final class Recovery {
 
     /** Restores the selected replica of each group into the first node of a new cluster. */
     public void restore(ContinuedCluster next) throws IOException {
+        if (usedTls) {
+            next.protect();
+        }
         var unused = read(Optional.of((group, store, shard) -> {
             if (shard.isPresent()) {
                 next.add(store, shard.get());
@@ -262,7 +270,7 @@ public final class Recovery {
     public String backUp(BackupTarget target) throws IOException {
         try (OfflineBackup backup = new OfflineBackup(target, scratch, options)) {
             var unused = read(Optional.of(backup::add));
-            return backup.finish(nodes.get(0).cluster(), nodes.get(0).firstGroup());
+            return backup.finish(nodes.get(0).cluster(), nodes.get(0).firstGroup(), usedTls);
         }
     }
 

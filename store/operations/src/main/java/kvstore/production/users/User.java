@@ -83,6 +83,11 @@ public record User(Rights rights, List<ByteString> passwords) {
         return password.toString();
     }
 
+    /** Returns whether a cluster's settings have any user. */
+    public static boolean existsIn(Map<String, ByteString> settings) {
+        return settings.keySet().stream().anyMatch(setting -> setting.startsWith(SETTING));
+    }
+
     /** Returns all users in the settings, by name. */
     static SortedMap<String, User> allIn(Map<String, ByteString> settings) throws IOException {
         SortedMap<String, User> users = new TreeMap<>();

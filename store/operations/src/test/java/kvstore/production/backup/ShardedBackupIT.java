@@ -112,7 +112,9 @@ class ShardedBackupIT {
         AtomicInteger files = new AtomicInteger();
         Disk failingOnce = (Disk) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, arguments) -> {
-                    if (method.getName().equals("createPrivate") && files.incrementAndGet() == failingFile) {
+                    if (method.getName().equals("create")
+                            && ((Path) arguments[0]).endsWith("arriving")
+                            && files.incrementAndGet() == failingFile) {
                         writeAtomically(1);
                         throw new CorruptionException(directory, 0, "a table", "garbage");
                     }

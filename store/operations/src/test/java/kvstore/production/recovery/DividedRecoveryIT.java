@@ -90,7 +90,9 @@ class DividedRecoveryIT {
                 AtomicBoolean overwritten = new AtomicBoolean();
                 Disk overwritingAtFirstFile = (Disk) Proxy.newProxyInstance(
                         getClass().getClassLoader(), new Class<?>[] {Disk.class}, (proxy, method, arguments) -> {
-                            if (method.getName().equals("createPrivate") && !overwritten.getAndSet(true)) {
+                            if (method.getName().equals("create")
+                                    && ((Path) arguments[0]).endsWith("arriving")
+                                    && !overwritten.getAndSet(true)) {
                                 for (int i = 0; i < KEYS; i++) {
                                     client.put(bytes("k" + i), bytes("written during the transfer"));
                                 }
