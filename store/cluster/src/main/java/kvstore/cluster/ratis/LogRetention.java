@@ -110,7 +110,6 @@ final class LogRetention {
 
     /** Purges the log if possible, and flushes the store if necessary. Call periodically. */
     void look() throws IOException {
-        OwnerOnly.restrictFilesIn(directory); // Ratis creates its files with the default mode
         List<LogSegment> segments = LogSegment.in(directory, DISK);
         outpaced.keySet().retainAll(Transport.of(member).catchingUp());
         farBehind.keySet().retainAll(Transport.of(member).catchingUp());
@@ -132,6 +131,9 @@ final class LogRetention {
         if (segments.size() > 1 && segments.get(0).last() <= machine.durableIndex()) {
             purge(segments);
         }
+        // Ratis creates its files with the default mode. Last, because a file system may refuse the change.
+        OwnerOnly.restrictFilesIn(directory);
+        OwnerOnly.restrictFilesIn(directory.resolveSibling(""));
     }
 
     /** Returns the corruption in a segment that has not been purged yet. Any thread may call this. */
