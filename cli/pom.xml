@@ -225,6 +225,17 @@
                   </excludes>
                 </filter>
                 <filter>
+                  <artifact>software.amazon.awssdk:*</artifact>
+                  <excludes>
+                    <!-- The endpoints of all AWS services, and the sources and test data of the SDK's own build. -->
+                    <exclude>software/amazon/awssdk/regions/internal/region/endpoints.json</exclude>
+                    <exclude>software/amazon/awssdk/regions/servicemetadata/**</exclude>
+                    <exclude>software/amazon/awssdk/services/s3/bucketaddressingsep/**</exclude>
+                    <exclude>**/VersionInfo.java*</exclude>
+                    <exclude>mime.types</exclude>
+                  </excludes>
+                </filter>
+                <filter>
                   <artifact>io.grpc:grpc-netty-shaded</artifact>
                   <excludes>
                     <exclude>io/grpc/netty/shaded/io/netty/**</exclude>
@@ -247,7 +258,7 @@
                   <excludes>
                     <exclude>META-INF/DEPENDENCIES</exclude>
                     <exclude>META-INF/INDEX.LIST</exclude>
-                    <exclude>META-INF/LICENSE*</exclude>
+                    <exclude>META-INF/*LICENSE*</exclude>
                     <exclude>META-INF/NOTICE*</exclude>
                   </excludes>
                 </filter>

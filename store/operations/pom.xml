@@ -28,10 +28,9 @@
       <groupId>kvstore</groupId>
       <artifactId>cluster</artifactId>
     </dependency>
-    <!-- Only S3 request signing, without the rest of the AWS SDK. -->
     <dependency>
       <groupId>software.amazon.awssdk</groupId>
-      <artifactId>http-auth-aws</artifactId>
+      <artifactId>s3</artifactId>
     </dependency>
     <dependency>
       <groupId>org.bouncycastle</groupId>

@@ -64,6 +64,7 @@ class KvJarIT {
     void noticesCoverDirectAndShadedLibraries() throws IOException {
         assertThat(text("META-INF/THIRD-PARTY-NOTICES.txt"))
                 .contains("Legion of the Bouncy Castle", "Copyright 2008 Google", "Luben Karavelov", "Amazon.com, Inc")
+                .contains("Tatu Saloranta", "Werner Randelshofer", "Raffaello Giulietti")
                 .containsPattern("protobuf-java:[0-9.]+, in org.apache.ratis:ratis-thirdparty-misc");
     }
 

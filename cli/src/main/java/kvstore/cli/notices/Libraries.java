@@ -45,7 +45,7 @@ final class Libraries {
                             name,
                             dependency.group(2),
                             Optional.empty(),
-                            texts(jar, "LICEN[SC]E"),
+                            texts(jar, "([\\w-]+-)?LICEN[SC]E"),
                             texts(jar, "NOTICE")));
                     libraries.addAll(shadedInto(name, jar, catalog));
                 }

@@ -12,8 +12,11 @@ import kvstore.io.Disk;
 import kvstore.io.RealDisk;
 import kvstore.io.Reasons;
 import kvstore.net.link.Pem;
-import software.amazon.awssdk.identity.spi.AwsCredentialsIdentity;
-import software.amazon.awssdk.identity.spi.AwsSessionCredentialsIdentity;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.AwsCredentials;
+import software.amazon.awssdk.auth.credentials.AwsSessionCredentials;
+import software.amazon.awssdk.regions.PartitionMetadata;
+import software.amazon.awssdk.regions.Region;
 
 /**
  * The endpoint, credentials and connection settings of an object store. They come from environment variables only: no
@@ -32,7 +35,7 @@ final class S3Account {
     private static final String LABEL = "[a-z0-9]([a-z0-9-]*[a-z0-9])?";
 
     private final Map<String, String> variables;
-    private final AwsCredentialsIdentity key;
+    private final AwsCredentials key;
     private final String region;
     private final EnvironmentVariable endpoint;
     private final AddressingStyle style;
@@ -54,7 +57,7 @@ final class S3Account {
         this.style = style(variables);
     }
 
-    private static AwsCredentialsIdentity key(Map<String, String> variables) {
+    private static AwsCredentials key(Map<String, String> variables) {
         EnvironmentVariable id = EnvironmentVariable.of(variables, "AWS_ACCESS_KEY_ID");
         EnvironmentVariable secret = EnvironmentVariable.of(variables, "AWS_SECRET_ACCESS_KEY");
         EnvironmentVariable token = EnvironmentVariable.of(variables, "AWS_SESSION_TOKEN");
@@ -63,8 +66,8 @@ final class S3Account {
                     + " AWS_SECRET_ACCESS_KEY, and AWS_ENDPOINT_URL if the store is not Amazon's");
         }
         return token.isSet()
-                ? AwsSessionCredentialsIdentity.create(id.value(), secret.value(), token.value())
-                : AwsCredentialsIdentity.create(id.value(), secret.value());
+                ? AwsSessionCredentials.create(id.value(), secret.value(), token.value())
+                : AwsBasicCredentials.create(id.value(), secret.value());
     }
 
     private static String region(Map<String, String> variables) {
@@ -101,7 +104,7 @@ final class S3Account {
         };
     }
 
-    AwsCredentialsIdentity key() {
+    AwsCredentials key() {
         return key;
     }
 
@@ -123,7 +126,8 @@ final class S3Account {
     URI uriOf(String bucket) {
         String base = endpoint.isSet()
                 ? endpoint.value().replaceFirst("/$", "")
-                : "https://s3." + region + (region.startsWith("cn-") ? ".amazonaws.com.cn" : ".amazonaws.com");
+                : "https://s3." + region + "."
+                        + PartitionMetadata.of(Region.of(region)).dnsSuffix();
         boolean isVirtualHosted = switch (style) {
             case AUTO -> !endpoint.isSet() && bucket.matches(LABEL);
             case PATH -> false;

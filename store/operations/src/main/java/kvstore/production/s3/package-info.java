@@ -1,7 +1,6 @@
 /**
- * A minimal S3 client for backups. {@link kvstore.production.s3.Bucket} lists, reads, writes and
- * deletes the objects at an {@link kvstore.production.s3.S3Address}. The JDK sends the requests, and Amazon's library
- * signs them.
+ * Object store access for backups, on the AWS SDK. {@link kvstore.production.s3.Bucket} lists, reads, writes and
+ * deletes the objects at an {@link kvstore.production.s3.S3Address}.
  *
  * <p><b>Threads.</b> Thread-safe.
  */

@@ -9,6 +9,8 @@ import com.sun.net.httpserver.HttpsServer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -21,9 +23,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import kvstore.net.link.Pem;
+import kvstore.net.link.Sockets;
 import kvstore.production.certs.CertificateAuthority;
 import kvstore.production.certs.Identity;
 import org.junit.jupiter.api.AfterEach;
@@ -136,6 +142,44 @@ class BucketConnectionTest {
         assertThatThrownBy(this::put)
                 .hasMessageContainingAll(message, "HTTPS_PROXY")
                 .hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void denialThatArrivesBeforeTheUploadIsCompleteIsExplained() throws IOException {
+        try (ServerSocket server = Sockets.listen(Sockets.loopback(0))) {
+            new Thread(new FutureTask<>(() -> {
+                        while (true) { // until the socket is closed
+                            denyEarly(server.accept());
+                        }
+                    }))
+                    .start();
+            variables.put("AWS_ENDPOINT_URL", "http://127.0.0.1:" + server.getLocalPort());
+            Bucket bucket = MockStore.bucket(variables, Duration.ofMinutes(2));
+
+            assertThatThrownBy(() -> bucket.put("a", new byte[Bucket.PART_BYTES]))
+                    .hasMessageContaining("no kms:GenerateDataKey");
+        }
+    }
+
+    /** Like Go's HTTP server, stops reading, and lingers for half a second before it resets the connection. */
+    private static void denyEarly(Socket client) throws IOException, InterruptedException {
+        String error = "<Error><Code>AccessDenied</Code><Message>no kms:GenerateDataKey</Message></Error>";
+        String head = "HTTP/1.1 403 Forbidden\r\nConnection: close\r\nContent-Length: " + error.length();
+        try (client) {
+            client.getInputStream().skipNBytes(4096);
+            client.getOutputStream().write((head + "\r\n\r\n" + error).getBytes(UTF_8));
+            client.shutdownOutput();
+            var unused = new CountDownLatch(1).await(500, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    @Test
+    void unansweredUploadTimesOut() {
+        store.removeContext("/");
+        store.createContext("/", exchange -> {}); // neither reads nor responds
+        Bucket bucket = MockStore.bucket(variables, Duration.ofMillis(100));
+
+        assertThatThrownBy(() -> bucket.put("a", new byte[1])).hasMessageContaining("no answer in time");
     }
 
     /** The endpoint gets a host name, because 127.0.0.1 is never proxied. */

@@ -4,11 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.Headers;
 import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +26,9 @@ import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +63,8 @@ class BucketFaultsTest {
         "403, RequestTimeTooSkewed, GMT; set the clock",
         "400, AuthorizationHeaderMalformed, check AWS_REGION",
         "403, AccessDenied, denies PUT of s3://backups/shop/a",
+        "403, AccessDenied, AccessDenied: as the test wants",
+        "403, AccessDenied, KMS key",
         "403, SecondLevelDomainForbidden, set KV_S3_ADDRESSING_STYLE=virtual",
         "200, AccessDenied, denies PUT of s3://backups/shop/a",
         "400, SomethingNew, status 400 SomethingNew: as the test wants"
@@ -91,7 +103,7 @@ class BucketFaultsTest {
 
         assertThatThrownBy(() -> bucket.put("a", CONTENT))
                 .hasMessageContaining("most recently with status 503 SlowDown");
-        assertThat(store.requests()).hasSize(RetryingSender.ATTEMPTS);
+        assertThat(store.requests()).hasSize(S3Clients.ATTEMPTS);
     }
 
     @Test
@@ -149,6 +161,137 @@ class BucketFaultsTest {
     }
 
     @Test
+    void foreignKeyWithAControlCharacterDoesNotBreakTheListing() throws IOException {
+        bucket.put("a\u0001 b+c", CONTENT);
+
+        assertThat(bucket.list("")).containsOnlyKeys("a\u0001 b+c");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "<NextContinuationToken/>"})
+    void truncatedListingWithoutATokenIsAnError(String token) {
+        store.fault((request, exchange) -> MockStore.send(
+                exchange, 200, "<ListBucketResult><IsTruncated>true</IsTruncated>" + token + "</ListBucketResult>"));
+
+        assertThatThrownBy(() -> bucket.list("")).hasMessageContaining("does not answer as an S3 store does");
+    }
+
+    @Test
+    void uploadsCarryOnlyTheChecksumThatEveryStoreAccepts() throws IOException {
+        List<Headers> uploads = new CopyOnWriteArrayList<>();
+        store.fault((request, exchange) -> {
+            if (request.startsWith("PUT")) {
+                uploads.add(exchange.getRequestHeaders());
+            }
+            exchange.getResponseHeaders().set("ETag", "\"1\"");
+            return MockStore.send(exchange, 200, request.equals(COMPLETION) ? COMPLETED : BEGUN);
+        });
+
+        bucket.put("a", zeros(1));
+        uploadInParts();
+
+        assertThat(uploads).hasSize(3).allSatisfy(headers -> {
+            assertThat(headers.getFirst("Content-MD5")).isEqualTo("k7iFrf4NoInN9jSQT9WfcQ==");
+            assertThat(headers.getFirst("Content-Length")).isEqualTo("1");
+            assertThat(headers.keySet()).noneMatch(name -> name.matches("(?i).*(checksum|trailer|encoding).*"));
+        });
+    }
+
+    @Test
+    void completionWhoseResponseWasLostSucceedsIfTheObjectExists() throws IOException {
+        store.fault((request, exchange) -> {
+            exchange.getResponseHeaders().set("ETag", "\"1\"");
+            return request.equals(COMPLETION)
+                    ? MockStore.refuse(exchange, 404, "NoSuchUpload")
+                    : request.contains("?") && MockStore.send(exchange, 200, BEGUN);
+        });
+        assertThatThrownBy(this::uploadInParts).isInstanceOf(NoSuchFileException.class);
+
+        bucket.put("a", new byte[2]);
+
+        uploadInParts();
+    }
+
+    @Test
+    void prefixWithAPercentSignIsListed() throws IOException {
+        bucket.put("100%/a", CONTENT);
+
+        assertThat(bucket.list("100%/")).containsOnlyKeys("a");
+    }
+
+    @Test
+    void interruptEndsTheAttempts() {
+        Thread caller = Thread.currentThread();
+        store.fault((request, exchange) -> {
+            caller.interrupt();
+            new CountDownLatch(1).await(); // blocks until the mock store is closed
+            return true;
+        });
+
+        assertThatThrownBy(() -> bucket.put("a", CONTENT)).isInstanceOf(InterruptedIOException.class);
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(store.requests()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "false, 404, Enabled, '', false",
+        "true, 404, Enabled, '', true",
+        "true, 403, Enabled, '', true",
+        "true, 200, Enabled, '', false",
+        "true, 200, Enabled, shop/, false",
+        "true, 200, Enabled, other/, true",
+        "true, 200, Disabled, '', true"
+    })
+    void deletedObjectsStayInAVersionedBucketUnlessARuleExpiresThem(
+            boolean isVersioned, int rulesStatus, String ruleStatus, String prefix, boolean stay) throws IOException {
+        String rules = """
+                <LifecycleConfiguration><Rule><Status>%s</Status><Filter><Prefix>%s</Prefix></Filter>
+                <NoncurrentVersionExpiration><NoncurrentDays>7</NoncurrentDays></NoncurrentVersionExpiration>
+                </Rule></LifecycleConfiguration>""".formatted(ruleStatus, prefix);
+        store.fault((request, exchange) -> {
+            exchange.getResponseHeaders().set("x-amz-delete-marker", Boolean.toString(isVersioned));
+            return request.contains("?lifecycle") && MockStore.send(exchange, rulesStatus, rules);
+        });
+
+        bucket.delete("a");
+
+        assertThat(bucket.mayKeepDeletedObjects()).isEqualTo(stay);
+    }
+
+    /** The SDK fails if it parses the malformed file or one of the settings. */
+    @Test
+    @ResourceLock(Resources.SYSTEM_PROPERTIES)
+    void profilesAndSystemPropertiesOfTheSdkAreIgnored(@TempDir Path directory) throws IOException {
+        String profile =
+                Files.writeString(directory.resolve("config"), "[malformed").toString();
+        Map<String, String> settings = Map.of(
+                "aws.configFile", profile,
+                "aws.sharedCredentialsFile", profile,
+                "aws.defaultsMode", "malformed",
+                "aws.retryMode", "malformed",
+                "aws.endpointUrl", "mal formed",
+                "aws.useFipsEndpoint", "malformed",
+                "aws.requestChecksumCalculation", "malformed",
+                "aws.accessKeyId", "other",
+                "aws.secretAccessKey", "other",
+                "aws.region", "other");
+        AtomicReference<String> authorization = new AtomicReference<>("");
+        store.fault((request, exchange) -> {
+            authorization.set(exchange.getRequestHeaders().getFirst("Authorization"));
+            return false;
+        });
+        settings.forEach(System::setProperty);
+        try {
+            store.bucket().put("a", CONTENT);
+        } finally {
+            settings.keySet().forEach(System::clearProperty);
+        }
+
+        assertThat(authorization.get()).containsPattern("Credential=key/\\d+/us-east-1/s3/");
+    }
+
+    @Test
     void aSessionTokenIsSentAndSigned() throws IOException {
         AtomicReference<String> seen = new AtomicReference<>("");
         store.fault((request, exchange) -> {
@@ -196,7 +339,8 @@ class BucketFaultsTest {
     void completionThatNeverHasAResultFailsTheUpload() {
         respondToCompletions("", "");
 
-        assertThatThrownBy(this::uploadInParts).hasMessageContaining("most recently with status 200 without a result");
+        assertThatThrownBy(this::uploadInParts)
+                .hasMessageContaining("most recently with status 200: the response has no result");
         assertThat(store.requests()).endsWith("DELETE shop/a?uploadId=7");
     }
 
@@ -204,13 +348,17 @@ class BucketFaultsTest {
     void completionMayTakeLongerThanOtherRequests() throws IOException {
         Duration defaultTimeout = Duration.ofSeconds(1);
         store.fault((request, exchange) -> {
+            if (!request.equals(COMPLETION)) {
+                exchange.getResponseHeaders().set("ETag", "\"1\"");
+                return MockStore.send(exchange, 200, BEGUN);
+            }
             var unused = new CountDownLatch(1).await(2 * defaultTimeout.toMillis(), TimeUnit.MILLISECONDS);
             return MockStore.send(exchange, 200, COMPLETED);
         });
 
-        sender(defaultTimeout).send(new Request("POST", "shop/a").deferredResult("CompleteMultipartUploadResult"));
+        MockStore.bucket(store.variables(), defaultTimeout).putInParts("a", zeros(2), 1);
 
-        assertThat(store.requests()).hasSize(1);
+        assertThat(store.requests()).filteredOn(COMPLETION::equals).hasSize(1);
     }
 
     @Test
@@ -244,14 +392,7 @@ class BucketFaultsTest {
     }
 
     private void uploadInParts() throws IOException {
-        new Upload(sender(Duration.ofMinutes(2)), "shop/a", 1).send(zeros(2));
-    }
-
-    private RetryingSender sender(Duration timeout) {
-        return new RetryingSender(
-                new S3Account(store.variables()),
-                "backups",
-                new RetryingSender.RetryPolicy(timeout, Duration.ofMillis(1)));
+        bucket.putInParts("a", zeros(2), 1);
     }
 
     private Bucket with(String variable, String value) {

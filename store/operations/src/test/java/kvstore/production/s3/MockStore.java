@@ -6,6 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
@@ -26,7 +27,6 @@ import kvstore.net.link.Sockets;
  * pages.
  */
 public final class MockStore implements AutoCloseable {
-    private static final String BUCKET = "/backups/";
     private static final int PAGE = 5;
 
     private final NavigableMap<String, Stored> objects = new ConcurrentSkipListMap<>();
@@ -61,7 +61,7 @@ public final class MockStore implements AutoCloseable {
     public MockStore() throws IOException {
         System.setProperty("sun.net.httpserver.nodelay", "true"); // Nagle's algorithm adds 40 ms to every response
         server = Listeners.forHttp(Sockets.loopback(0));
-        server.createContext(BUCKET, this::handle);
+        server.createContext("/backups", this::handle);
         server.setExecutor(threads);
         server.start();
     }
@@ -79,10 +79,7 @@ public final class MockStore implements AutoCloseable {
     }
 
     static Bucket bucket(Map<String, String> variables, Duration timeout) {
-        return new Bucket(
-                S3Address.parse("s3://backups/shop"),
-                variables,
-                new RetryingSender.RetryPolicy(timeout, Duration.ofMillis(1)));
+        return new Bucket(S3Address.parse("s3://backups/shop"), variables, timeout, Duration.ofMillis(1));
     }
 
     /** Returns a client of another prefix in the same bucket. */
@@ -115,7 +112,7 @@ public final class MockStore implements AutoCloseable {
     private void handle(HttpExchange exchange) throws IOException {
         try (exchange) {
             byte[] body = exchange.getRequestBody().readAllBytes();
-            String key = exchange.getRequestURI().getPath().substring(BUCKET.length());
+            String key = exchange.getRequestURI().getPath().replaceFirst("^/backups/?", "");
             String query = exchange.getRequestURI().getRawQuery();
             String request = exchange.getRequestMethod() + " " + key + (query == null ? "" : "?" + query);
             requests.add(request);
@@ -162,8 +159,12 @@ public final class MockStore implements AutoCloseable {
                                 && object.getKey().indexOf('/', prefix.length()) < 0)
                         .toList();
         StringBuilder xml = new StringBuilder("<ListBucketResult>");
+        boolean isEncoded = "url".equals(parameters.get("encoding-type"));
+        xml.append("<Prefix>" + prefix + "</Prefix>"); // not encoded, as in SeaweedFS
+        xml.append(isEncoded ? "<EncodingType>url</EncodingType>" : "");
         for (Map.Entry<String, Stored> object : rest.subList(0, Math.min(PAGE, rest.size()))) {
-            xml.append("<Contents><Key>" + object.getKey() + "</Key><Size>" + object.getValue().content.length
+            String key = isEncoded ? URLEncoder.encode(object.getKey(), UTF_8) : object.getKey();
+            xml.append("<Contents><Key>" + key + "</Key><Size>" + object.getValue().content.length
                     + "</Size><LastModified>" + object.getValue().written + "</LastModified></Contents>");
         }
         if (rest.size() > PAGE) {

@@ -28,6 +28,11 @@ class S3AddressTest {
     @CsvSource({
         "'', '', shop, https://shop.s3.us-east-1.amazonaws.com",
         "'', eu-west-1, my.shop, https://s3.eu-west-1.amazonaws.com/my.shop",
+        "'', cn-north-1, shop, https://shop.s3.cn-north-1.amazonaws.com.cn",
+        "'', eusc-de-east-1, shop, https://shop.s3.eusc-de-east-1.amazonaws.eu",
+        "'', us-iso-east-1, shop, https://shop.s3.us-iso-east-1.c2s.ic.gov",
+        "'', eu-future-9, shop, https://shop.s3.eu-future-9.amazonaws.com",
+        "'', auto, shop, https://shop.s3.auto.amazonaws.com",
         "http://127.0.0.1:9000/, '', shop, http://127.0.0.1:9000/shop"
     })
     void theVariablesSayWhereABucketIs(String endpoint, String region, String bucket, String uri) {
