@@ -78,7 +78,7 @@ public final class InventoryFile {
             System.getLogger(InventoryFile.class.getName())
                     .log(
                             System.Logger.Level.WARNING,
-                            "the inventory in " + directory.path() + " stays an older one",
+                            "cannot update the inventory in " + directory.path() + "; the previous one remains valid",
                             e);
         }
     }

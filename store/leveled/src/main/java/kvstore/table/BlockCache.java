@@ -120,7 +120,9 @@ public final class BlockCache {
             full = true;
         } catch (RuntimeException | Error e) { // for example, a class that is missing from a minimized jar
             full = true;
-            LOG.warn("blocks of tables are not cached", e);
+            LOG.warn(
+                    "cannot create the block cache, so reads are slower; check that the class path has all of Caffeine",
+                    e);
         }
     }
 

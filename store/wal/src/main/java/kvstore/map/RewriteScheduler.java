@@ -80,7 +80,7 @@ final class RewriteScheduler {
         try {
             expired.remove();
         } catch (IOException | RuntimeException | Error e) {
-            LOG.warn("entries in {} that have expired stay in memory for now", directory.path(), e);
+            LOG.warn("cannot remove the expired keys of {} from memory; they remain invisible", directory.path(), e);
         }
         if (isMostlyDead()) {
             rewrite();
