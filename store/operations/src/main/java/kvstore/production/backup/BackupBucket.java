@@ -115,6 +115,14 @@ public final class BackupBucket extends BackupTarget {
     }
 
     @Override
+    Optional<String> pruningWarning() {
+        return bucket.mayKeepDeletedObjects()
+                ? Optional.of("pruning may free no space in " + this + ", because the bucket is versioned; add a"
+                        + " lifecycle rule that expires noncurrent versions, and allow s3:GetLifecycleConfiguration")
+                : Optional.empty();
+    }
+
+    @Override
     public String toString() {
         return bucket.address().toString();
     }

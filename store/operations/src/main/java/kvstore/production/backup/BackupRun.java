@@ -146,7 +146,9 @@ public final class BackupRun {
 
     private int prune(int keep, UUID cluster) throws IOException {
         try {
-            return backups.keep(keep, cluster);
+            int removed = backups.keep(keep, cluster);
+            backups.pruningWarning().ifPresent(warnings::add);
+            return removed;
         } catch (CorruptionException | UnsupportedFormatException | AccessDeniedException e) {
             warnings.add("old backups were not pruned, because a file in " + backups + " is unusable (" + e.getMessage()
                     + "); repair that file, or move it elsewhere");

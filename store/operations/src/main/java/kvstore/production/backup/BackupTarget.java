@@ -139,4 +139,9 @@ public abstract sealed class BackupTarget permits BackupDirectory, BackupBucket 
      * @throws IOException if there is something to delete while a manifest is unreadable; nothing is deleted then
      */
     public abstract int keep(int count, UUID cluster) throws IOException;
+
+    /** Returns a warning with a suggested action if {@link #keep} may have freed no space. */
+    Optional<String> pruningWarning() {
+        return Optional.empty();
+    }
 }

@@ -192,6 +192,17 @@ class BackupBucketIT {
         assertThat(store.keys()).isEmpty();
     }
 
+    @Test
+    void pruningWarnsOnlyIfTheBucketKeepsDeletedObjects() throws IOException {
+        assertThat(backUp(1).warnings()).isEmpty();
+        store.fault((request, exchange) -> {
+            exchange.getResponseHeaders().set("x-amz-delete-marker", "true");
+            return request.contains("?lifecycle") && MockStore.refuse(exchange, 404, "NoSuchLifecycleConfiguration");
+        });
+
+        assertThat(backUp(1).warnings()).singleElement().asString().contains("expires noncurrent versions");
+    }
+
     private BackupRun.Result backUp(int keep) throws IOException {
         return BackupRun.run(cluster.address("n1"), backups(), keep, TestCluster.options());
     }
