@@ -235,6 +235,11 @@ public final class GroupService implements Closeable {
         try {
             Found stored = member.get(request.getGet().getKey());
             Found found = request.getGet().getWithoutValue() ? StoreService.withoutValue(stored) : stored;
+            if (request.getGet().getWithStamp()) {
+                found = found.toBuilder()
+                        .setStamp(member.history().stamp(request.getGet().getKey()))
+                        .build();
+            }
             return Reply.newBuilder()
                     .setId(request.getId())
                     .setFound(

@@ -209,10 +209,11 @@ public final class GroupStore implements Closeable {
         if (placed) {
             division.save(entry.getPlacement(), batch);
         }
+        history.begin(batch);
         Progress after = writeBatch(term, index, before.getClients() + entry.getNewClients());
         // Keys that are due but not yet removed disappear without a change, as do those of a new shard.
         boolean changesAll = division.slots().isAll() || isDividedBy(entry) || entries.hasExpired();
-        history.add(index, batch, changesAll || entry.hasRestore());
+        history.add(index, changesAll || entry.hasRestore());
         locks.end();
         entries.end();
         extension.end();

@@ -2,13 +2,16 @@ package kvstore.cluster.state;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.List;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.cluster.v1.ChangedKeys;
 import kvstore.cluster.v1.Prepared;
 import kvstore.codec.OperationCursor;
+import kvstore.net.store.ChangeStamps;
 import kvstore.net.v1.Change;
 
 /**
@@ -28,6 +31,10 @@ public final class KeyHistory {
     private record Changed(long index, ByteString key) {}
 
     private final LockTable locks;
+    private final ChangeStamps stamps = new ChangeStamps();
+
+    /** The keys of the log entry that is being applied. Confined to the applying thread. */
+    private List<ByteString> applying = List.of();
 
     // Guarded by this.
     private final Deque<Changed> changes = new ArrayDeque<>();
@@ -48,25 +55,39 @@ public final class KeyHistory {
         return store.history();
     }
 
+    /** Returns a key's {@code Found.stamp} on this replica. */
+    public long stamp(ByteString key) {
+        return stamps.of(key);
+    }
+
+    /** Call before the batch of a log entry is written. */
+    void begin(WriteBatch batch) {
+        applying = new ArrayList<>();
+        OperationCursor operation = new OperationCursor().reset(WriteBatchInternal.operations(batch));
+        while (operation.next()) {
+            if (operation.bytes()[operation.keyOffset()] == StoredEntry.ENTRY) {
+                applying.add(
+                        ByteString.copyFrom(operation.bytes(), operation.keyOffset() + 1, operation.keyLength() - 1));
+            }
+        }
+        stamps.begin(applying);
+    }
+
     /**
-     * Records a log entry. Call after its batch has been written, and before its locks are released.
+     * Records the log entry that has {@linkplain #begin begun}. Call after its batch has been written, and before its locks are released.
      *
      * @param changesAll whether to treat all keys as changed
      */
-    synchronized void add(long index, WriteBatch batch, boolean changesAll) {
+    synchronized void add(long index, boolean changesAll) {
+        stamps.end();
         end = index;
         if (changesAll) {
             start = index;
             return;
         }
-        OperationCursor operation = new OperationCursor().reset(WriteBatchInternal.operations(batch));
-        while (operation.next()) {
-            if (operation.bytes()[operation.keyOffset()] == StoredEntry.ENTRY) {
-                ByteString key =
-                        ByteString.copyFrom(operation.bytes(), operation.keyOffset() + 1, operation.keyLength() - 1);
-                changes.add(new Changed(index, key));
-                bytes += key.size() + OVERHEAD_BYTES;
-            }
+        for (ByteString key : applying) {
+            changes.add(new Changed(index, key));
+            bytes += key.size() + OVERHEAD_BYTES;
             while (bytes > MAX_BYTES) {
                 Changed oldest = changes.remove();
                 bytes -= oldest.key.size() + OVERHEAD_BYTES;

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.HelloReply;
@@ -135,6 +136,24 @@ class ReadFieldsIT {
             assertThat(found.hasValue()).isTrue();
             assertThat(found.getValue().size()).isZero();
         }
+    }
+
+    @OnAllServers("Get.with_stamp")
+    void stampOfAnAbsentKeyChangesOnlyWithItsOwnWrites(ServerKind kind) {
+        TextClient client = servers.client(kind);
+        LongSupplier stamp = () ->
+                client.accepted("get {key: '$a' with_stamp: true}").getFound().getStamp();
+        long first = stamp.getAsLong();
+        if (kind == ServerKind.STANDBY) {
+            assertThat(first).isZero();
+            return;
+        }
+
+        client.put("$b", "1");
+        assertThat(stamp.getAsLong()).isPositive().isEqualTo(first);
+        client.put("$a", "1");
+        client.write("changes {kind: DELETE key: '$a'}");
+        assertThat(stamp.getAsLong()).isNotEqualTo(first);
     }
 
     @OnAllServers("Get.max_staleness_millis")

@@ -230,6 +230,20 @@ class WriteFieldsIT {
         }
     }
 
+    @OnWritableServers("Condition.stamp")
+    void outdatedStampRefusesTheWriteExceptInACluster(ServerKind kind) {
+        TextClient client = servers.client(kind);
+        long stamp =
+                client.accepted("get {key: '$b' with_stamp: true}").getFound().getStamp();
+        String write = "conditions {key: '$b' absent: true stamp: " + stamp + "}" + PUT;
+        assertThat(client.write(write).getRefusedCondition()).isZero();
+
+        client.put("$b", "1");
+        client.write("changes {kind: DELETE key: '$b'}");
+
+        assertThat(client.write(write).getRefusedCondition()).isEqualTo(kind.isCluster() ? 0 : 1);
+    }
+
     @OnWritableServers({
         "Condition.unchanged",
         "Unchanged.to",
