@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Locale;
 import kvstore.cli.terminal.Environment.Terminals;
-import kvstore.production.settings.SettingsClient;
 import picocli.CommandLine.Option;
 
 /** Confirmation prompt for irreversible operations. Prompts only on a terminal, so scripts never block. */
@@ -35,11 +34,6 @@ public final class Confirmation {
             context.note("kv: nothing was changed");
         }
         return agreed;
-    }
-
-    /** Confirms nothing, because a user or a limit no longer restricts a rollback. */
-    public boolean isGivenFor(CommandContext context, SettingsClient settings) {
-        return true;
     }
 
     /** For a command that needs no confirmation, but whose scripts may pass the option. */

@@ -81,7 +81,7 @@ public final class UsersCommand extends CommandGroup {
         NewPassword password = new NewPassword();
 
         @Mixin
-        Confirmation confirmation = new Confirmation();
+        Confirmation.NotNeeded confirmation = new Confirmation.NotNeeded();
 
         Add(CommandContext context) {
             super(context);
@@ -96,9 +96,7 @@ public final class UsersCommand extends CommandGroup {
                             + " or their passwords would be sent unencrypted; see 'kv certs --help'");
                 }
                 SettingsClient settings = new SettingsClient(node);
-                if (!confirmation.isGivenFor(context, settings)) {
-                    return ExitStatus.USAGE;
-                }
+
                 Users users = new Users(settings);
                 if (!users.acceptsCertificates(name)) {
                     context.note("kv: an earlier user " + name + " was removed, so this one logs in only with a"
