@@ -60,7 +60,7 @@ public final class EtcdCommand extends CommandGroup {
 
     @Command(
             name = "enable",
-            description = "Enables the etcd API in an existing cluster. ",
+            description = "Enables the etcd API in an existing cluster.",
             footer = {
                 "",
                 "Nodes serve the API if they were started with --etcd-port.",
@@ -80,7 +80,6 @@ public final class EtcdCommand extends CommandGroup {
         public Integer call() throws IOException, InterruptedException {
             return ClusterCommand.nodes(context).ask(node -> {
                 SettingsClient settings = new SettingsClient(node);
-
                 settings.enableEtcd();
                 List<String> urls = node.statuses().stream()
                         .map(NodeStatus::getEtcdUrl)

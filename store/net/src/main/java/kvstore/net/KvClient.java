@@ -183,7 +183,7 @@ public final class KvClient implements ClusterStore {
         return greeting.engine();
     }
 
-    /** Returns whether the server supports TTLs.  */
+    /** Returns whether the server supports TTLs. */
     public boolean hasTimesToLive() {
         return greeting.has("ttl");
     }

@@ -21,6 +21,6 @@ public interface Echo extends Closeable {
      */
     void exchangeSmall(Socket fresh) throws IOException;
 
-    /** Sends a large message, and awaits its echo.  */
+    /** Sends a large message, and awaits its echo. */
     void exchangeLarge() throws IOException;
 }

@@ -222,7 +222,6 @@ public final class ConsistentSnapshots {
 
     private static CompletableFuture<Snapshot> validate(Cut cut, String group, Snapshot part, Validation validation) {
         ReadPoint since = readPointOf(part);
-
         // The snapshot of a single shard is an instant by itself.
         if (cut.groups().size() == 1 && !since.getPrepared()) {
             cut.release(group);
@@ -231,7 +230,6 @@ public final class ConsistentSnapshots {
         return cut.validate(group, since).handle((keys, failure) -> {
             if (failure == null) {
                 validation.add(group, Changes.of(keys, since));
-
             } else {
                 discard(part);
                 throw new CompletionException(new RefusedException(

@@ -22,7 +22,6 @@ import kvstore.io.Disk;
  *
  * <pre>
  * kvstore node format 7
- *
  * cluster 8f14e45f-…                                   the same on all nodes
  * group c9f0f895-…                                     the Raft group whose data the directory holds
  * node n1-5f3a21 127.0.0.1:7401 127.0.0.1:7601         ID, address for clients and nodes, Raft address

@@ -127,7 +127,6 @@ final class ClusterService implements StoreService, Closeable {
                 case GET, WRITE, SYNC -> {
                     if (slots != null && WriteSplitter.needsTwoPhases(request.getWrite(), slots)) {
                         commitAcrossShards(request, slots, answer);
-
                     } else if (slots == null || !request.getGroup().isEmpty()) {
                         add(request, request.getGroup(), byGroup);
                     } else {
@@ -145,7 +144,6 @@ final class ClusterService implements StoreService, Closeable {
         if (request.getWrite().getOneShard()) {
             Exception spans = new CrossSlotException("the keys are in different shards; write them separately");
             answer.accept(Failures.reply(request.getId(), Failures.of(spans)));
-
         } else {
             PlacedGroup home = WriteSplitter.home(request.getWrite(), slots);
             Consumer<Reply> receiver = reply -> answer.accept(RemoteShards.withSlots(reply, home));

@@ -22,7 +22,6 @@ import kvstore.net.v1.Write;
 /**
  * Reads and changes a cluster's {@link Settings} for an operator.
  *
- *
  * <p><b>Threads.</b> Thread-safe; the methods block.
  */
 final class ClusterSettings {

@@ -97,11 +97,8 @@ public final class NodeClient extends PeerClient {
     public String nameForNew(String wanted, String replaces) throws IOException {
         NewName asked =
                 NewName.newBuilder().setWanted(wanted).setReplaces(replaces).build();
-        return ask(
-                        CALL_TIMEOUT,
-                        node -> node.join(
-                                JoinRequest.newBuilder().setNewName(asked).build()))
-                .getNewName();
+        JoinRequest request = JoinRequest.newBuilder().setNewName(asked).build();
+        return ask(CALL_TIMEOUT, node -> node.join(request)).getNewName();
     }
 
     /**
@@ -201,7 +198,6 @@ public final class NodeClient extends PeerClient {
     /** Notifies all nodes that a backup has just been made. Unreachable nodes are skipped. */
     public void noteBackup() throws IOException {
         for (NodeStatus status : statuses()) {
-
             try (NodeClient other = new NodeClient(status.getAddress(), login)) {
                 var unused = other.ask(CALL_TIMEOUT, node -> node.noteBackup(NoteBackupRequest.getDefaultInstance()));
             }

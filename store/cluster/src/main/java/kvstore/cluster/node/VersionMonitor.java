@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Collects the log versions of the members while the {@link ClusterVersion} awaits them. The leader raises the version
- * once all have reported. Every node refuses the traffic of a member that is too old, which may have been started later.
+ * once all have reported. Every node refuses the traffic of a member that is too old and was started later.
  *
  * <p>Not thread-safe.
  */

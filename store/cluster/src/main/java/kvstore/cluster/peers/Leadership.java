@@ -118,7 +118,7 @@ public final class Leadership {
 
     /** Transfers leadership if another voter is fitter. Call periodically. */
     public void resignIfUnfit() throws IOException {
-        Duration alone = hungClock.observe(0, node.diskCalls().isReadHung() && isQuorum(peer -> true));
+        Duration alone = hungClock.observe(0, node.diskCalls().isReadHung() && isQuorum(peer -> peer.applied() > 0));
         hangsAlone = alone.compareTo(resignationDelay()) > 0;
         if (member.isRaftLeader() && ownFitness() != Fitness.FIT && hasFitterVoter()) {
             var unused = transfer(this::isFitter, id -> false);

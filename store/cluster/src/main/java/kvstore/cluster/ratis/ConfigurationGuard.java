@@ -49,7 +49,7 @@ final class ConfigurationGuard {
     /** Ratis' configuration after the last check. */
     private volatile @Nullable RaftConfiguration checked;
 
-    /** A configuration that the leader of a term has sent.  */
+    /** A configuration that the leader of a term has sent. */
     record Announcement(long term, LogEntryProto configuration) {}
 
     ConfigurationGuard(RaftServer.Division member, RaftMetadata metadata) {

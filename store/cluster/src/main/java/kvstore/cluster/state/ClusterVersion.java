@@ -66,8 +66,8 @@ public final class ClusterVersion {
     }
 
     /**
-     * Returns the write that raises the version and upgrades the {@link Extension}'s format, if either is due. It has no
-     * effect if the version or the hold changes first.
+     * Returns the write that raises the version and upgrades the {@link Extension}'s format, if either is due. It has
+     * no effect if the version or the hold changes first.
      *
      * @param reported the log version of every member
      */

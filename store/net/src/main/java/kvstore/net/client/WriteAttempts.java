@@ -21,7 +21,7 @@ public final class WriteAttempts {
     /** The attempts as a successor that are in flight or applied. They outlive a predecessor that is abandoned. */
     private final AtomicInteger openAttempts = new AtomicInteger();
 
-    /** Returns whether a retryable failure leaves the outcome of its attempt unknown. Silence counts as doubt.  */
+    /** Returns whether a retryable failure leaves the outcome of its attempt unknown. Silence counts as doubt. */
     public static boolean leavesDoubt(Failure failure) {
         return failure.getReason() == Reason.UNAVAILABLE && (failure.getMaybeApplied() || !failure.hasMaybeApplied());
     }
