@@ -38,10 +38,10 @@ public final class StoreFiles {
         return Arrays.equals(begin, NODE_BEGINS);
     }
 
-    /** Rejects an output file that a store or a node uses, or may use later. The file's directory must exist. */
+    /** Rejects an output file that a store or a node uses, or may use later. */
     static void requireNone(Path file) throws IOException {
         Disk disk = RealDisk.instance();
-        Path directory = file.toAbsolutePath().getParent().toRealPath();
+        Path directory = AtomicFile.requireDirectoryFor(file).toRealPath();
         for (Path above = directory; above != null; above = above.getParent()) {
             if (isNode(above, disk)) {
                 throw new IllegalArgumentException(file + " is in the directory of a cluster node, and could replace"
