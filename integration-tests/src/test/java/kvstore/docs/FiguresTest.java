@@ -82,7 +82,7 @@ class FiguresTest {
                         mebi(constant(groupStore, "EXPIRED_BYTES_AT_ONCE")) + " MiB"),
                 new Statement(
                         "docs/cluster-shards.md",
-                        "another number, from 2 to %s;",
+                        "or [2 to %s]",
                         Long.toString(constant("kvstore.cluster.placement.NewGroups", "MAX_COUNT"))),
                 new Statement("docs/engines.md", "a few memtables of %s,", mebi(memtable) + " MiB"),
                 new Statement("docs/engines.md", "about one key for each %s of the tables", kibi(chunk) + " KiB"),
