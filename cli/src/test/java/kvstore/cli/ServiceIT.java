@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import kvstore.cli.cluster.PersistentOption;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -240,6 +241,29 @@ class ServiceIT {
 
         assertThat(machine.run().errors()).contains("any client that reaches 0.0.0.0", "--certs", "--insecure");
         assertThat(machine.file("etc/kvstore")).isEmptyDirectory();
+    }
+
+    @Test
+    void protectedDataBecomesAServiceWithoutTlsOnlyOnRequest() throws Exception {
+        InstalledMachine machine = machine();
+        PersistentOption.CERTS.write(machine.file("var/lib/kvstore"), PersistentOption.UNDECIDED);
+
+        assertThat(machine.setUp("new")).isEqualTo(ExitStatus.USAGE);
+        assertThat(machine.run().errors()).contains("is protected by TLS");
+
+        assertDone(machine, machine.setUp("new", "--no-certs"), "n1 runs at");
+    }
+
+    @Test
+    void newNodeIsNotWrittenThroughALink() throws Exception {
+        InstalledMachine machine = machine();
+        Path outside = Files.writeString(directory.resolve("outside"), "intact");
+        Files.createSymbolicLink(machine.file("var/lib/kvstore/LOCK"), outside);
+
+        assertThat(machine.setUp("new")).isEqualTo(ExitStatus.IO_ERROR);
+
+        assertThat(machine.run().errors()).contains("which root does not follow");
+        assertThat(outside).hasContent("intact");
     }
 
     @Test

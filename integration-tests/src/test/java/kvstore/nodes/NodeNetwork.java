@@ -122,7 +122,7 @@ public final class NodeNetwork implements Closeable {
         return prefix + node.substring(1);
     }
 
-    /** Wraps a command to run in the network namespace of the node whose directory it is given. */
+    /** Wraps {@code kv node} to run without TLS in the network namespace of the node whose directory it is given. */
     public List<String> inNetworkOfNode(List<String> program) {
         StringBuilder script = new StringBuilder(
                 "for word; do case $last in --data) node=${word##*/};; esac; last=$word; done; case $node in ");
@@ -133,7 +133,7 @@ public final class NodeNetwork implements Closeable {
                     .append(pid(nodes.get(i)))
                     .append(";; ");
         }
-        script.append("esac; exec nsenter --target $network --net \"$@\"");
+        script.append("esac; exec nsenter --target $network --net \"$@\" --insecure");
         List<String> command = new ArrayList<>(List.of("sh", "-c", script.toString(), "sh"));
         command.addAll(program);
         return command;

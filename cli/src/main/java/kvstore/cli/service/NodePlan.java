@@ -18,11 +18,16 @@ import kvstore.net.link.Encryption;
  * @param name empty for the default name
  * @param options the options of {@code kv node} for every start, except the certificates
  * @param certificates the certificate directory; empty without TLS
+ * @param noCerts whether the user has explicitly disabled TLS
  */
-public record NodePlan(Member place, Optional<String> name, List<String> options, Optional<Path> certificates) {
+public record NodePlan(
+        Member place, Optional<String> name, List<String> options, Optional<Path> certificates, boolean noCerts) {
     public NodePlan {
         options = List.copyOf(options);
         Settings.requireWords(options);
+        if (noCerts && certificates.isPresent()) {
+            throw new IllegalArgumentException("--certs and --no-certs are mutually exclusive; use only one");
+        }
     }
 
     /**

@@ -160,7 +160,13 @@ public final class NodeService {
     }
 
     /** Adds the TLS option. Without {@code --no-certs}, the node would reuse the certificates of an earlier attempt. */
-    private List<String> optionsOf(NodePlan plan) {
+    private List<String> optionsOf(NodePlan plan) throws IOException {
+        if (plan.certificates().isEmpty()
+                && !plan.noCerts()
+                && PersistentOption.CERTS.read(installation.data()).isPresent()) {
+            throw new IllegalArgumentException("the node in " + installation.data()
+                    + " is protected by TLS; add --certs DIR, or --no-certs to allow unauthenticated access");
+        }
         return plan.certificates().isPresent()
                 ? with(plan.options(), "--certs", installation.certificates().toString())
                 : with(plan.options(), "--no-certs");

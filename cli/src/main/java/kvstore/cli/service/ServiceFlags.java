@@ -74,6 +74,9 @@ final class ServiceFlags {
     @Nullable
     Path etcdClientCa;
 
+    @Option(names = "--no-certs", description = "Disable TLS for data that was protected, such as a restored node.")
+    boolean noCerts;
+
     @Mixin
     PlaintextGuard plaintext = new PlaintextGuard();
 
@@ -112,7 +115,7 @@ final class ServiceFlags {
                 .setLogAddress(new Address(clients.host(), clients.port() + BindAddress.LOG_PORT_DISTANCE).toString())
                 .build();
         add(options, "--name", name);
-        return new NodePlan(place, Optional.ofNullable(name), options, certificates);
+        return new NodePlan(place, Optional.ofNullable(name), options, certificates, noCerts);
     }
 
     private static void addPort(List<String> options, String flag, int port) {
