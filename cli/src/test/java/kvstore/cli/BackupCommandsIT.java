@@ -72,8 +72,9 @@ class BackupCommandsIT {
         backUp(staging, "test");
         succeed(production, "delete", "price");
 
-        succeed(production, "restore", backups());
+        Run restored = succeed(production, "restore", backups());
 
+        assertThat(restored.errors()).contains("every key that was deleted since the backup returns");
         assertThat(succeed(production, "get", "price").output()).contains("real");
     }
 

@@ -15,6 +15,7 @@ import kvstore.cli.cluster.admin.ClusterCommand;
 import kvstore.cli.cluster.admin.FirstNode;
 import kvstore.cli.command.BackupLocations;
 import kvstore.cli.command.CommandContext;
+import kvstore.cli.command.Confirmation;
 import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Parameters;
             "interrupted, the same command resumes it.",
             "With --data, creates the first node of a new cluster in that directory.",
             "With neither, writes the keys that are missing from a running cluster and leaves",
-            "existing keys unchanged. To restore another cluster's backup, name its manifest.",
+            "existing and expired keys alone. For another cluster's backup, name its manifest.",
             "",
             "Examples:",
             "  kv restore /backups/shop --into-empty --connect 10.0.0.1:7401",
@@ -80,6 +81,9 @@ public final class RestoreCommand extends Subcommand {
     @Mixin
     FirstNode node = new FirstNode();
 
+    @Mixin
+    Confirmation confirmation = new Confirmation();
+
     public RestoreCommand(CommandContext context) {
         super(context);
     }
@@ -96,7 +100,7 @@ public final class RestoreCommand extends Subcommand {
             if (intoEmpty) {
                 context.printDone(intoEmpty(backups.only(), scratch.path()));
             } else if (context.flags().data == null) {
-                context.printDone(intoRunning(backups, range, scratch.path()));
+                return intoRunning(backups, range, scratch.path());
             } else {
                 context.printDone(intoNew(backups.only(), range, scratch.path()));
             }
@@ -169,7 +173,7 @@ public final class RestoreCommand extends Subcommand {
         }
     }
 
-    private String intoRunning(BackupSelector backups, KeyRange range, Path scratch)
+    private int intoRunning(BackupSelector backups, KeyRange range, Path scratch)
             throws IOException, InterruptedException {
         node.requireNone();
         ClusterNodes nodes = ClusterCommand.nodes(context);
@@ -182,11 +186,20 @@ public final class RestoreCommand extends Subcommand {
         context.note("kv: restoring " + backup.name()
                 + (backup.cluster().equals(id) ? "" : ", a backup of another cluster (" + backup.cluster() + ")"));
         warnOfEtcd(backup);
+        if (prefix == null
+                && !confirmation.isGiven(
+                        context, "Without --prefix, every key that was deleted since the backup returns")) {
+            return ExitStatus.USAGE;
+        }
         try (KvClient cluster = KvClient.connect(reached.getAddress(), nodes.login())) {
             MissingEntries.Result done =
                     backup.restore(cluster, range, scratch, context.flags().storeOptions());
-            return EntryCount.format(done.put()) + " restored; " + EntryCount.format(done.there())
-                    + " already present and left unchanged";
+            context.printDone(EntryCount.format(done.put()) + " restored; " + EntryCount.format(done.there())
+                    + " already present and left unchanged"
+                    + (done.expired() == 0
+                            ? ""
+                            : "; " + EntryCount.format(done.expired()) + " expired since the backup"));
         }
+        return ExitStatus.DONE;
     }
 }

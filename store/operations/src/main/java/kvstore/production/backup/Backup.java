@@ -2,9 +2,11 @@ package kvstore.production.backup;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -25,7 +27,7 @@ import kvstore.io.Disk;
  * <pre>
  * kvstore backup format 1
  * cluster 8f14e45f-…
- * software 0.2.0
+ * software 0.8.0+at1797904804000                      the version, and when the backup started
  * group c9f0f895-… 0 16384 48120 7200000 n2-b81e07    id, first slot, number of slots, revision, clock, source node
  * file MANIFEST 213 9f86d081884c7d65…                 of this group: name, size, SHA-256
  * file sstable_7.db 4194304 60303ae22b998861…
@@ -34,7 +36,7 @@ import kvstore.io.Disk;
  * </pre>
  *
  * @param cluster the id of the cluster that was backed up
- * @param software the software version of the cluster's nodes
+ * @param software the software version of the cluster's nodes, followed by attributes that older releases ignore
  * @param groups the shards, starting with the cluster's first Raft group
  * @param format 1, or with the etcd API 2 or 3, depending on its layout. The lines are the same; the number makes an
  *     older release refuse a backup that it would restore incorrectly
@@ -52,6 +54,7 @@ record Backup(UUID cluster, String software, List<Group> groups, int format, boo
     private static final String NUMBER = "([0-9]{1,18})";
     private static final Pattern FORM = Pattern.compile(
             "kvstore backup format ([123])\ncluster (" + UUID_FORM + ")\nsoftware (\\S*)\n(.*)", Pattern.DOTALL);
+    private static final Pattern STARTED = Pattern.compile("\\+at([0-9]{1,15})");
     private static final Pattern GROUP =
             Pattern.compile("group (" + UUID_FORM + ") ([0-9]{1,5}) ([0-9]{1,5}) " + NUMBER + " " + NUMBER + " (\\S+)");
     private static final Pattern FILE = Pattern.compile("file ([A-Za-z0-9_.-]+) " + NUMBER + " ([0-9a-f]{64})");
@@ -99,6 +102,17 @@ record Backup(UUID cluster, String software, List<Group> groups, int format, boo
             return 1;
         }
         return Settings.hasUpgradedExtension(group.settings()) ? WITH_UPGRADED_ETCD : WITH_ETCD;
+    }
+
+    /** Returns the attribute of {@link #software} that records when a backup started. */
+    static String startedAt(Instant time) {
+        return "+at" + time.toEpochMilli();
+    }
+
+    /** Returns when the backup started, if its manifest records that. */
+    Optional<Instant> started() {
+        Matcher millis = STARTED.matcher(software);
+        return millis.find() ? Optional.of(Instant.ofEpochMilli(Long.parseLong(millis.group(1)))) : Optional.empty();
     }
 
     boolean hasEtcd() {

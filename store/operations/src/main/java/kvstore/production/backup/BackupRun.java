@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -116,8 +117,9 @@ public final class BackupRun {
             Backup backup;
             Optional<String> name;
             do {
+                String software = any.getSoftware() + Backup.startedAt(Instant.now());
                 List<Backup.Group> groups = copyAll(any.getGroups(0).getGroup(), files);
-                backup = new Backup(cluster, any.getSoftware(), groups, format, any.getCertificateExpirySeconds() != 0);
+                backup = new Backup(cluster, software, groups, format, any.getCertificateExpirySeconds() != 0);
                 name = backups.add(backup, files); // a retry transfers only the files that were pruned meanwhile
             } while (name.isEmpty());
 

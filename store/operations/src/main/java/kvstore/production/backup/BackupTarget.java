@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiConsumer;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
@@ -32,7 +34,8 @@ public abstract sealed class BackupTarget permits BackupDirectory, BackupBucket 
 
     private static final DateTimeFormatter NAME =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
-    private static final Pattern GENERATED = Pattern.compile("[0-9]{8}T[0-9]{6}Z\\.backup");
+    private static final Pattern TIME = Pattern.compile("[0-9]{8}T[0-9]{6}Z");
+    private static final Pattern GENERATED = Pattern.compile(TIME + "\\.backup");
 
     BackupTarget() {}
 
@@ -117,6 +120,16 @@ public abstract sealed class BackupTarget permits BackupDirectory, BackupBucket 
      * @return the name of the manifest; empty if the caller must fetch the backup again
      */
     abstract Optional<String> add(Backup backup, StagingArea arrived) throws IOException;
+
+    /** Returns the time in a manifest's name, which is when the backup was completed. */
+    static Optional<Instant> timeIn(String name) {
+        Matcher time = TIME.matcher(name);
+        try {
+            return time.find() ? Optional.of(NAME.parse(time.group(), Instant::from)) : Optional.empty();
+        } catch (DateTimeParseException notATime) {
+            return Optional.empty();
+        }
+    }
 
     /** Returns a name that sorts last, even if two backups finish in the same second or the clock was set back. */
     final String nextName() throws IOException {

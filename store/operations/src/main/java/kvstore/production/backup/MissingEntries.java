@@ -2,6 +2,8 @@ package kvstore.production.backup;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
@@ -15,16 +17,26 @@ import kvstore.net.ClusterStore;
 import kvstore.net.Update;
 import kvstore.net.UpdateResult;
 
-/** Restores missing keys into a running cluster with pipelined put-if-absent requests. */
+/**
+ * Restores missing keys into a running cluster with pipelined put-if-absent requests. TTLs are reduced by the backup's
+ * age, so that an expired key stays absent.
+ */
 public final class MissingEntries {
     private static final int MAX_WAITING = 1_000;
     private static final long MAX_WAITING_BYTES = 8L << 20;
 
+    /** A backup from further in the future was dated by a wrong clock, or is read by one. */
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
+
     private final ClusterStore cluster;
+    private final Optional<Instant> taken;
+    private final InstantSource clock;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
     private long waitingBytes;
     private long put;
     private long there;
+    private long expired;
+    private long undecided;
 
     private record Waiting(CompletableFuture<UpdateResult> result, long bytes) {}
 
@@ -33,10 +45,14 @@ public final class MissingEntries {
      *
      * @param put the number of keys that were missing and have been restored
      * @param there the number of keys that already existed
+     * @param expired the number of keys that were skipped because their TTL has run out since the backup
      */
-    public record Result(long put, long there) {}
+    public record Result(long put, long there, long expired) {}
 
-    MissingEntries(ClusterStore cluster) {
+    /** @param taken the time of the backup, if known */
+    MissingEntries(ClusterStore cluster, Optional<Instant> taken, InstantSource clock) {
+        this.taken = taken.filter(time -> time.isBefore(clock.instant().plus(MAX_CLOCK_SKEW)));
+        this.clock = clock;
         this.cluster = cluster;
     }
 
@@ -44,12 +60,24 @@ public final class MissingEntries {
         try (GroupSnapshot all = from.snapshot();
                 GroupCursor cursor = all.scan(range)) {
             while (cursor.next()) {
-                put(cursor.key(), cursor.value(), cursor.timeToLive());
+                Optional<Duration> left = cursor.timeToLive().map(ttl -> ttl.minus(age()));
+                if (left.isPresent() && taken.isEmpty()) {
+                    undecided++;
+                } else if (left.isPresent() && left.get().toMillis() < 1) {
+                    expired++;
+                } else {
+                    put(cursor.key(), cursor.value(), left);
+                }
             }
         }
         while (!waiting.isEmpty()) {
             awaitOldest();
         }
+    }
+
+    private Duration age() {
+        Instant now = clock.instant();
+        return Duration.between(taken.filter(now::isAfter).orElse(now), now);
     }
 
     private void put(byte[] key, byte[] value, Optional<Duration> timeToLive) throws IOException {
@@ -82,7 +110,12 @@ public final class MissingEntries {
         }
     }
 
-    Result result() {
-        return new Result(put, there);
+    Result result() throws IOException {
+        if (undecided > 0) {
+            throw new IOException(put + " keys were restored, but not " + undecided + " with a TTL, which may have"
+                    + " expired: the backup's time is unknown or in the future. Check this machine's clock; if the"
+                    + " manifest was renamed, put its time in UTC back into the name, as in 20261222T020004Z-old");
+        }
+        return new Result(put, there, expired);
     }
 }

@@ -3,6 +3,7 @@ package kvstore.production.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -190,10 +191,22 @@ public final class StoredBackup {
         forEachGroup(scratch, options, group -> cluster.add(group.store(), range));
     }
 
-    /** Restores the keys that are missing from a running cluster. Existing keys are left unchanged. */
+    /**
+     * Restores the keys that are missing from a running cluster, unless they have expired since the backup. Existing
+     * keys are left unchanged.
+     *
+     * @throws IOException also if the backup's age is unknown and it has keys with a TTL; all other keys are restored
+     */
     public MissingEntries.Result restore(ClusterStore cluster, KeyRange range, Path scratch, StoreOptions options)
             throws IOException {
-        MissingEntries missing = new MissingEntries(cluster);
+        return restore(cluster, range, scratch, options, InstantSource.system());
+    }
+
+    MissingEntries.Result restore(
+            ClusterStore cluster, KeyRange range, Path scratch, StoreOptions options, InstantSource clock)
+            throws IOException {
+        MissingEntries missing =
+                new MissingEntries(cluster, backup.started().or(() -> BackupTarget.timeIn(name)), clock);
         forEachGroup(scratch, options, group -> {
             GroupStore store = group.store();
             if (store.slotCount() > 0) {

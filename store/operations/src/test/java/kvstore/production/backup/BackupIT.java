@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -173,10 +174,58 @@ class BackupIT {
         MissingEntries.Result result = find().restore(
                         client, KeyRange.prefix(bytes("shop:")), directory.resolve("scratch"), TestCluster.options());
 
-        assertThat(result).isEqualTo(new MissingEntries.Result(1, 1));
+        assertThat(result).isEqualTo(new MissingEntries.Result(1, 1, 0));
         assertThat(client.get(bytes("shop:1"))).isEqualTo(bytes("old"));
         assertThat(client.get(bytes("shop:2"))).isEqualTo(bytes("new"));
         assertThat(client.get(bytes("other:1"))).as("without the prefix").isNull();
+    }
+
+    @Test
+    @GateTest
+    void missingKeysAgeWithTheirBackupEvenIfItIsRenamed() throws Exception {
+        backUpAndDeleteKeysWithTtls();
+        Path manifest = backups().path().resolve(find().name());
+        Files.move(manifest, manifest.resolveSibling("before-upgrade"));
+
+        MissingEntries.Result result = restoreMissing(
+                StoredBackup.find(manifest.resolveSibling("before-upgrade"), RealDisk.instance()), Duration.ofHours(2));
+
+        assertThat(result).isEqualTo(new MissingEntries.Result(2, 0, 1));
+        assertThat(client.get(bytes("ttl:hour"))).isNull();
+        assertThat(client.getEntry(bytes("ttl:day")).timeToLive().orElseThrow())
+                .isBetween(Duration.ofHours(21), Duration.ofHours(22));
+    }
+
+    @Test
+    @GateTest
+    void manifestWithoutATimeIsDatedByItsNameOrRestoresNoKeyWithATtl() throws Exception {
+        backUpAndDeleteKeysWithTtls();
+        Path named = backups().path().resolve(find().name());
+        Backup backup = Backup.read(named, RealDisk.instance());
+        Files.write(named, new Backup(backup.cluster(), "0.7.0", backup.groups()).encode());
+        Path renamed = Files.copy(named, named.resolveSibling("before-upgrade"));
+
+        assertThatThrownBy(() -> restoreMissing(StoredBackup.find(renamed, RealDisk.instance()), Duration.ofHours(2)))
+                .hasMessageContaining("1 keys were restored, but not 2 with a TTL");
+        assertThat(restoreMissing(StoredBackup.find(named, RealDisk.instance()), Duration.ofHours(2)))
+                .isEqualTo(new MissingEntries.Result(1, 1, 1));
+    }
+
+    private void backUpAndDeleteKeysWithTtls() throws IOException {
+        client.put(bytes("ttl:hour"), bytes("1"), Duration.ofHours(1));
+        client.put(bytes("ttl:day"), bytes("1"), Duration.ofDays(1));
+        client.put(bytes("ttl:none"), bytes("1"));
+        backUp(BackupRun.KEEP_ALL);
+        client.deleteRange(KeyRange.prefix(bytes("ttl:")));
+    }
+
+    private MissingEntries.Result restoreMissing(StoredBackup backup, Duration later) throws IOException {
+        return backup.restore(
+                client,
+                KeyRange.prefix(bytes("ttl:")),
+                directory.resolve("scratch"),
+                TestCluster.options(),
+                InstantSource.offset(InstantSource.system(), later));
     }
 
     @Test
