@@ -109,7 +109,10 @@ public final class StandbyService implements StoreService {
     private static Reply marked(Reply reply, long staleMillis, Progress now) {
         if (reply.hasFound()) {
             return reply.toBuilder()
-                    .setFound(reply.getFound().toBuilder().clearVersion().setStalenessMillis(Math.max(1, staleMillis)))
+                    .setFound(reply.getFound().toBuilder()
+                            .clearVersion()
+                            .clearStamp()
+                            .setStalenessMillis(Math.max(1, staleMillis)))
                     .build();
         }
         if (reply.hasFigures()) {
