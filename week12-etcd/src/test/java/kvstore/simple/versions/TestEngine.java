@@ -24,6 +24,9 @@ final class TestEngine {
     /** Small, so that most tests read from several tables. */
     private static final int MEMTABLE_BYTES = 8 << 10;
 
+    /** Far more than any test needs, so that an endless loop fails at once instead of timing out. */
+    private static final int MAX_SCANS = 20_000;
+
     final SimulatedDisk disk;
     final ManagedStore store;
 
@@ -31,6 +34,7 @@ final class TestEngine {
     int entriesScanned;
     int batches;
     int largestBatch;
+    private int scans;
 
     TestEngine() {
         this(new SimulatedDisk());
@@ -102,6 +106,9 @@ final class TestEngine {
 
         @Override
         public EntryIterator scan(byte[] from) throws IOException {
+            if (++scans > MAX_SCANS) {
+                throw new AssertionError("more than " + MAX_SCANS + " scans; does your loop advance after each page?");
+            }
             EntryIterator entries = engine.scan(from);
             int batchesAtStart = batches;
             return () -> {
