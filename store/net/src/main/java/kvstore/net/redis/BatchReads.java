@@ -140,7 +140,7 @@ final class BatchReads {
                 inOrder++;
             } else if (inOrder == i && action.keyCount() == 1) {
                 ByteString key = (action.reads().isEmpty() ? action.finds() : action.reads()).get(0);
-                inOrder += key.equals(last) || (slow.isEmpty() && !has(key)) ? 1 : 0;
+                inOrder += key.equals(last) || (slow.isEmpty() && (!has(key) || isStillCurrent(service, key))) ? 1 : 0;
                 last = key;
             }
             if (readOnly && inOrder <= i) {
@@ -155,6 +155,12 @@ final class BatchReads {
             }
         }
         return true;
+    }
+
+    /** Reads a repeated key again, which is cheaper than the snapshot that read-only actions would otherwise need. */
+    private boolean isStillCurrent(StoreService service, ByteString key) {
+        Found entry = readOnly && !isAtomic() && !key.isEmpty() ? findNow(service, key) : null;
+        return entry != null && entry.equals(found.get(key));
     }
 
     private static Set<ByteString> valuesNeeded(List<OnEntries> actions) {
