@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import kvstore.StoreOptions;
+import kvstore.cli.terminal.Environment.Terminals;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.members.BindAddress;
 import kvstore.cluster.node.ClusterNode;
@@ -72,10 +73,23 @@ class BackupCommandsIT {
         backUp(staging, "test");
         succeed(production, "delete", "price");
 
-        Run restored = succeed(production, "restore", backups());
+        succeed(production, "restore", backups());
 
-        assertThat(restored.errors()).contains("every key that was deleted since the backup returns");
         assertThat(succeed(production, "get", "price").output()).contains("real");
+    }
+
+    @Test
+    void restoreOfAllDeletedKeysAsksOnATerminal() {
+        backUp(production, "real");
+        succeed(production, "delete", "price");
+        Run run = run().terminals(new Terminals(true, true, true, true)).input("n\n");
+
+        assertThat(run.kv("restore", backups(), "--connect", production.reachedAt()))
+                .isEqualTo(ExitStatus.USAGE);
+
+        assertThat(run.errors()).contains("every key that was deleted since the backup returns");
+        assertThat(run().kv("get", "price", "--connect", production.reachedAt()))
+                .isEqualTo(ExitStatus.NOT_FOUND);
     }
 
     @Test

@@ -69,6 +69,28 @@ class StandbyIT {
         }
     }
 
+    @Test
+    void promotionBesideARunningPrimaryFencesItAndKeepsItsLastWrite() throws Exception {
+        String old = start("serve", "--data", "shop", "--port", "0");
+        String reads = start("follow", old, "--data", "copy", "--port", "0");
+        KvProcess kv = new KvProcess(directory);
+        try (KvClient client = KvClient.connect(old)) {
+            try (KvClient reader = KvClient.connect(reads)) {
+                client.put(bytes("k"), bytes("old"));
+                Eventually.isTrue(() -> reader.get(bytes("k")) != null);
+            }
+            processes.get(1).destroyForcibly().waitFor();
+            client.put(bytes("k"), bytes("new"));
+
+            assertThat(kv.kv("promote", "--data", "copy").status()).isZero();
+
+            assertThatThrownBy(() -> client.put(bytes("k"), bytes("lost"))).hasMessageContaining("was replaced");
+        }
+        try (KvClient client = KvClient.connect(old + "," + start("serve", "--data", "copy", "--port", "0"))) {
+            assertThat(client.get(bytes("k"))).isEqualTo(bytes("new"));
+        }
+    }
+
     /** Starts a process, and returns the address at the end of its first line. */
     private String start(String... arguments) throws IOException {
         Process process = new KvProcess(directory).start(arguments);

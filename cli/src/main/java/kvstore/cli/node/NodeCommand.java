@@ -91,7 +91,8 @@ public final class NodeCommand extends Subcommand {
 
     @Option(
             names = "--new",
-            description = "Bootstrap a new cluster with this node. If the node already exists," + " start it.")
+            description =
+                    "Bootstrap a new cluster with this node. If the node already exists, start it. Refused if a running cluster has a member at this address.")
     boolean begin;
 
     @Option(

@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
             "For example: kv follow 127.0.0.1:7401 --data copy",
             "After a restart, replication resumes where it stopped. If the server is lost, fail over with"
                     + " 'kv promote --data copy', which makes the replica an independent store.",
-            "A failover can lose the most recent writes; 'kv serve --sync-standbys 1' prevents this."
+            "Losing the server can lose its last writes; 'kv serve --sync-standbys 1' prevents this."
         })
 @Uses(
         value = {LOCATION, SETTINGS, LISTENER, LOGIN},

@@ -64,7 +64,7 @@ public final class Promotion {
         } catch (LeaderAwayException e) {
             if (e.isDenied()) {
                 throw new IOException(
-                        "the primary is running, but " + e.getMessage() + "; give the --certs of kv follow", e);
+                        "cannot fence the running primary without the --certs of kv follow: " + e.getMessage(), e);
             }
             note.accept(e.getMessage() + "; promoting without the writes that this standby has not received");
             return false;
