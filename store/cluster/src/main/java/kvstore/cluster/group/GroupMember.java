@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import kvstore.cluster.contacts.AddressBook;
@@ -40,8 +41,9 @@ public final class GroupMember implements Closeable {
     /**
      * Maximum number of skipped client IDs. Each is tracked for ten minutes, so a thousand cost tens of milliseconds.
      */
-    private final String group;
+    private static final int MAX_PASSED_OVER = 0x3FF;
 
+    private final String group;
     private final Consensus<LogEntry, GroupStore.Applied> log;
     private final StoreMachine machine;
     private final Contacts contacts;
@@ -121,7 +123,17 @@ public final class GroupMember implements Closeable {
 
     /** Allocates a client ID through the log. */
     public CompletableFuture<Long> newClient() {
-        return propose(LogEntry.newBuilder().setNewClients(1)).thenApply(applied -> applied.firstClient());
+        int passedOver = machine.store().progress().getClients() == 0 ? passedOver(UUID.fromString(group)) : 0;
+        return propose(LogEntry.newBuilder().setNewClients(passedOver + 1))
+                .thenApply(applied -> applied.firstClient() + passedOver);
+    }
+
+    /**
+     * Returns how many client IDs a new group skips. A gRPC client that ignores the cluster ID may keep its ID from a
+     * previous cluster at the same address, and would otherwise collide with a client of this one.
+     */
+    private static int passedOver(UUID group) {
+        return (int) (group.getLeastSignificantBits() & MAX_PASSED_OVER);
     }
 
     /** Proposes a new placement to the cluster's first group. Completes when it has been applied locally. */

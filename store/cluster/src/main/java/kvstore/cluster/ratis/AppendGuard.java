@@ -166,7 +166,7 @@ final class AppendGuard {
         int counted = request.getPreVote() ? 0 : 1;
         votes.addAndGet(counted);
         try {
-            return voter.vote(request);
+            return DemotedVoter.spare(member, candidate, voter.vote(request));
         } finally {
             votes.addAndGet(-counted);
         }

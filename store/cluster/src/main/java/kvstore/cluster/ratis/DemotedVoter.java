@@ -2,6 +2,7 @@ package kvstore.cluster.ratis;
 
 import java.io.IOException;
 import java.util.Collection;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -20,6 +21,12 @@ final class DemotedVoter {
     static void update(RaftServer.Division member) throws IOException {
         boolean isVoter = contains(member.getRaftConf().getCurrentPeers(), member.getId());
         PrivateMethod.SET_LEADER_ELECTION_PAUSE.call(PrivateField.ROLE.of(member), !isVoter);
+    }
+
+    /** Removes the order to shut down from the response to a learner, which would take it as a sign of removal. */
+    static RequestVoteReplyProto spare(RaftServer.Division member, RaftPeerId candidate, RequestVoteReplyProto reply) {
+        boolean isLearner = contains(member.getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER), candidate);
+        return isLearner ? withoutShutdown(reply) : reply;
     }
 
     static RequestVoteReplyProto withoutShutdown(RequestVoteReplyProto reply) {

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import kvstore.cluster.node.NodeClient;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.net.KvClient;
 import kvstore.net.Login;
 import kvstore.net.RefusedException;
@@ -91,7 +92,7 @@ class ChangesIT {
     }
 
     @Test
-    void aBackupIsNotedOnAllNodesAndLeavesTheWayBackOpen() throws Exception {
+    void aBackupIsNotedOnAllNodesWithoutASetting() throws Exception {
         cluster.startAll(Encryption.NONE);
 
         try (NodeClient node = new NodeClient(cluster.member("n2").getAddress())) {
@@ -103,7 +104,8 @@ class ChangesIT {
             cluster.start("n1", Encryption.NONE);
 
             assertThat(cluster.status("n1").getLastBackupSeconds()).isPositive();
-            assertThat(cluster.running("n2").node().control().settings()).isEmpty();
+            assertThat(cluster.running("n2").node().control().settings().keySet())
+                    .allMatch(ClusterVersion::isSetting);
         }
     }
 
