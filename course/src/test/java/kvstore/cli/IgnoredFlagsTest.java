@@ -49,7 +49,7 @@ class IgnoredFlagsTest {
             entry("view", "engine durability data connect" + TABLES),
             entry("serve", "mine data sharded engine create durability certs insecure" + TABLES),
             entry("follow", "data sharded engine create durability certs user insecure" + TABLES),
-            entry("promote", "data sharded engine create durability" + TABLES),
+            entry("promote", "data sharded engine create durability certs user" + TABLES),
             entry("upgrade|cluster recover|etcd import", LOCATION + TABLES),
             entry("elect|lock|shards|shards move|shards status", "certs user" + LOCATION),
             entry("node", "certs insecure" + LOCATION + TABLES),

@@ -24,12 +24,21 @@ final class StoreServiceRules {
 
     /** The other default methods that a wrapper inherits on purpose. */
     private static final Map<String, List<String>> INHERITED = Map.of(
-            // This is already the view for one caller.
+            // This is already the view for one caller. Like the next three, it wraps only cluster nodes, which serve
+            // all keys.
             "CallerIdentityService",
-            List.of("as"),
+            List.of("as", "asShard"),
+            "AuthorizedService",
+            List.of("asShard"),
+            "Measured",
+            List.of("asShard"),
+            "PatientService",
+            List.of("asShard"),
             // The wrapped local store has no shards or per-caller views. All snapshots must pass the check in
             // snapshot().
             "QuorumReads",
+            List.of("as", "getAtomically", "transactionSnapshot", "scanSnapshot", "scansMayGoOn", "snapshotOf"),
+            "ShardView",
             List.of("as", "getAtomically", "transactionSnapshot", "scanSnapshot", "scansMayGoOn", "snapshotOf"),
             // Likewise, and only the primary serves watches.
             "StandbyService",
@@ -57,10 +66,7 @@ final class StoreServiceRules {
         List<JavaClass> wrappers =
                 classes.stream().filter(StoreServiceRules::isWrapper).toList();
 
-        assertThat(wrappers)
-                .map(JavaClass::getSimpleName)
-                .containsAll(INHERITED.keySet())
-                .contains("AuthorizedService", "Measured");
+        assertThat(wrappers).map(JavaClass::getSimpleName).containsAll(INHERITED.keySet());
         assertThat(wrappers)
                 .allSatisfy(wrapper -> assertThat(inheritedBy(wrapper.reflect()))
                         .as("the methods that %s does not override", wrapper.getSimpleName())

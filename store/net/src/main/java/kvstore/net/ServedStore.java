@@ -122,27 +122,35 @@ public final class ServedStore implements StoreService, Closeable {
 
     @Override
     public StoreService asShard() {
-        return new StoreService() {
-            @Override
-            public CompletableFuture<HelloReply> hello(HelloRequest request) {
-                return ServedStore.this.hello(request);
-            }
+        return new ShardView();
+    }
 
-            @Override
-            public void ask(List<Request> requests, Consumer<Reply> answer) {
-                serve(requests, false, answer);
-            }
+    /** Serves reads without the {@link ShardGuard}. */
+    private final class ShardView implements StoreService {
+        @Override
+        public CompletableFuture<HelloReply> hello(HelloRequest request) {
+            return ServedStore.this.hello(request);
+        }
 
-            @Override
-            public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
-                return open(transactions::snapshot, readers);
-            }
+        @Override
+        public void ask(List<Request> requests, Consumer<Reply> answer) {
+            serve(requests, false, answer);
+        }
 
-            @Override
-            public WatchReceiver.Source watch(WatchRequest request, WatchReceiver client) {
-                return startWatch(request, client);
-            }
-        };
+        @Override
+        public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
+            return open(transactions::snapshot, readers);
+        }
+
+        @Override
+        public WatchReceiver.Source watch(WatchRequest request, WatchReceiver client) {
+            return startWatch(request, client);
+        }
+
+        @Override
+        public StoreService asShard() {
+            return this;
+        }
     }
 
     @Override

@@ -2,8 +2,11 @@ package kvstore.cluster.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import kvstore.cluster.v1.Member;
@@ -23,7 +26,7 @@ class NewClusterIT {
     private Path directory;
 
     @Test
-    void aProgramThatStayedConnectedIsNotTakenForAnotherOne() throws Exception {
+    void aProgramThatStayedConnectedDoesNotUseTheEmptyCluster() throws Exception {
         Member place = TestCluster.newMember("n1");
         UUID group = UUID.randomUUID();
         ClusterNode old = begin("old", place, group);
@@ -32,13 +35,13 @@ class NewClusterIT {
             old.close();
             try (ClusterNode begun = begin("new", place, group);
                     KvClient other = KvClient.connect(begun.address())) {
-                other.put(bytes("a"), bytes("1"));
-                other.put(bytes("a"), bytes("2"));
-                other.put(bytes("a"), bytes("3"));
+                KvClient impatient = stayed.withTimeout(Duration.ofSeconds(2));
 
-                stayed.put(bytes("fruit"), bytes("pear"));
+                assertThatThrownBy(() -> impatient.get(bytes("fruit"))).isInstanceOf(IOException.class);
+                assertThatThrownBy(() -> impatient.put(bytes("fruit"), bytes("pear")))
+                        .isInstanceOf(IOException.class);
 
-                assertThat(other.get(bytes("fruit"))).isEqualTo(bytes("pear"));
+                assertThat(other.get(bytes("fruit"))).isNull();
             }
         }
     }
