@@ -1,9 +1,7 @@
 package kvstore;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import kvstore.io.OperatingSystem;
 
 /**
  * A machine's wall clock and monotonic clock. A store needs both to expire keys: the wall clock can be changed, and the
@@ -24,15 +22,9 @@ public interface TimeSource {
             return System.nanoTime();
         }
 
-        /** Only Linux reports it: its uptime includes that time, and its monotonic clock does not. */
         @Override
         public long suspendedMillis() {
-            try {
-                String seconds = Files.readString(Path.of("/proc/uptime")).split(" ", 2)[0];
-                return (long) (Double.parseDouble(seconds) * 1000) - TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
-            } catch (IOException | NumberFormatException notLinux) {
-                return 0;
-            }
+            return OperatingSystem.suspendedMillis();
         }
 
         @Override

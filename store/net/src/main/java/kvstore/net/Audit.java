@@ -34,7 +34,7 @@ public final class Audit {
                 .log(
                         System.Logger.Level.INFO,
                         "{0} at {1}: {2}: {3}",
-                        cut(caller.claim().loggedName()),
+                        cut(Claim.loggedName(caller.claim())),
                         caller.host(),
                         cut(what),
                         cut(result));
@@ -42,7 +42,7 @@ public final class Audit {
 
     /** Logs a rejection, unless it is a recent duplicate or exceeds the rate limit. */
     public static void refusal(Caller caller, String what, String reason) {
-        if (isNews(caller.host() + cut(caller.claim().loggedName()) + cut(reason))) {
+        if (isNews(caller.host() + cut(Claim.loggedName(caller.claim())) + cut(reason))) {
             act(caller, what, "refused: " + reason);
         }
     }

@@ -28,8 +28,8 @@ public sealed interface Claim {
     String name();
 
     /** Returns the caller's name, or a placeholder if the name might be a secret. */
-    default String loggedName() {
-        return name();
+    static String loggedName(Claim claim) {
+        return claim instanceof Password password ? password.toString() : claim.name();
     }
 
     /** Returns the claim that applies once the caller has supplied a password. */
@@ -89,11 +89,6 @@ public sealed interface Claim {
         }
 
         @Override
-        public String loggedName() {
-            return isNameConfirmed ? name : "an unknown user";
-        }
-
-        @Override
         public boolean equals(@Nullable Object other) {
             return other instanceof Password that && name.equals(that.name) && digest.equals(that.digest);
         }
@@ -105,7 +100,7 @@ public sealed interface Claim {
 
         @Override
         public String toString() {
-            return loggedName();
+            return isNameConfirmed ? name : "an unknown user";
         }
 
         /** Returns the SHA-256 digest. Passwords are long and random, so a fast hash is sufficient. */
