@@ -35,7 +35,7 @@ class BrokenLinksTest {
         for (int voter : voters) {
             nodes.computeIfAbsent(
                             voter,
-                            first -> NodeStatus.newBuilder().setNode(id(voter)).setUpMillis(60_000))
+                            first -> NodeStatus.newBuilder().setNode(id(voter)).setResponsiveMillis(60_000))
                     .addGroupsBuilder()
                     .setGroup(name)
                     .setLeader(id(voters[0]))
