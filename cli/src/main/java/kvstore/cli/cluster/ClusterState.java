@@ -11,6 +11,7 @@ import kvstore.cluster.members.Quorum;
 import kvstore.cluster.peers.Connectivity;
 import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.state.Bootstrap;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.GroupStatus;
@@ -125,8 +126,19 @@ public final class ClusterState {
     List<NodeState> workingVoters(GroupStatus group) {
         Quorum quorum = Quorum.of(group);
         return nodes.stream()
-                .filter(node -> node.status().filter(quorum::countsAsFit).isPresent())
+                .filter(node -> node.status()
+                        .filter(quorum::countsAsFit)
+                        .filter(status -> !isRefused(status))
+                        .isPresent())
                 .toList();
+    }
+
+    /** Returns whether a node's release is so old that the upgraded nodes cut it off. */
+    private boolean isRefused(NodeStatus status) {
+        return ClusterVersion.refusalOf(status).isPresent()
+                && nodes.stream()
+                        .flatMap(node -> node.status().stream())
+                        .anyMatch(other -> ClusterVersion.refusalOf(other).isEmpty());
     }
 
     /** Returns whether a group would have no quorum without the node with this ID. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.LinkFault;
 import kvstore.cluster.v1.LinkFault.Cause;
@@ -64,6 +65,14 @@ class BrokenLinksTest {
                                 ? Optional.empty()
                                 : Optional.of(node.getValue().build())))
                 .toList());
+    }
+
+    @Test
+    void nodeThatIsCutOffForItsReleaseAddsNoTolerance() {
+        group("a", 1, 2, 3);
+        List.of(1, 2).forEach(node -> Objects.requireNonNull(nodes.get(node)).setLogVersion(ClusterVersion.OLDEST));
+
+        assertThat(FaultTolerance.of(state()).nodes()).isZero();
     }
 
     @Test
