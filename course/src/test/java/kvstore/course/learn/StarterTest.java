@@ -59,7 +59,7 @@ class StarterTest {
         }
 
         List<String> given = copy.sources().stream()
-                .filter(name -> !name.endsWith("/FirstTest.java") && !name.endsWith(".mine"))
+                .filter(name -> !name.endsWith("/FirstTest.java") && !name.contains(".java.mine"))
                 .toList();
         exercises.tasks().forEach(task -> assertThat(given).containsAll(exercises.files(task)));
         for (String name : given) {
