@@ -228,7 +228,7 @@ class LearnCommandTest {
 
         assertThat(run.output())
                 .contains(
-                        LATCH + ":",
+                        "store/wal/src/main/java/kvstore/wal/FailureLatch.java:",
                         "throw new WritesStoppedException(failure);",
                         "firstFailure.compareAndSet(null, failure);")
                 .doesNotContain("// exercise");
@@ -313,7 +313,7 @@ class LearnCommandTest {
     @Test
     @LongTest
     void aMistakeThatOnlyTheFinalTestFindsIsReportedWithItsExercise() throws IOException {
-        startSolved("week6", "week6-replication");
+        startSolved("week6", "week6-replication", "store/standby");
         String replication = "week6-replication/src/main/java/kvstore/replication/";
         edit(replication + "Lineage.java", "newest().epoch() + 1", "1 + newest().epoch()");
         edit(replication + "StandbyProgress.java", "operation) >= needed;", "operation) >= 2;");
@@ -353,15 +353,17 @@ class LearnCommandTest {
         assertThat(learn("start", "week1", "file-header")).isZero();
     }
 
-    /** Creates a working copy that has the reference solutions. */
-    private void startSolved(String week, String module) throws IOException {
+    /** Creates a working copy that has the reference solutions of some modules, beginning with the week's own. */
+    private void startSolved(String week, String... modules) throws IOException {
         learn("start", week);
-        Path root = WeekArguments.root();
-        try (Stream<Path> files = Files.walk(root.resolve(module).resolve("src/main/java"))) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path own = Path.of(copy).resolve(root.relativize(file));
-                Files.createDirectories(own.getParent());
-                Files.write(own, Files.readAllBytes(file));
+        for (String module : modules) {
+            Path ours = WeekArguments.root().resolve(module);
+            try (Stream<Path> files = Files.walk(ours.resolve("src/main/java"))) {
+                for (Path file : files.filter(Files::isRegularFile).toList()) {
+                    Path own = Path.of(copy, modules[0]).resolve(ours.relativize(file));
+                    Files.createDirectories(own.getParent());
+                    Files.write(own, Files.readAllBytes(file));
+                }
             }
         }
     }
