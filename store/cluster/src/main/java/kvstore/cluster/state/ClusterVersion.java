@@ -44,7 +44,8 @@ public final class ClusterVersion {
     private ClusterVersion() {}
 
     public static int of(Map<String, ByteString> settings) {
-        return isRecorded(settings) ? Integer.parseInt(settings.get(SETTING).toStringUtf8()) : OLDEST;
+        ByteString recorded = settings.get(SETTING);
+        return recorded == null ? OLDEST : Integer.parseInt(recorded.toStringUtf8());
     }
 
     /** Returns whether all members have reported a supported release, after which none can return to an older one. */
