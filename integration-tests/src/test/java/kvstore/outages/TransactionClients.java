@@ -16,7 +16,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import kvstore.ConflictException;
-import kvstore.net.CrossSlotException;
 import kvstore.net.KvClient;
 import kvstore.serializable.ListAppendWorkload;
 import kvstore.serializable.Operation;
@@ -82,14 +81,11 @@ final class TransactionClients implements Outages.Clients, Closeable {
             answers.incrementAndGet();
         } catch (IOException expectedDuringAnOutage) {
             failures.add(expectedDuringAnOutage);
-        } catch (CrossSlotException e) {
-            // The first commit across shards raises the cluster's format, which needs all nodes.
-            failures.add(new IOException(e));
         }
         LockSupport.parkNanos(pause.toNanos());
     }
 
-    /** Call before the first outage: a cluster's first transaction that writes needs all nodes, to raise the format. */
+    /** Returns once a transaction has written, so that an outage has data to affect. */
     void awaitFirstWrite() throws Exception {
         Eventually.isTrue(() -> workload.history().stream()
                 .filter(transaction -> transaction.outcome() == Outcome.COMMITTED)

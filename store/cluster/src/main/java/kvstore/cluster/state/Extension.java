@@ -28,8 +28,8 @@ public interface Extension {
     static Extension load() throws IOException {
         return ServiceLoader.load(Extension.class, Extension.class.getClassLoader())
                 .findFirst()
-                .orElseThrow(() -> new IOException(
-                        "this cluster uses the etcd API; add the module week12-etcd to the class path"));
+                .orElseThrow(() ->
+                        new IOException("this cluster uses the etcd API; add the module store/etcd to the class path"));
     }
 
     /** Opens the state machine on a store, which may not have any of its records yet. */
