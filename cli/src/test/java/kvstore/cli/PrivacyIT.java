@@ -133,7 +133,7 @@ class PrivacyIT {
         Path data = Files.createDirectory(directory.resolve("node"));
         startNode("--data @/node --new");
         succeeds("put secret tea --connect " + address);
-        
+
         Eventually.isTrue(() -> sharedFiles(data).isEmpty());
     }
 

@@ -88,7 +88,7 @@ class SingleServerClientsTest {
         servers.open("ab").close();
 
         try (RedisServer redis = RedisServer.start(servers.serviceOf('a'), "127.0.0.1", 0);
-                Socket socket = new Socket(InetAddress.getByName("127.0.0.1"), redis.port());
+                Socket socket = new Socket(InetAddress.getLoopbackAddress(), redis.port());
                 BufferedReader replies = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8))) {
             for (String command :
                     List.of("SET k v", "GET k", "MGET k l", "INCR k", "DEL k", "DBSIZE", "SCAN 0", "FLUSHALL")) {
