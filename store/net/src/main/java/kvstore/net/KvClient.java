@@ -123,12 +123,7 @@ public final class KvClient implements ClusterStore {
         return connect(addresses, TIMEOUT);
     }
 
-    /**
-     * Connects to a server.
-     *
-     * @param maxWait the retry timeout: how long a request is retried, and how long a server may send nothing, before
-     *     the request fails
-     */
+    /** Connects with a retry timeout: how long a request is retried, and how long a server may send nothing. */
     public static KvClient connect(String addresses, Duration maxWait) throws IOException {
         return connect(addresses, Login.NONE, maxWait);
     }

@@ -317,9 +317,7 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
         }
     }
 
-    /**
-     * Returns the address of the leader that this store replaced, or empty if there is none or it has been notified.
-     */
+    /** Returns the address of the replaced leader, or empty if there is none or it has been notified. */
     String predecessor() {
         ReplicationState state = replicated.state();
         return state == null ? "" : state.leader();
