@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
             "",
             "Each entry is one line: in keys and values, a backslash is written \\\\, a tab \\t, a line"
                     + " feed \\n and a carriage return \\r. Other bytes go to files and pipes unchanged, except"
-                    + " for a leading byte order mark; a terminal shows control characters and invalid UTF-8 as \\xNN."
+                    + " for a key's leading { or byte order mark; a terminal shows control characters and invalid UTF-8 as \\xNN."
                     + " 'kv import --format lines' reads these lines. They omit TTLs; 'kv export' includes them."
         })
 @Uses(STORE)

@@ -15,7 +15,7 @@ public final class TabLine {
     public static byte[] encode(byte[] key, byte[] value, boolean forTerminal) {
         byte[] left = Escaping.field(key, forTerminal);
         byte[] right = Escaping.field(value, forTerminal);
-        if (mayBeByteOrderMark(left)) {
+        if (isMisreadAtTheStart(left)) {
             left = firstEscaped(left);
         }
         byte[] line = Arrays.copyOf(left, left.length + 1 + right.length + 1);
@@ -25,10 +25,11 @@ public final class TabLine {
         return line;
     }
 
-    /** An import strips the mark at the start of a file, and any line may end up there. */
-    private static boolean mayBeByteOrderMark(byte[] key) {
+    /** Any line may end up first in a file, where an import strips a byte order mark, and takes a brace for JSON. */
+    private static boolean isMisreadAtTheStart(byte[] key) {
         String start = new String(key, 0, Math.min(key.length, 4), StandardCharsets.ISO_8859_1);
-        return start.startsWith("\u00EF\u00BB\u00BF")
+        return start.startsWith("{")
+                || start.startsWith("\u00EF\u00BB\u00BF")
                 || start.startsWith("\u00FF\u00FE")
                 || start.startsWith("\u00FE\u00FF")
                 || start.equals("\0\0\u00FE\u00FF");

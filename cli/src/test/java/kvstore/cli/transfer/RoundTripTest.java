@@ -73,7 +73,7 @@ class RoundTripTest {
             file.writeBytes(form.line(other, value));
 
             TextFile text = new TextFile(new ByteArrayInputStream(file.toByteArray()), false, UTF_8);
-            assertThat(form != Form.JSON || text.isJson()).isTrue();
+            assertThat(text.isJson()).isEqualTo(form == Form.JSON);
             EntrySource lines = form == Form.JSON ? EntryLines.ofExport(text) : EntryLines.ofScan(text);
 
             String shown = Escaping.visible(file.toByteArray());
