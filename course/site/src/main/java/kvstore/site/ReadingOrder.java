@@ -1,5 +1,7 @@
 package kvstore.site;
 
+import static java.util.Objects.requireNonNull;
+
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -53,7 +55,19 @@ final class ReadingOrder {
 
     /** Returns the successor that a page names itself, or else the next page of the parts. */
     Optional<String> next(MarkdownPage page) {
-        return MainPath.after(page).filter(pages::containsKey).or(() -> neighbour(all, page, 1));
+        return MainPath.after(page).filter(pages::containsKey).or(() -> nextOfTheParts(page));
+    }
+
+    /** Skips the optional chapters that lead back to the page, as those of the last week do to the course's end. */
+    private Optional<String> nextOfTheParts(MarkdownPage page) {
+        List<String> later = all.subList(all.indexOf(page.path()) + 1, all.size());
+        int skipped = 0;
+        for (int i = 0; i < later.size(); i++) {
+            if (MainPath.after(requireNonNull(pages.get(later.get(i)))).equals(Optional.of(page.path()))) {
+                skipped = i + 1;
+            }
+        }
+        return later.stream().skip(skipped).findFirst();
     }
 
     /** Returns the previous page of the main path, or else the previous page of the parts. */

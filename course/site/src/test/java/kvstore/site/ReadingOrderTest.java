@@ -69,6 +69,17 @@ class ReadingOrderTest {
     }
 
     @Test
+    void lastPageDoesNotLeadToOptionalChaptersThatReturnToIt() {
+        page("docs/week1/README.md", "[first](01-record.md)");
+        page("docs/week1/01-record.md", "[next](project.md)");
+        page("docs/week1/02-tuning.md", "[next](project.md)");
+        page("docs/week1/project.md", "");
+        page("docs/glossary.md", "");
+
+        assertThat(new ReadingOrder(pages).next(at("docs/week1/project.md"))).contains("docs/glossary.md");
+    }
+
+    @Test
     void mainPathEndsBeforeItRepeats() {
         page("docs/week1/README.md", "[next](primer.md) [first](01-record.md)");
         page("docs/week1/primer.md", "[next](README.md)");
