@@ -90,7 +90,7 @@ class SiteIT {
                 "docs/week3/05-compaction.html",
                 "docs/benchmarks/report.html",
                 "docs/formats/log.html",
-                "week1-wal/src/main/java/kvstore/wal/LogFormat.java.html"
+                "store/wal/src/main/java/kvstore/wal/LogFormat.java.html"
             })
     void onAPhoneNothingIsWiderThanTheScreen(String page) throws IOException {
         go(page, PHONE);
