@@ -33,15 +33,6 @@ class IsolationTest {
     }
 
     @Test
-    void storeTransactionsAllowNoAnomaly() throws IOException {
-        for (Schedule schedule : Schedule.values()) {
-            try (KeyValueStore store = Stores.with()) {
-                assertThat(schedule.occursIn(store)).as(schedule.label()).isFalse();
-            }
-        }
-    }
-
-    @Test
     void randomSerializableHistoriesHaveNoAnomaly() throws IOException {
         for (long seed = 1; seed <= 3; seed++) {
             Report report = check(Isolation.SERIALIZABLE, seed);

@@ -10,9 +10,9 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
-import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.simple.map.SimpleMapEngine;
 import org.jspecify.annotations.Nullable;
 
 /** Stores in memory, and keys and values as text. */
@@ -21,7 +21,7 @@ final class Stores {
 
     /** Opens a store with entries such as {@code "a=1"}. */
     static KeyValueStore with(String... entries) throws IOException {
-        KeyValueStore store = StorageEngine.named("map")
+        KeyValueStore store = new SimpleMapEngine()
                 .open(Path.of("/data"), StoreOptions.defaults().withDisk(new SimulatedDisk()));
         for (String entry : entries) {
             String[] parts = entry.split("=", -1);

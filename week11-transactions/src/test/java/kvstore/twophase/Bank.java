@@ -11,10 +11,10 @@ import kvstore.Cursor;
 import kvstore.ForwardingStore;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
-import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.WriteBatch;
 import kvstore.io.sim.SimulatedDisk;
+import kvstore.simple.map.SimpleMapEngine;
 
 /**
  * A coordinator and three participants, each with one account of 100. Every write has two steps at which a test can
@@ -56,7 +56,7 @@ final class Bank implements AutoCloseable {
     }
 
     static KeyValueStore openStore(SimulatedDisk disk) throws IOException {
-        return StorageEngine.named("map")
+        return new SimpleMapEngine()
                 .open(Path.of("/data"), StoreOptions.defaults().withDisk(disk));
     }
 

@@ -14,13 +14,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.codec.Operations;
 import kvstore.repeat.PinnedFields;
+import kvstore.repeat.Project;
 import kvstore.repeat.Setting;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
 /** Pins the on-disk layout, which must never change for existing files. */
 class LogFormatTest {
-    private static final Path PAGE = Path.of("..", "docs", "formats", "log.md");
+    private static final Path PAGE = Project.root().resolve("docs/formats/log.md");
 
     /**
      * Matches a line of the documented example, as printed by {@code kv inspect --hex}: an offset and up to eight
