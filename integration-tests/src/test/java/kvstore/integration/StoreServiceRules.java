@@ -37,19 +37,12 @@ final class StoreServiceRules {
             // The wrapped local store has no shards or per-caller views. All snapshots must pass the check in
             // snapshot().
             "QuorumReads",
-            List.of("as", "getAtomically", "transactionSnapshot", "scanSnapshot", "scansMayGoOn", "snapshotOf"),
+            List.of("as", "getAtomically", "transactionSnapshot", "scanSnapshot", "isSharded", "snapshotOf"),
             "ShardView",
-            List.of("as", "getAtomically", "transactionSnapshot", "scanSnapshot", "scansMayGoOn", "snapshotOf"),
+            List.of("as", "getAtomically", "transactionSnapshot", "scanSnapshot", "isSharded", "snapshotOf"),
             // Likewise, and only the primary serves watches.
             "StandbyService",
-            List.of(
-                    "as",
-                    "getAtomically",
-                    "transactionSnapshot",
-                    "scanSnapshot",
-                    "scansMayGoOn",
-                    "snapshotOf",
-                    "watch"));
+            List.of("as", "getAtomically", "transactionSnapshot", "scanSnapshot", "isSharded", "snapshotOf", "watch"));
 
     @ArchTest
     static final ArchRule snapshotGetsFormsNoCycle = noClasses()

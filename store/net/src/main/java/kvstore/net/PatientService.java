@@ -119,8 +119,8 @@ public final class PatientService implements StoreService, Closeable {
     }
 
     @Override
-    public boolean scansMayGoOn() {
-        return service.scansMayGoOn();
+    public boolean isSharded() {
+        return service.isSharded();
     }
 
     @Override

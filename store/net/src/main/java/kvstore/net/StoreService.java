@@ -117,10 +117,10 @@ public interface StoreService {
     }
 
     /**
-     * Returns whether a scan may resume after its last key on another server, because {@link #scanSnapshot} is not a
-     * point-in-time view anyway. Once true, it stays true.
+     * Returns whether the data has shards. A scan may then resume after its last key on another server, because {@link
+     * #scanSnapshot} is not a point-in-time view anyway. Once true, it stays true.
      */
-    default boolean scansMayGoOn() {
+    default boolean isSharded() {
         return false;
     }
 

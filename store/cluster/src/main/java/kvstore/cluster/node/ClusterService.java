@@ -233,7 +233,7 @@ final class ClusterService implements StoreService, Closeable {
     }
 
     @Override
-    public boolean scansMayGoOn() {
+    public boolean isSharded() {
         return slots() != null;
     }
 

@@ -118,8 +118,8 @@ public final class CallerIdentityService implements StoreService {
     }
 
     @Override
-    public boolean scansMayGoOn() {
-        return node.scansMayGoOn();
+    public boolean isSharded() {
+        return node.isSharded();
     }
 
     @Override

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.function.BiConsumer;
 import kvstore.net.Claim;
 
 /**
@@ -20,11 +21,22 @@ final class ContendedKeys {
     /** Queues are per user, because a batch executes with the permissions of its first run. */
     record Key(Claim user, ByteString key) {}
 
-    /** For each key with an active run, the runs queued after it. */
-    private final Map<Key, Queue<OptimisticBatch>> waiting = new HashMap<>();
+    /** For each {@link Key} or number of a group with an active run, the runs queued after it. */
+    private final Map<Object, Queue<OptimisticBatch>> waiting = new HashMap<>();
+
+    final OverlappingWrites overlapping = new OverlappingWrites();
 
     /** Retries a run once the earlier runs for the key have finished. */
     void enter(Key key, OptimisticBatch run) {
+        enter(key, run, OptimisticBatch::again);
+    }
+
+    /** Restarts a run once the earlier runs of its group of {@link OverlappingWrites} have finished. */
+    void enterGroup(long group, OptimisticBatch run) {
+        enter(group, run, OptimisticBatch::restart);
+    }
+
+    private void enter(Object key, OptimisticBatch run, BiConsumer<OptimisticBatch, Runnable> start) {
         synchronized (waiting) {
             Queue<OptimisticBatch> others = waiting.get(key);
             if (others != null) {
@@ -33,10 +45,10 @@ final class ContendedKeys {
             }
             waiting.put(key, new ArrayDeque<>());
         }
-        run.again(() -> leave(key));
+        start.accept(run, () -> leave(key, start));
     }
 
-    private void leave(Key key) {
+    private void leave(Object key, BiConsumer<OptimisticBatch, Runnable> start) {
         List<OptimisticBatch> next = new ArrayList<>();
         synchronized (waiting) {
             Queue<OptimisticBatch> others = waiting.get(key);
@@ -48,6 +60,6 @@ final class ContendedKeys {
                 return;
             }
         }
-        OptimisticBatch.together(next).again(() -> leave(key));
+        start.accept(OptimisticBatch.together(next), () -> leave(key, start));
     }
 }

@@ -3,12 +3,16 @@ package kvstore.net.redis;
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import kvstore.net.Slots;
 import kvstore.net.link.Failures;
 import kvstore.net.link.WriteLimits;
 import kvstore.net.redis.Action.OnEntries;
 import kvstore.net.v1.Change;
+import kvstore.net.v1.Condition;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
@@ -30,7 +34,10 @@ final class OptimisticBatch {
     private final RedisServer.Shared shared;
     private final ClientLoop loop;
     private final List<OnEntries> actions;
-    private final Consumer<List<Answer>> done;
+    private Consumer<List<Answer>> done;
+
+    /** Whether this run is a client's pipeline that has not tried to write yet. */
+    private boolean isNewPipeline;
 
     /**
      * If this run is at the head of a {@link ContendedKeys} queue, the callback that releases the key. Set before the
@@ -56,7 +63,9 @@ final class OptimisticBatch {
      */
     static void start(
             RedisServer.Shared shared, ClientLoop loop, List<OnEntries> actions, Consumer<List<Answer>> done) {
-        new OptimisticBatch(shared, loop, actions, done).read();
+        OptimisticBatch run = new OptimisticBatch(shared, loop, actions, done);
+        run.isNewPipeline = actions.size() > 1;
+        run.read();
     }
 
     /** Merges the runs of several clients into one, evaluated on the first client's network thread. */
@@ -84,6 +93,20 @@ final class OptimisticBatch {
     void again(Runnable atEnd) {
         endOfTurn = atEnd;
         again();
+    }
+
+    /** Like {@link #again(Runnable)}, but the run may still queue for a key, which single commands can keep busy. */
+    void restart(Runnable atEnd) {
+        beforeDone(atEnd);
+        again();
+    }
+
+    private void beforeDone(Runnable action) {
+        Consumer<List<Answer>> then = done;
+        done = answers -> {
+            action.run();
+            then.accept(answers);
+        };
     }
 
     private void again() {
@@ -114,6 +137,9 @@ final class OptimisticBatch {
 
     private void submit(TentativeResults decisions) {
         Write write = decisions.write();
+        if (isNewPipeline && shared.service().isSharded() && queuesForLocks(write)) {
+            return;
+        }
         Consumer<Reply> receiver = reply -> loop.run(() -> written(write, reply, decisions));
         try {
             checkSize(write);
@@ -122,6 +148,24 @@ final class OptimisticBatch {
             return;
         }
         shared.service().ask(List.of(Request.newBuilder().setWrite(write).build()), receiver);
+    }
+
+    /** Queues this run if its write may span shards, and has a key of another such pipeline. Returns whether it did. */
+    private boolean queuesForLocks(Write write) {
+        isNewPipeline = false;
+        List<ContendedKeys.Key> keys = Stream.concat(
+                        write.getConditionsList().stream().map(Condition::getKey),
+                        write.getChangesList().stream().map(Change::getKey))
+                .map(key -> new ContendedKeys.Key(shared.claim(), key))
+                .toList();
+        if (keys.stream().mapToInt(key -> Slots.of(key.key())).distinct().count() == 1) {
+            return false;
+        }
+        OverlappingWrites overlapping = shared.contended().overlapping;
+        beforeDone(() -> overlapping.remove(keys));
+        OptionalLong group = overlapping.add(keys);
+        group.ifPresent(number -> shared.contended().enterGroup(number, this));
+        return group.isPresent();
     }
 
     /**

@@ -64,9 +64,9 @@ final class SnapshotRequests {
         return snapshots;
     }
 
-    /** Whether a scan of the view may resume on another server, as in {@link StoreService#scansMayGoOn}. */
+    /** Whether a scan of the view may resume on another server, as in {@link StoreService#isSharded}. */
     boolean mayGoOn(long view) {
-        return view == 0 && service.scansMayGoOn();
+        return view == 0 && service.isSharded();
     }
 
     private static boolean isOurs(Request request) {

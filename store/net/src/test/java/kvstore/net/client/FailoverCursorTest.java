@@ -101,7 +101,7 @@ class FailoverCursorTest {
         return found;
     }
 
-    private record Node(StoreService store, boolean scansMayGoOn) implements StoreService {
+    private record Node(StoreService store, boolean isSharded) implements StoreService {
         @Override
         public CompletableFuture<HelloReply> hello(HelloRequest request) {
             return store.hello(request);

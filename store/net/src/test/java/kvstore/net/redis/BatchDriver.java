@@ -68,6 +68,8 @@ final class BatchDriver implements StoreService, Closeable {
     /** Whether to ignore the stamps of conditions, like a cluster. */
     boolean ignoresStamps;
 
+    boolean sharded;
+
     private final KeyValueStore store = StorageEngine.named("map")
             .open(
                     Path.of("/data"),
@@ -104,16 +106,27 @@ final class BatchDriver implements StoreService, Closeable {
     /** Returns the replies in RESP, with spaces for line breaks. */
     List<String> execute(List<Sent> batch) {
         EmbeddedChannel channel = new EmbeddedChannel();
-        List<Answer> answers = new ArrayList<>();
+        List<String> replies = start(channel, batch);
+        channel.runPendingTasks();
+        channel.checkException();
+        assertThat(replies).as("replies to %s", batch).hasSameSizeAs(batch);
+        return replies;
+    }
+
+    /** Starts a batch, whose later steps are pending tasks of the channel. The result fills once it has finished. */
+    List<String> start(EmbeddedChannel channel, List<Sent> batch) {
+        List<String> replies = new ArrayList<>();
         OptimisticBatch.start(
                 shared,
                 new ClientLoop(channel),
                 batch.stream().map(this::prepare).toList(),
-                answers::addAll);
-        channel.runPendingTasks();
-        channel.checkException();
-        assertThat(answers).as("replies to %s", batch).hasSameSizeAs(batch);
-        return answers.stream().map(BatchDriver::text).toList();
+                answers -> answers.forEach(answer -> replies.add(text(answer))));
+        return replies;
+    }
+
+    @Override
+    public boolean isSharded() {
+        return sharded;
     }
 
     private OnEntries prepare(Sent sent) {

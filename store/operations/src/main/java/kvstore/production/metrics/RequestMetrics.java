@@ -176,8 +176,8 @@ public final class RequestMetrics {
         }
 
         @Override
-        public boolean scansMayGoOn() {
-            return service.scansMayGoOn();
+        public boolean isSharded() {
+            return service.isSharded();
         }
 
         @Override

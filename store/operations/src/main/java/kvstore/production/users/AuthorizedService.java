@@ -117,8 +117,8 @@ final class AuthorizedService implements StoreService {
     }
 
     @Override
-    public boolean scansMayGoOn() {
-        return service.scansMayGoOn();
+    public boolean isSharded() {
+        return service.isSharded();
     }
 
     @Override
