@@ -109,7 +109,6 @@ final class ClusterObserver {
 
     /** @param ready the nodes that are reachable and up to date, except the leader */
     VoterPlan voterPlan(Members members, ShardMap now, Collection<String> ready) {
-
         return new VoterPlan(
                 members,
                 new Zones(hosts(members.all())),

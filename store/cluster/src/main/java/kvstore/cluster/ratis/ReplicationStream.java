@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The leader's end of a replication connection. It distinguishes a slow follower from a connection that delivers
  * nothing, by the reports of the follower's {@link ProgressReporter}.
  *
- * <p><b>Threads.</b> Confined to the sender's thread, except for  {@link #close}.
+ * <p><b>Threads.</b> Confined to the sender's thread, except for {@link #close}.
  */
 final class ReplicationStream implements Closeable {
     private static final Executor WRITERS = BackgroundThreads.named("kvstore-large-append");

@@ -74,7 +74,6 @@ final class SnapshotAdmission {
                 RaftPeerId leader = Objects.requireNonNullElse(member.getInfo().getLeaderId(), source);
                 return transport.requestConfiguration(leader, snapshot.index());
             } catch (IOException e) {
-
                 if (!member.getInfo().isAlive()
                         || System.nanoTime() - started
                                 > transport.timing().failoverTimeout().toNanos()) {
