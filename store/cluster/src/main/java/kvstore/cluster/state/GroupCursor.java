@@ -2,6 +2,7 @@ package kvstore.cluster.state;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import kvstore.Cursor;
 import org.jspecify.annotations.Nullable;
@@ -12,16 +13,18 @@ public final class GroupCursor implements Cursor {
     private final SlotRange slots;
     private final long clockMillis;
     private final long ttlClockMillis;
+    private final Instant taken;
     private @Nullable StoredEntry current;
 
     /** Kept with the value, because the store may close between two calls. */
     private byte[] storedKey = {};
 
-    GroupCursor(Cursor stored, SlotRange slots, long clockMillis, long ttlClockMillis) {
+    GroupCursor(Cursor stored, SlotRange slots, long clockMillis, long ttlClockMillis, Instant taken) {
         this.stored = stored;
         this.slots = slots;
         this.clockMillis = clockMillis;
         this.ttlClockMillis = ttlClockMillis;
+        this.taken = taken;
     }
 
     @Override
@@ -60,6 +63,11 @@ public final class GroupCursor implements Cursor {
     @Override
     public Optional<Duration> timeToLive() {
         return current == null ? Optional.empty() : current.timeToLive(ttlClockMillis);
+    }
+
+    @Override
+    public Optional<Instant> expiry() {
+        return timeToLive().map(taken::plus);
     }
 
     /** Returns the version of the current key. */

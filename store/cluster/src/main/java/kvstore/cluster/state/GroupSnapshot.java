@@ -28,6 +28,9 @@ public final class GroupSnapshot implements VersionedSnapshot {
     /** The time from which the remaining TTLs are measured. */
     private final long ttlClockMillis;
 
+    /** That time by the machine's clock. Deadlines count from it, so that a slow reader does not postpone them. */
+    private final Instant taken = Instant.now();
+
     /** @param progress the group's progress at the time of the snapshot */
     GroupSnapshot(Snapshot stored, SlotRange slots, Progress progress) {
         this(stored, slots, progress, progress.getClockMillis());
@@ -93,8 +96,7 @@ public final class GroupSnapshot implements VersionedSnapshot {
             return null;
         }
         Optional<Duration> timeToLive = entry.timeToLive(ttlClockMillis);
-        return new Entry(
-                entry.copyOfValue(), timeToLive.map(left -> Instant.now().plus(left)), timeToLive);
+        return new Entry(entry.copyOfValue(), timeToLive.map(taken::plus), timeToLive);
     }
 
     private @Nullable StoredEntry live(byte[] key) throws IOException {
@@ -111,12 +113,13 @@ public final class GroupSnapshot implements VersionedSnapshot {
 
     @Override
     public GroupCursor scan(KeyRange range) throws IOException {
-        return new GroupCursor(whileOpen(() -> stored.scan(stored(range))), slots, clockMillis, ttlClockMillis);
+        return new GroupCursor(whileOpen(() -> stored.scan(stored(range))), slots, clockMillis, ttlClockMillis, taken);
     }
 
     @Override
     public GroupCursor scanReverse(KeyRange range) throws IOException {
-        return new GroupCursor(whileOpen(() -> stored.scanReverse(stored(range))), slots, clockMillis, ttlClockMillis);
+        return new GroupCursor(
+                whileOpen(() -> stored.scanReverse(stored(range))), slots, clockMillis, ttlClockMillis, taken);
     }
 
     /** A read of the underlying store. */

@@ -14,8 +14,11 @@ import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
+import kvstore.Cursor;
 import kvstore.Entry;
+import kvstore.KeyRange;
 import kvstore.Snapshot;
 import kvstore.net.v1.Change;
 import org.junit.jupiter.api.AfterEach;
@@ -51,6 +54,21 @@ class ExpiryTest {
             assertThat(snapshot.readPoints().get(0).getClockMillis())
                     .as("the time at which commits compare TTLs")
                     .isEqualTo(1_800);
+        }
+    }
+
+    @Test
+    void readingASnapshotLateDoesNotPostponeADeadline() throws IOException {
+        store.at(1_000, put("a", "1", 900));
+
+        try (GroupSnapshot snapshot = store.store().snapshot()) {
+            Instant latest = Instant.now().plusMillis(900);
+            try (Cursor cursor = snapshot.scan(KeyRange.all())) {
+                assertThat(cursor.next()).isTrue();
+                assertThat(cursor.expiry().orElseThrow()).isBeforeOrEqualTo(latest);
+                assertThat(Optional.ofNullable(snapshot.find(new byte[] {'a'})).flatMap(Entry::expiry))
+                        .isEqualTo(cursor.expiry());
+            }
         }
     }
 
