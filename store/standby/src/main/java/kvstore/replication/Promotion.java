@@ -17,6 +17,8 @@ import kvstore.replication.v1.FetchRequest;
  * <p>An interrupted promotion can be repeated: a fenced primary keeps sending changes to the standby that fenced it.
  */
 public final class Promotion {
+    private static final String WAY_OUT = "To promote the standby without that server's writes, stop the server first";
+
     private Promotion() {}
 
     /**
@@ -64,10 +66,15 @@ public final class Promotion {
         } catch (LeaderAwayException e) {
             if (e.isDenied()) {
                 throw new IOException(
-                        "cannot fence the running primary without the --certs of kv follow: " + e.getMessage(), e);
+                        "cannot fence the running primary: " + e.getMessage() + ". Pass the --certs of kv follow. "
+                                + WAY_OUT,
+                        e);
             }
             note.accept(e.getMessage() + "; promoting without the writes that this standby has not received");
             return false;
+        } catch (IOException e) {
+            throw new IOException(
+                    "the server at " + primary.address() + " is running, but is no longer a primary. " + WAY_OUT, e);
         }
     }
 
@@ -83,7 +90,7 @@ public final class Promotion {
         } catch (RefusedStandbyException e) {
             throw new IOException(
                     "the server at " + primary.address() + " is running, and rejects this standby: " + e.getMessage()
-                            + ". To promote the standby without that server's writes, stop the server first",
+                            + ". " + WAY_OUT,
                     e);
         } catch (LeaderAwayException e) {
             throw new IOException(

@@ -116,6 +116,16 @@ class SwitchoverTest {
         });
 
         assertRemainsStandby(second, denied, "--certs");
+        assertRemainsStandby(second, denied, "stop the server first");
+    }
+
+    @Test
+    void refusalSaysWhatToDoIfThePrimaryHasBecomeAStandby() {
+        LeaderLink standby = through(request -> {
+            throw new IOException("name a primary that runs kv serve");
+        });
+
+        assertRemainsStandby(second, standby, "stop the server first");
     }
 
     @Test
