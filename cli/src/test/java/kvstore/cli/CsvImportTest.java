@@ -121,6 +121,35 @@ class CsvImportTest {
         assertThat(imported(file, option.split(" "))).isEqualTo(entries);
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "'\uFEFFkey,value\nb,2\n'|another file begins here",
+                "'\uFEFF\"key\",\"value\"\nb,2\n'|another file begins here",
+                "'Value,Key\n2,b\n'|this row repeats the header"
+            })
+    void concatenatedTablesStoreNothing(String second, String cause) {
+        assertThat(run.input("\uFEFFkey,value\na,1\n" + second).kv("import", "-"))
+                .isEqualTo(2);
+
+        assertThat(run.errors()).startsWith("kv: line 3: ").contains(cause);
+        assertThat(temporary.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void repeatedHeaderWithAnUnnamedColumnIsNoEntry() {
+        assertThat(run.input(",key,value\n0,a,1\n,key,value\n0,b,2\n").kv("import", "-"))
+                .isEqualTo(2);
+        assertThat(run.errors()).contains("line 3: this row repeats the header");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "\n", "\r\n\r\n", " \n"})
+    void blankFileHasNoEntries(String file) {
+        assertThat(imported(file)).isEmpty();
+    }
+
     @Test
     void invalidRowAfterManyBatchesStoresNothing() {
         assertThat(run.input("key,value\n" + "a,1\n".repeat(50_000) + "b,2,3\n").kv("import", "-"))

@@ -17,7 +17,9 @@ import kvstore.cli.transfer.TextFile;
 final class ColumnMapping {
     private static final int WHOLE_ROW = -1;
     private static final int MAX_LISTED_CHARACTERS = 200;
+    private static final String BYTE_ORDER_MARK = "\uFEFF";
 
+    private final List<String> header;
     private final List<String> names;
     private final int key;
     private final int value;
@@ -56,6 +58,7 @@ final class ColumnMapping {
             columns--;
         }
         named = columns;
+        header = firstRow.cells().stream().map(String::strip).toList();
     }
 
     /** Returns whether a row has the names of the selected columns. */
@@ -128,9 +131,11 @@ final class ColumnMapping {
             throw new IllegalArgumentException("the key column '" + names.get(key)
                     + "' is empty; fill in or delete the row, or choose another column with --key");
         }
-        if (options.hasHeader()
-                && IntStream.range(0, named)
-                        .allMatch(column -> cells.get(column).strip().equalsIgnoreCase(names.get(column)))) {
+        if (cells.get(0).startsWith(BYTE_ORDER_MARK) && !row.quoted().get(0)) {
+            throw new IllegalArgumentException(
+                    "a byte order mark shows that another file begins here; import each file separately");
+        }
+        if (options.hasHeader() && header.stream().allMatch(name -> isNamedIn(cells, name))) {
             throw new IllegalArgumentException(
                     "this row repeats the header; delete it, or if it is data, delete the header and pass --no-header");
         }

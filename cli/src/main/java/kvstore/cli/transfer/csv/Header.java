@@ -75,7 +75,10 @@ record Header(int linesAbove, char separator, Row row) {
     /** Returns whether a line above this header has the shape of a row of the table. */
     boolean mayBeData(String line) {
         Row above = parse(line, separator);
-        return !isComment(line) && above.size() >= row.size() && above.filled() >= Math.min(2, row.size());
+        return !isComment(line)
+                && above.filled() > 0
+                && above.size() >= row.size()
+                && above.filled() >= Math.min(2, row.size());
     }
 
     private static boolean isComment(String line) {
