@@ -110,7 +110,7 @@ class CsvImportTest {
                 "'key,value\n b,2\n'|line 2: the key begins with a space|--no-skip-spaces|' b\t2\n'",
                 "'\"a\"\t\"b, c\"\n'|line 1: there is no column|--no-header|'a\tb, c\n'",
                 "'a\tC:\\temp\n'|line 1: there is no column|--no-header|'a\tC:\\\\temp\n'",
-                "'{t}a\tb\\tc\n'|line 1: there is no column|--format lines|'{t}a\tb\\tc\n'",
+                "'{t}a\tb\\tc\n'|line 1: there is no column|--format lines|'\\x7Bt}a\tb\\tc\n'",
                 "'key,value\nKey,Value\n'|line 2: this row repeats the header|--no-header|'Key\tValue\nkey\tvalue\n'"
             })
     void ambiguousTableStoresNothingAndNamesTheOption(String file, String cause, String option, String entries) {

@@ -168,6 +168,17 @@ class DoctorCommandTest {
     }
 
     @Test
+    void exportNeedsNoResetOfTheClock() throws IOException {
+        runStoreAYearAhead();
+
+        assertThat(run.kv("export", "-")).isZero();
+
+        long deadline = Long.parseLong(run.output().replaceAll("(?s).*:(\\d+)}.*", "$1"));
+        assertThat(deadline - System.currentTimeMillis())
+                .isBetween(0L, Duration.ofHours(1).toMillis());
+    }
+
+    @Test
     void resetClockChangesNothingInAStoreThatIsNotAhead() throws IOException {
         run.kv("put", "a", "1", "--ttl", "1h");
         Map<String, String> before = contents();

@@ -4,6 +4,7 @@ import static kvstore.cli.command.FlagGroup.STORE;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.OptionalLong;
 import kvstore.Cursor;
 import kvstore.KeyRange;
@@ -17,6 +18,7 @@ import kvstore.cli.store.ShardedBatches;
 import kvstore.cli.terminal.AtomicFile;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Output;
+import kvstore.cli.transfer.ExportedDeadline;
 import kvstore.cli.transfer.JsonLine;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Failure.Reason;
@@ -99,10 +101,11 @@ public final class ExportCommand extends Subcommand {
 
     private long write(KeyValueStore store, Output out) throws IOException {
         long exported = 0;
+        Instant start = Instant.now();
         try (Cursor cursor = isolation.scan(context, store, KeyRange.all(), false);
                 ProgressDisplay progress = new ProgressDisplay(context, "export", OptionalLong.empty())) {
             while (cursor.next()) {
-                out.println(JsonLine.encode(cursor.key(), cursor.value(), cursor.expiry()));
+                out.println(JsonLine.encode(cursor.key(), cursor.value(), ExportedDeadline.of(cursor, start)));
                 exported++;
                 if (exported % REPORT_EVERY == 0) {
                     progress.at(exported, 0);

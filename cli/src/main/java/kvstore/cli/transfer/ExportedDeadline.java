@@ -1,0 +1,34 @@
+package kvstore.cli.transfer;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import kvstore.Cursor;
+import kvstore.directory.ClockReset;
+
+/**
+ * Converts deadlines from a store's clock, which ignores steps of the machine's clock, to this machine's. After a step,
+ * an import would otherwise skip live keys or revive expired ones.
+ */
+public final class ExportedDeadline {
+    private ExportedDeadline() {}
+
+    /**
+     * Returns the deadline of a cursor's entry. It is exact unless the clocks clearly differ.
+     *
+     * @param start a time before the cursor was opened
+     */
+    public static Optional<Instant> of(Cursor cursor, Instant start) {
+        return cursor.expiry()
+                .map(deadline -> convert(deadline, cursor.timeToLive().orElseThrow(), start, Instant.now()));
+    }
+
+    /** The store measured the remaining TTL at some time between {@code start} and {@code now}. */
+    static Instant convert(Instant deadline, Duration left, Instant start, Instant now) {
+        Instant storeTime = deadline.minus(left);
+        if (storeTime.isBefore(start.minus(ClockReset.TOLERANCE))) {
+            return start.plus(left);
+        }
+        return storeTime.isAfter(now.plus(ClockReset.TOLERANCE)) ? now.plus(left) : deadline;
+    }
+}
