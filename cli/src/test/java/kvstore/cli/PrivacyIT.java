@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -223,7 +224,7 @@ class PrivacyIT {
         for (String request : requests) {
             try (BlockingConnection tls = BlockingConnection.connect(
                             new Address("127.0.0.1", to), Duration.ofMinutes(2), nobody.encryption());
-                    Socket plain = new Socket("127.0.0.1", to)) {
+                    Socket plain = new Socket(InetAddress.getLoopbackAddress(), to)) {
                 tls.out().write(request.getBytes(UTF_8));
                 tls.out().flush();
                 assertThat(tls.in().read()).isPositive();

@@ -117,7 +117,7 @@ public final class NodeNetwork implements Closeable {
         }
     }
 
-    /** @param node its name, such as {@code n1} */
+    /** Returns the IP address of a node, such as {@code n1}. */
     public String addressOf(String node) {
         return prefix + node.substring(1);
     }

@@ -71,7 +71,7 @@ public final class ProcessCluster implements AutoCloseable {
         return start(directory, null);
     }
 
-    /** @param network a network for three nodes; {@code null} to use this machine's network */
+    /** Starts three nodes in a network of their own, or in this machine's if that is {@code null}. */
     public static ProcessCluster start(Path directory, @Nullable NodeNetwork network)
             throws IOException, InterruptedException {
         List<String> kv = BuiltJar.kv("-Xmx256m", "-Dkv.log.ratis=true", "-Dkv.etcd.alwaysInline=true");
@@ -319,7 +319,7 @@ public final class ProcessCluster implements AutoCloseable {
         return client(TIMEOUT);
     }
 
-    /** @param timeout how long a request is retried before it fails */
+    /** Returns a client that retries a request for at most this long. */
     public KvClient client(Duration timeout) throws IOException {
         return KvClient.connect(addresses(), timeout);
     }

@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -194,7 +195,7 @@ class LargeDataIT {
         run(cluster, "cluster balance");
 
         var unused = cluster.hosts().kill(2);
-        disks.remove(cluster.hosts().directory(2)).close();
+        Objects.requireNonNull(disks.remove(cluster.hosts().directory(2))).close();
         start(cluster, 9, DISK_MEBIBYTES, "--replaces", "n2");
         await(cluster, "cluster status");
         run(cluster, "cluster balance");

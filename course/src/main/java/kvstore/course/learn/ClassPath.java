@@ -34,8 +34,8 @@ final class ClassPath {
             paths.addAll(of(week.counterpart().get(), root));
         }
         Set<String> artifacts = paths.stream()
-                .filter(path -> path.getParent().endsWith("target"))
-                .map(path -> path.getParent().getParent().getFileName().toString())
+                .filter(path -> path.resolveSibling("").endsWith("target"))
+                .map(path -> path.getName(path.getNameCount() - 3).toString()) // MODULE/target/JAR
                 .collect(Collectors.toCollection(TreeSet::new));
         for (String artifact : artifacts) {
             Week.otherHalfOf(artifact)
