@@ -2,6 +2,7 @@ package kvstore;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import kvstore.explain.Trace;
 import kvstore.watch.StorePicture;
@@ -108,6 +109,11 @@ public abstract class ForwardingStore implements KeyValueStore {
     @Override
     public Instant time() {
         return store.time();
+    }
+
+    @Override
+    public Duration clockLag() {
+        return store.clockLag();
     }
 
     @Override

@@ -162,11 +162,18 @@ public interface KeyValueStore extends Reader, Closeable {
     }
 
     /**
-     * Returns the time used for expiry: the system time, but never earlier than a time that readers have already
-     * observed.
+     * Returns the time that deadlines are compared with: the system time, or a later one if the system clock was set back.
      */
     default Instant time() {
         return Instant.now();
+    }
+
+    /**
+     * Returns the sum of the system clock's steps forward that the store has ignored. At such a step, {@link #time} and
+     * the deadlines of all entries move by the same amount as this lag, so that the remaining TTLs do not change.
+     */
+    default Duration clockLag() {
+        return Duration.ZERO;
     }
 
     /** The current statistics. */

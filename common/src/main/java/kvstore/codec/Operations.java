@@ -1,6 +1,7 @@
 package kvstore.codec;
 
 import java.util.Arrays;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,6 +87,8 @@ public final class Operations {
 
     private boolean counted;
 
+    private OptionalLong assumedLag = OptionalLong.empty();
+
     public void put(byte[] key, byte[] value) {
         add(Kind.PUT, key, value);
     }
@@ -170,6 +173,40 @@ public final class Operations {
         }
     }
 
+    /**
+     * Records the {@linkplain kvstore.KeyValueStore#clockLag lag} with which the writer computed its deadlines from
+     * TTLs, so that a clock step before the write does not change those TTLs.
+     */
+    public void assumeLag(OptionalLong millis) {
+        assumedLag = millis;
+    }
+
+    public OptionalLong assumedLag() {
+        return assumedLag;
+    }
+
+    /** Adds to all absolute deadlines, and returns the argument for {@link #restore}. */
+    public byte[] moveDeadlines(long millis) {
+        byte[] before = bytes;
+        if (millis != 0) {
+            bytes = Arrays.copyOf(bytes, byteSize);
+            for (OperationCursor each = new OperationCursor().reset(this); each.next(); ) {
+                if (each.kind() == Kind.PUT && ExpiringValue.is(bytes, each.valueOffset(), each.valueLength())) {
+                    long deadline = ExpiringValue.deadline(bytes, each.valueOffset());
+                    if (deadline >= 0 && deadline != ExpiringValue.NEVER) {
+                        ExpiringValue.putDeadline(bytes, each.valueOffset(), Math.max(0, deadline + millis));
+                    }
+                }
+            }
+        }
+        return before;
+    }
+
+    /** Undoes {@link #moveDeadlines}. */
+    public void restore(byte[] before) {
+        bytes = before;
+    }
+
     public void delete(byte[] key) {
         ensureRoom(key.length + MAX_OVERHEAD_BYTES);
         byteSize = putKey(Kind.DELETE, key);
@@ -217,6 +254,7 @@ public final class Operations {
         expiring = false;
         ranges = false;
         timedCount = 0;
+        assumedLag = OptionalLong.empty();
         counted = false;
     }
 

@@ -18,22 +18,25 @@ import kvstore.io.ProductName;
  * crc32c 0x1A2B3C4D                of all preceding lines
  * </pre>
  *
- * <p>The time is a lower bound for the clock of the next process. A missing file matters only if the machine's clock is
- * set back.
+ * <p>The time is a lower bound for the clock of the next process. Format 2 appends {@code lag} and a number to the second
+ * line. It is written only if there is a lag, so that earlier releases open every other store.
  *
  * @param millis the bound in epoch milliseconds; 0 if there is none
  * @param aheadMillis the maximum by which the bound was in the future when it was written; 0 after a clean close
+ * @param lagMillis the machine's time minus the store's, after a step forward
  */
-record ClockFile(long millis, long aheadMillis) {
-    private static final int FORMAT_VERSION = 1;
+record ClockFile(long millis, long aheadMillis, long lagMillis) {
+    static final ClockFile NONE = new ClockFile(0, 0, 0);
+
+    private static final int FORMAT_VERSION = 2;
     private static final int MAX_BYTES = 256;
-    private static final Pattern LINES = Pattern.compile(
-            CheckedText.PRODUCT + " clock format ([0-9]{1,9})\ntime ([0-9]{1,18}) ahead ([0-9]{1,9})\n");
+    private static final Pattern LINES = Pattern.compile(CheckedText.PRODUCT
+            + " clock format ([0-9]{1,9})\ntime ([0-9]{1,18}) ahead ([0-9]{1,9})(?: lag ([0-9]{1,18}))?\n");
 
     /** Reads the file. Returns a bound of 0 if the file does not exist. */
     static ClockFile read(Disk disk, Path file) throws IOException {
         if (!disk.exists(file)) {
-            return new ClockFile(0, 0);
+            return NONE;
         }
         Matcher lines = CheckedText.parts(
                 file, CheckedText.read(disk, file, MAX_BYTES), LINES, "a format version, a time and a checksum");
@@ -41,11 +44,12 @@ record ClockFile(long millis, long aheadMillis) {
         if (version > FORMAT_VERSION) {
             throw new UnsupportedFormatException(file, "clock format", version, FORMAT_VERSION);
         }
-        return new ClockFile(Long.parseLong(lines.group(2)), Long.parseLong(lines.group(3)));
+        long lag = lines.group(4) == null ? 0 : Long.parseLong(lines.group(4));
+        return new ClockFile(Long.parseLong(lines.group(2)), Long.parseLong(lines.group(3)), lag);
     }
 
     byte[] encode() {
-        return CheckedText.encode(ProductName.VALUE + " clock format " + FORMAT_VERSION + "\ntime " + millis + " ahead "
-                + aheadMillis + "\n");
+        return CheckedText.encode(ProductName.VALUE + " clock format " + (lagMillis == 0 ? 1 : 2) + "\ntime " + millis
+                + " ahead " + aheadMillis + (lagMillis == 0 ? "" : " lag " + lagMillis) + "\n");
     }
 }

@@ -17,12 +17,14 @@ import kvstore.WriteBatchInternal;
 import kvstore.io.Disk;
 
 /**
- * Sets the clock of a closed store back to the machine's clock. A store's clock never runs backwards by itself, so it
- * stays ahead after the machine's clock was wrong and has been corrected.
+ * Sets the clock of a closed store to the machine's clock. A store's clock never runs backwards by itself, so it stays
+ * ahead after the machine's clock was wrong and has been corrected. A clock that lags needs a reset only before an
+ * earlier release opens the store.
  *
- * <p>The reset has three steps: it deletes the keys that have expired, removes the file {@code CLOCK}, and moves all
- * other deadlines back so that each key keeps its remaining TTL. Each step is durable before the next begins. After a
- * crash, therefore, no expired key returns and no key expires early; keys that the last step did not reach expire late.
+ * <p>The reset deletes the keys that have expired, and moves all other deadlines so that each key keeps its remaining
+ * TTL. It removes the file {@code CLOCK} before it moves deadlines back, or after it has moved them forward. Each step
+ * is durable before the next begins. After a crash, therefore, no expired key returns and no key expires early; some
+ * keys may expire late.
  */
 public final class ClockReset {
     /** A store's clock that is ahead of the machine's by more than this causes a warning. */
@@ -54,7 +56,7 @@ public final class ClockReset {
     /**
      * The result of a reset.
      *
-     * @param ahead how far the clock was set back; zero if it was not ahead
+     * @param ahead how far the clock was set back; negative if it was set forward
      * @param deleted the number of expired keys that were deleted
      * @param moved the number of keys whose deadline was moved
      */
@@ -73,12 +75,20 @@ public final class ClockReset {
         return ahead(file, options.timeSource().wallMillis());
     }
 
+    /** Returns whether {@link #run} would change the store. Takes no lock. */
+    public static boolean isNeeded(Path directory, StoreOptions options) throws IOException {
+        return !ahead(directory, options).isZero()
+                || ClockFile.read(options.disk(), directory.resolve(FileNames.CLOCK))
+                                .lagMillis()
+                        > 0;
+    }
+
     private static Duration ahead(ClockFile file, long wallMillis) {
         return Duration.ofMillis(Math.max(0, file.millis() - file.aheadMillis() - wallMillis));
     }
 
     /**
-     * Resets the clock of an existing store, if it is ahead. The machine's clock must be correct. Scans all keys twice.
+     * Resets the clock of an existing store, if it is ahead or lags. The machine's clock must be correct. Scans all keys twice.
      *
      * @throws kvstore.StoreLockedException if the store is open
      */
@@ -88,8 +98,10 @@ public final class ClockReset {
         try (KeyValueStore store =
                 engine.open(directory, options.withTimeSource(STOPPED).withDurability(Durability.SYNC))) {
             ClockFile file = ClockFile.read(disk, path);
-            Duration ahead = ahead(file, options.timeSource().wallMillis());
-            if (ahead.isZero()) {
+            long wallMillis = options.timeSource().wallMillis();
+            long lagMillis = Math.max(0, Math.min(file.lagMillis(), wallMillis - file.millis() + file.aheadMillis()));
+            Duration ahead = ahead(file, wallMillis).minusMillis(lagMillis);
+            if (ahead.isZero() && file.lagMillis() == 0) {
                 return new Result(ahead, 0, 0);
             }
             long deleted = rewrite(store, (cursor, deadline, batch) -> {
@@ -99,12 +111,14 @@ public final class ClockReset {
                 }
                 return expired;
             });
-            disk.delete(path);
-            disk.forceDirectory(directory);
-            long moved = rewrite(store, (cursor, deadline, batch) -> {
+            Rewrite move = (cursor, deadline, batch) -> {
                 batch.put(cursor.key(), cursor.value(), deadline.minus(ahead));
                 return true;
-            });
+            };
+            long moved = ahead.isNegative() ? rewrite(store, move) : 0;
+            disk.delete(path);
+            disk.forceDirectory(directory);
+            moved += ahead.isNegative() ? 0 : rewrite(store, move);
             return new Result(ahead, deleted, moved);
         }
     }

@@ -2,6 +2,7 @@ package kvstore.directory;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import kvstore.TimeSource;
 import kvstore.codec.ExpiringValue;
@@ -46,28 +47,30 @@ public final class Expiry implements Closeable {
 
     /** Writes operations, some of which {@linkplain Operations#isExpiring expire}. */
     public void write(Operations operations, Write write) throws IOException {
-        begin();
-        boolean counted = operations.countFrom(clock.nowForWrite());
+        if (!used) {
+            var unused = clock.now(); // follows any step so far, which would count as a lag from now on
+            begin();
+        }
+        long now = clock.nowForWrite();
+        byte[] given = operations.moveDeadlines(-operations.assumedLag().orElse(clock.lagMillis()));
+        boolean counted = operations.countFrom(now);
         try {
             write.run();
         } finally {
             if (counted) {
                 operations.countAnew();
             }
+            operations.restore(given);
         }
     }
 
-    private void begin() throws IOException {
+    private synchronized void begin() throws IOException {
+        if (closed) {
+            throw new IllegalStateException("the store is closed: directory=" + directory.path());
+        }
         if (!used) {
-            synchronized (this) {
-                if (closed) {
-                    throw new IllegalStateException("the store is closed: directory=" + directory.path());
-                }
-                if (!used) {
-                    directory.allowExpiringEntries();
-                    used = true;
-                }
-            }
+            directory.allowExpiringEntries();
+            used = true;
         }
     }
 
@@ -101,7 +104,13 @@ public final class Expiry implements Closeable {
 
     /** Returns the store's current time, even if no key has a TTL. */
     public Instant time() {
-        return Instant.ofEpochMilli(clock.now());
+        return Instant.ofEpochMilli(clock.now() + clock.lagMillis());
+    }
+
+    /** Implements {@link kvstore.KeyValueStore#clockLag}. */
+    public Duration lag() {
+        var unused = clock.now();
+        return Duration.ofMillis(clock.lagMillis());
     }
 
     /** Call it after the last read, and before the directory is closed. */

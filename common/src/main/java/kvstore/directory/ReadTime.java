@@ -86,7 +86,8 @@ public final class ReadTime {
             return null;
         }
         int header = stored.length - value.length;
-        return new Entry(value, expiry(stored, 0, header), timeToLive(stored, 0, header));
+        Optional<Duration> left = timeToLive(stored, 0, header); // reads the clock, which updates the lag
+        return new Entry(value, expiry(stored, 0, header), left);
     }
 
     /**
@@ -95,8 +96,14 @@ public final class ReadTime {
      * @param headerBytes the result of {@link #headerBytes}
      */
     public Optional<Instant> expiry(byte[] bytes, int offset, int headerBytes) {
-        long deadline = headerBytes == 0 ? ExpiringValue.NEVER : ExpiringValue.deadline(bytes, offset);
-        return deadline == ExpiringValue.NEVER ? Optional.empty() : Optional.of(Instant.ofEpochMilli(deadline));
+        long deadline = deadline(bytes, offset, headerBytes);
+        return deadline == ExpiringValue.NEVER
+                ? Optional.empty()
+                : Optional.of(Instant.ofEpochMilli(deadline + (clock == null ? 0 : clock.lagMillis())));
+    }
+
+    private static long deadline(byte[] bytes, int offset, int headerBytes) {
+        return headerBytes == 0 ? ExpiringValue.NEVER : ExpiringValue.deadline(bytes, offset);
     }
 
     /**
@@ -105,7 +112,9 @@ public final class ReadTime {
      */
     public Optional<Duration> timeToLive(byte[] bytes, int offset, int headerBytes) {
         long now = clock == null ? 0 : clock.now();
-        return expiry(bytes, offset, headerBytes)
-                .map(expiry -> Duration.ofMillis(Math.max(1, expiry.toEpochMilli() - now)));
+        long deadline = deadline(bytes, offset, headerBytes);
+        return deadline == ExpiringValue.NEVER
+                ? Optional.empty()
+                : Optional.of(Duration.ofMillis(Math.max(1, deadline - now)));
     }
 }

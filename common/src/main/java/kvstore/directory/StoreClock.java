@@ -7,8 +7,10 @@ import kvstore.TimeSource;
 
 /**
  * The monotonic clock by which a store's keys expire. It follows the machine's clock, but not its steps in either
- * direction: it keeps running from where it was, so TTLs stay exact. It is then <em>ahead</em> until the machine's clock
- * catches up or {@link ClockReset} is run, or <em>behind</em> until that clock is set back or the store is reopened.
+ * direction: it keeps running from where it was, so TTLs stay exact. After a step back, it is <em>ahead</em> until the
+ * machine's clock catches up or {@link ClockReset} is run. After a step forward, it follows the machine's clock with a
+ * constant <em>lag</em>. Stored deadlines are in this clock's time, so the lag is persisted, and added to every time
+ * that leaves the engine.
  *
  * <p><b>Across restarts.</b> The file {@code CLOCK} holds a lower bound for the next process. Before a reader learns
  * that a key has expired, the bound is moved past the key's deadline, by at least a second so that few reads have to
@@ -39,6 +41,12 @@ final class StoreClock implements Closeable {
     private final TimeSource source;
 
     private volatile long said;
+
+    /** Changes only at a step of the machine's clock. Never negative. */
+    private volatile long lagMillis;
+
+    /** The lag in the file. */
+    private volatile long recordedLagMillis;
 
     /** The last reading of this clock, before pauses, and the monotonic time of that reading. Guarded by this. */
     private long followedMillis;
@@ -81,26 +89,30 @@ final class StoreClock implements Closeable {
 
     private boolean closed;
 
-    private StoreClock(DataDirectory directory, TimeSource source, long from) {
+    private StoreClock(DataDirectory directory, TimeSource source, ClockFile file) {
+        long from = file.millis();
         this.directory = directory;
         this.source = source;
         this.said = from;
         this.promised = from;
         this.suspendedMillis = source.suspendedMillis();
-        this.followedMillis = Math.max(from, source.wallMillis());
+        this.followedMillis = Math.max(from, source.wallMillis() - file.lagMillis());
+        this.lagMillis = file.lagMillis();
+        this.recordedLagMillis = file.lagMillis();
+        this.offsetMillis = file.lagMillis();
         this.followedNanos = source.steadyNanos();
     }
 
     static StoreClock open(DataDirectory directory, TimeSource source) throws IOException {
         if (source.equals(ClockReset.STOPPED)) {
-            return new StoreClock(directory, source, 0);
+            return new StoreClock(directory, source, ClockFile.NONE);
         }
         ClockFile file = ClockFile.read(directory.disk(), directory.file(FileNames.CLOCK));
-        long left = Math.min(file.millis() - source.wallMillis(), file.aheadMillis());
+        long left = Math.min(file.millis() + file.lagMillis() - source.wallMillis(), file.aheadMillis());
         if (left > 0) {
             source.sleep(left);
         }
-        StoreClock clock = new StoreClock(directory, source, file.millis());
+        StoreClock clock = new StoreClock(directory, source, file);
         clock.warnIfFarAhead(file.millis(), source.wallMillis());
         return clock;
     }
@@ -108,34 +120,52 @@ final class StoreClock implements Closeable {
     /** Returns the time in epoch milliseconds. Never decreases. */
     long now() {
         long wall = source.wallMillis();
-        return wall == said ? wall : lookCloser(wall);
+        long lag = lagMillis;
+        if (wall - lag == said) {
+            return wall - lag;
+        }
+        long now = lookCloser(wall);
+        if (lag != lagMillis) {
+            bestEffort(this::recordLag);
+        }
+        return now;
     }
 
-    private synchronized long lookCloser(long wall) {
+    /** Returns how far the machine's clock was ahead of this one at the last call of {@link #now}, or 0. */
+    long lagMillis() {
+        return lagMillis;
+    }
+
+    private synchronized long lookCloser(long earlierWall) {
+        // A reading from before a step, made by a thread that then waited for the lock, must not undo that step.
+        long wall = isStep(earlierWall - said - offsetMillis, MAX_CORRECTED_MILLIS) ? source.wallMillis() : earlierWall;
         long nanos = source.steadyNanos();
         long elapsed = TimeUnit.NANOSECONDS.toMillis(nanos - followedNanos);
         long tolerance = MAX_CORRECTED_MILLIS + elapsed / DRIFT_DIVISOR;
         long now = followedMillis + elapsed;
-        boolean steppedForward = wall - now - offsetMillis > tolerance;
-        if (steppedForward) {
+        if (wall - now - offsetMillis > tolerance) {
             now += newlySuspendedMillis();
         }
+        if (isStep(wall - now - lagMillis, tolerance)) {
+            // Without TTLs, a step harms nothing, and it is often the first synchronization after a boot.
+            lagMillis = wall - now > tolerance && directory.mayHaveExpiringEntries() ? wall - now : 0;
+        }
         aheadOfMachine = wall < now - MAX_CORRECTED_MILLIS;
-        // Without TTLs, a step harms nothing, and it is often the first synchronization after a boot.
-        boolean behind = wall > now + tolerance && directory.mayHaveExpiringEntries();
-        offsetMillis = aheadOfMachine || behind ? wall - now : 0;
+        offsetMillis = aheadOfMachine ? wall - now : lagMillis;
         if (aheadOfMachine) {
             warnIfFarAhead(now, wall);
-        } else if (!behind) {
+        } else {
             warned = false;
-            now = wall;
-        } else if (steppedForward) {
-            warnIfFarBehind();
+            now = wall - lagMillis;
         }
         followedMillis = now;
-        followedNanos = aheadOfMachine || behind ? followedNanos + TimeUnit.MILLISECONDS.toNanos(elapsed) : nanos;
+        followedNanos = aheadOfMachine ? followedNanos + TimeUnit.MILLISECONDS.toNanos(elapsed) : nanos;
         said = Math.max(said, now);
         return said;
+    }
+
+    private static boolean isStep(long gainedMillis, long tolerance) {
+        return gainedMillis > tolerance || gainedMillis < -MAX_CORRECTED_MILLIS;
     }
 
     /** Returns the time that has really passed although the monotonic clock has missed it. */
@@ -143,17 +173,6 @@ final class StoreClock implements Closeable {
         long before = suspendedMillis;
         suspendedMillis = Math.max(before, source.suspendedMillis());
         return suspendedMillis - before;
-    }
-
-    private void warnIfFarBehind() {
-        if (offsetMillis > ClockReset.TOLERANCE.toMillis()) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "the machine's clock was set forward, and is " + TimeUnit.MILLISECONDS.toSeconds(offsetMillis)
-                            + " s ahead of the clock of the store in " + directory.path()
-                            + "; TTLs are not affected, but absolute deadlines expire late. Correct the machine's clock,"
-                            + " or reopen the store, which shortens all TTLs by that time");
-        }
     }
 
     private void warnIfFarAhead(long storeMillis, long wallMillis) {
@@ -172,9 +191,14 @@ final class StoreClock implements Closeable {
     /**
      * Returns the time from which the TTLs of a write count. If the clock is ahead, a crash no longer sets it back
      * before that time.
+     *
+     * @throws IOException if a new lag cannot be persisted; the next process would shorten the TTLs by it
      */
-    long nowForWrite() {
+    long nowForWrite() throws IOException {
         long now = now();
+        if (lagMillis != recordedLagMillis) {
+            recordLag();
+        }
         wroteTtl = true;
         if (aheadOfMachine || lagging) {
             promise(now);
@@ -200,25 +224,43 @@ final class StoreClock implements Closeable {
                 long until = (caughtUp ? now : deadlineMillis + strideMillis) + AHEAD_MILLIS;
                 strideMillis = caughtUp ? AHEAD_MILLIS : 2 * strideMillis;
                 ahead = true;
-                write(new ClockFile(until, AHEAD_MILLIS));
+                bestEffort(() -> write(until, AHEAD_MILLIS));
                 promised = until;
             }
         }
     }
 
-    /**
-     * Writes the clock file. A failure is only logged, because a full disk must not fail reads. A lost update matters
-     * only if the machine's clock is set back.
-     */
-    private void write(ClockFile file) {
+    /** Also records the time, from which the next process resumes if the step is undone while the store is closed. */
+    private void recordLag() throws IOException {
+        synchronized (writing) {
+            if (lagMillis != recordedLagMillis && !closed) {
+                long until = Math.max(promised, said + AHEAD_MILLIS);
+                ahead = true;
+                write(until, AHEAD_MILLIS);
+                promised = until;
+            }
+        }
+    }
+
+    private void write(long boundMillis, long aheadMillis) throws IOException {
+        ClockFile file = new ClockFile(boundMillis, aheadMillis, lagMillis);
         byte[] text = file.encode();
+        directory.publish(FileNames.CLOCK, out -> out.append(text, 0, text.length));
+        recordedLagMillis = file.lagMillis();
+    }
+
+    /**
+     * Only logs a failure, because a full disk must not fail reads. A lost update matters only if the machine's clock is
+     * stepped.
+     */
+    private void bestEffort(Expiry.Write update) {
         try {
-            directory.publish(FileNames.CLOCK, out -> out.append(text, 0, text.length));
+            update.run();
         } catch (IOException e) {
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the time could not be written to " + directory.file(FileNames.CLOCK)
-                            + "; if the clock is set back before the next opening, expired entries may come back",
+                            + "; after a step of the machine's clock, the next opening may misjudge TTLs",
                     e);
         }
     }
@@ -229,10 +271,10 @@ final class StoreClock implements Closeable {
         synchronized (writing) {
             if (!closed && (ahead || directory.mayHaveExpiringEntries())) {
                 long now = now();
-                if (aheadOfMachine || (ahead && wroteTtl)) {
-                    write(new ClockFile(now, 0));
+                if (aheadOfMachine || lagMillis > 0 || (ahead && wroteTtl)) {
+                    bestEffort(() -> write(now, 0));
                 } else if (ahead) {
-                    write(new ClockFile(Math.min(now, promised), 0));
+                    bestEffort(() -> write(Math.min(now, promised), 0));
                 }
             }
             closed = true;

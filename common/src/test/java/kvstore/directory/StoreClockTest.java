@@ -69,6 +69,38 @@ class StoreClockTest {
     }
 
     @Test
+    void lastingStepForwardSurvivesACrash() throws IOException {
+        directory.allowExpiringEntries();
+        time.wallMillis += 86_400_000;
+        long stepped = clock.now();
+        time.pass(5_000);
+
+        for (CrashState crash : disk.history().statesAfter(disk.operationCount(), 10)) {
+            assertThat(reopened(crash.disk(), time).now()).as(crash.toString()).isEqualTo(stepped + 5_000);
+        }
+    }
+
+    @Test
+    void writeWithATtlFailsUntilTheLagIsStored() throws IOException {
+        directory.allowExpiringEntries();
+        disk.limitBytes(disk.usedBytes());
+        time.wallMillis += 86_400_000;
+        long stepped = clock.now();
+
+        assertThatThrownBy(clock::nowForWrite).isInstanceOf(IOException.class);
+        disk.limitBytes(Long.MAX_VALUE);
+        assertThat(clock.nowForWrite()).isEqualTo(stepped);
+        time.pass(5_000);
+        assertThat(reopened(disk.killed(), time).now()).isEqualTo(stepped + 5_000);
+    }
+
+    @Test
+    void fileWithoutALagKeepsFormatOne() {
+        assertThat(new String(new ClockFile(1234, 1000, 0).encode(), US_ASCII))
+                .startsWith("kvstore clock format 1\ntime 1234 ahead 1000\n");
+    }
+
+    @Test
     void countsTheTimeForWhichTheMachineWasSuspended() throws IOException {
         directory.allowExpiringEntries();
 
@@ -204,23 +236,23 @@ class StoreClockTest {
 
     @Test
     void aDamagedFileIsReported() throws IOException {
-        byte[] sound = new ClockFile(1234, 1000).encode();
+        byte[] sound = new ClockFile(1234, 1000, 56).encode();
         for (int at = 0; at < sound.length; at++) {
             byte[] damaged = sound.clone();
             damaged[at] ^= 1;
             assertThatThrownBy(() -> read(damaged)).as("byte %d", at).isInstanceOf(CorruptionException.class);
         }
-        assertThat(read(sound)).isEqualTo(new ClockFile(1234, 1000));
+        assertThat(read(sound)).isEqualTo(new ClockFile(1234, 1000, 56));
     }
 
     @Test
     void newerFormatIsNotReportedAsCorruption() {
-        String lines = "kvstore clock format 2\ntime 1 ahead 0\n";
+        String lines = "kvstore clock format 3\ntime 1 ahead 0\n";
         String checksum = Crc32c.toString(new Crc32c().of(lines.getBytes(US_ASCII), 0, lines.length()));
 
         assertThatThrownBy(() -> read((lines + "crc32c " + checksum + "\n").getBytes(US_ASCII)))
                 .isInstanceOf(UnsupportedFormatException.class)
-                .hasMessageContaining("clock format version 2");
+                .hasMessageContaining("clock format version 3");
     }
 
     private static StoreClock reopened(SimulatedDisk left, ManualTime time) throws IOException {

@@ -49,8 +49,9 @@ public final class DoctorCommand extends Subcommand {
 
     @Option(
             names = "--reset-clock",
-            description = "First set the clock of the closed store back to the machine's, if it is ahead. Keys keep"
-                    + " their remaining TTL. A server then issues lower versions and fencing tokens.")
+            description =
+                    "First set the clock of the closed store to the machine's, if they differ. Keys keep"
+                            + " their remaining TTL. A server whose clock was ahead then issues lower versions and fencing tokens.")
     boolean resetClock;
 
     public DoctorCommand(CommandContext context) {
@@ -86,14 +87,15 @@ public final class DoctorCommand extends Subcommand {
 
     private void resetClock(Path path, StoreOptions options) throws IOException {
         Optional<String> engine = DataDirectory.engineOf(path, options.disk());
-        // Open the store only if its clock is ahead. Stores of cluster nodes have no CLOCK file and are never opened.
-        if (engine.isEmpty() || ClockReset.ahead(path, options).isZero()) {
+        // Open the store only if its clock differs. Stores of cluster nodes have no CLOCK file and are never opened.
+        if (engine.isEmpty() || !ClockReset.isNeeded(path, options)) {
             context.note("kv: " + path + " has no store whose clock is ahead; nothing was reset");
             return;
         }
         Standbys.requireLeader(path, options.disk());
         ClockReset.Result result = ClockReset.run(Engines.named(engine.get()), path, options);
-        context.note("kv: set the store's clock back by " + result.ahead().toSeconds() + " s; expired keys deleted: "
-                + result.deleted() + ", deadlines moved: " + result.moved());
+        context.note("kv: set the store's clock " + (result.ahead().isNegative() ? "forward" : "back") + " by "
+                + result.ahead().abs().toSeconds() + " s; expired keys deleted: " + result.deleted()
+                + ", deadlines moved: " + result.moved());
     }
 }

@@ -7,8 +7,8 @@ import kvstore.Cursor;
 import kvstore.directory.ClockReset;
 
 /**
- * Converts deadlines from a store's clock, which ignores steps of the machine's clock, to this machine's. After a step,
- * an import would otherwise skip live keys or revive expired ones.
+ * Converts deadlines from a store's clock, which may be ahead or on another machine, to this machine's. Otherwise,
+ * an import would skip live keys or revive expired ones.
  */
 public final class ExportedDeadline {
     private ExportedDeadline() {}

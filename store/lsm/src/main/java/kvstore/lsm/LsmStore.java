@@ -2,6 +2,7 @@ package kvstore.lsm;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -387,6 +388,12 @@ public final class LsmStore implements LocalStore {
     public Instant time() {
         writes.checkOpen();
         return expiry.time();
+    }
+
+    @Override
+    public Duration clockLag() {
+        writes.checkOpen();
+        return expiry.lag();
     }
 
     @Override

@@ -3,6 +3,7 @@ package kvstore.replication;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -177,17 +178,11 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
         }
     }
 
-    /** Converts TTLs to absolute expiry times for the write, because a relative TTL would restart on each standby. */
     private void write(Operations operations, WriteBatch batch) throws IOException {
-        boolean counted =
-                operations.isExpiring() && operations.countFrom(store.time().toEpochMilli());
         try {
-            replicated.write(List.of(batch), batch);
+            Deadlines.during(store, operations, () -> replicated.write(List.of(batch), batch));
         } finally {
             commits.written(operations);
-            if (counted) {
-                operations.countAnew();
-            }
         }
     }
 
@@ -380,6 +375,11 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
     @Override
     public Instant time() {
         return store.time();
+    }
+
+    @Override
+    public Duration clockLag() {
+        return store.clockLag();
     }
 
     @Override

@@ -13,6 +13,7 @@ import kvstore.KeyValueStore;
 import kvstore.Reader;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.TimeSource;
 import kvstore.io.sim.SimulatedDisk;
 
 /** A machine with a simulated disk that runs a primary or a standby. */
@@ -24,6 +25,7 @@ final class Machine {
 
     SimulatedDisk disk;
     Durability durability = Durability.SYNC;
+    TimeSource time = TimeSource.SYSTEM;
 
     Machine() {
         this(new SimulatedDisk());
@@ -38,7 +40,7 @@ final class Machine {
     }
 
     StoreOptions options() {
-        return StoreOptions.defaults().withDisk(disk).withDurability(durability);
+        return StoreOptions.defaults().withDisk(disk).withDurability(durability).withTimeSource(time);
     }
 
     KeyValueStore open() throws IOException {

@@ -2,6 +2,7 @@ package kvstore.map;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -260,6 +261,12 @@ final class MapStore implements KeyValueStore {
     public Instant time() {
         checkOpen();
         return expiry.time();
+    }
+
+    @Override
+    public Duration clockLag() {
+        checkOpen();
+        return expiry.lag();
     }
 
     @Override

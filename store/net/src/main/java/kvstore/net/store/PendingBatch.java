@@ -12,12 +12,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import kvstore.Entry;
 import kvstore.KeyValueStore;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
+import kvstore.WriteBatchInternal;
+import kvstore.codec.Operations;
+import kvstore.directory.Lagged;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import kvstore.net.watches.RecentChanges.Made;
@@ -25,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link WriteTarget} of a single server: its store, overlaid with the batch that a {@link WriteGroup} is building.
+ *
+ * <p>Its clock and deadlines are in {@linkplain Lagged steady time}.
  *
  * <p><b>Threads.</b> One.
  */
@@ -98,7 +104,7 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
             conditionKeys.add(write.getConditions(i).getKey());
         }
         if (view != null || watched) {
-            clockMillis = store.time().toEpochMilli();
+            clockMillis = Lagged.steadyNow(store);
         }
         if (watched) {
             for (ByteString key : expirations.take(clockMillis)) {
@@ -131,11 +137,14 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
     }
 
     private @Nullable Value read(ByteString key) throws IOException {
-        Entry entry = key.isEmpty() ? null : Objects.requireNonNull(snapshot).find(key.toByteArray());
+        Lagged<@Nullable Entry> found = Lagged.<@Nullable Entry, IOException>read(
+                store,
+                () -> key.isEmpty() ? null : Objects.requireNonNull(snapshot).find(key.toByteArray()));
+        Entry entry = found.value();
         if (entry == null) {
             return null;
         }
-        long deadline = entry.expiry().map(Instant::toEpochMilli).orElse(VersionedValue.NEVER);
+        long deadline = entry.expiry().map(found::steady).orElse(VersionedValue.NEVER);
         Value stored = new Value(UnsafeByteOperations.unsafeWrap(entry.value()), versions.of(key), deadline);
         if (stored.isExpired(clockMillis)) {
             // Expired just after the snapshot. The store has to observe that too, or the key could return after a
@@ -160,7 +169,22 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
 
     @Override
     public long absoluteDeadline(Change change) {
-        return change.getDeadlineMillis();
+        long deadline = change.getDeadlineMillis();
+        return deadline == VersionedValue.NEVER ? deadline : Math.max(1, deadline - lagMillis());
+    }
+
+    @Override
+    public long visibleDeadline(Value value) {
+        return value.deadlineMillis == VersionedValue.NEVER ? VersionedValue.NEVER : value.deadlineMillis + lagMillis();
+    }
+
+    /** Returns the clock's lag, which is read once for the whole batch. */
+    private long lagMillis() {
+        Operations encoded = WriteBatchInternal.operations(batch);
+        if (encoded.assumedLag().isEmpty()) {
+            encoded.assumeLag(OptionalLong.of(store.clockLag().toMillis()));
+        }
+        return encoded.assumedLag().getAsLong();
     }
 
     @Override
@@ -168,7 +192,10 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
         if (deadlineMillis == VersionedValue.NEVER) {
             batch.put(key.toByteArray(), value.toByteArray());
         } else {
-            batch.put(key.toByteArray(), value.toByteArray(), Instant.ofEpochMilli(deadlineMillis));
+            batch.put(
+                    key.toByteArray(),
+                    value.toByteArray(),
+                    Instant.ofEpochMilli(deadlineMillis).plusMillis(lagMillis()));
         }
         add(key, new Value(value, version, deadlineMillis), version);
     }

@@ -16,6 +16,7 @@ import java.util.function.Function;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
+import kvstore.directory.Lagged;
 import kvstore.net.v1.Event;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Write;
@@ -71,13 +72,17 @@ public final class ServedChanges implements WatchedEntries {
 
     public ServedChanges(KeyValueStore store) {
         this.store = store;
-        this.revision = TimeUnit.MILLISECONDS.toMicros(now());
+        this.revision = TimeUnit.MILLISECONDS.toMicros(store.time().toEpochMilli());
         this.group = "server-" + revision;
         this.versions = new EntryVersions(revision, EXACT_VERSIONS_BYTES);
     }
 
     private long now() {
-        return store.time().toEpochMilli();
+        return Lagged.steadyNow(store);
+    }
+
+    KeyValueStore store() {
+        return store;
     }
 
     public EntryVersions versions() {

@@ -3,12 +3,15 @@ package kvstore.net.store;
 import com.google.protobuf.ByteString;
 import java.io.Closeable;
 import java.io.IOException;
+import java.time.Instant;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import kvstore.Cursor;
 import kvstore.Limits;
+import kvstore.directory.Lagged;
 import kvstore.net.Slots;
 import kvstore.net.StoreService;
 import kvstore.net.WatchReceiver;
@@ -125,9 +128,10 @@ public final class ServedWatches implements Closeable {
                 for (int i = 0; more && i < ENTRIES_AT_ONCE; i++) {
                     more = cursor.next();
                     if (more) {
-                        cursor.expiry()
+                        Lagged<Optional<Instant>> expiry = Lagged.read(changes.store(), cursor::expiry);
+                        expiry.value()
                                 .ifPresent(last -> changes.expirations()
-                                        .found(ByteString.copyFrom(cursor.key()), last.toEpochMilli()));
+                                        .found(ByteString.copyFrom(cursor.key()), expiry.steady(last)));
                     }
                 }
                 if (more && changes.expirations().continueSearch(keys)) {

@@ -78,7 +78,7 @@ public final class WriteEvaluator<V extends VersionedValue> {
             case ABSENT -> condition.getAbsent() == (current == null);
             case VERSION -> condition.getVersion() == (current == null ? 0 : current.version());
             case VALUE -> current != null && current.value().equals(condition.getValue());
-            case DEADLINE_MILLIS -> current != null && current.deadlineMillis() == condition.getDeadlineMillis();
+            case DEADLINE_MILLIS -> current != null && target.visibleDeadline(current) == condition.getDeadlineMillis();
             case UNCHANGED -> target.isUnchanged(write.getReadPoint(), condition);
             case HOLDS_NOT_SET -> throw target.unknown("a condition of another kind");
         };

@@ -130,7 +130,7 @@ final class WriteGroup {
         Found found = current == null
                 ? Found.getDefaultInstance()
                 : current.found(pending.clockMillis()).toBuilder()
-                        .setDeadlineMillis(current.deadlineMillis())
+                        .setDeadlineMillis(pending.visibleDeadline(current))
                         .build();
         return Written.newBuilder()
                 .setRefusedCondition(position)

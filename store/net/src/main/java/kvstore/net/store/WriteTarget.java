@@ -41,6 +41,11 @@ public interface WriteTarget<V extends VersionedValue> {
      */
     long absoluteDeadline(Change change);
 
+    /** Returns the deadline of a value as clients read it. */
+    default long visibleDeadline(V value) {
+        return value.deadlineMillis();
+    }
+
     /** Sets a key whose previous value the caller has not read. */
     void put(ByteString key, long version, ByteString value, long deadlineMillis) throws IOException;
 

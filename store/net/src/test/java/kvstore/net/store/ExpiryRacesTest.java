@@ -46,10 +46,11 @@ class ExpiryRacesTest {
     private static final class TestTime implements TimeSource {
         private final AtomicLong millis = new AtomicLong(1_000_000);
         private volatile long stepMillis;
+        private volatile long setForwardMillis;
 
         @Override
         public long wallMillis() {
-            return millis.addAndGet(stepMillis);
+            return millis.addAndGet(stepMillis) + setForwardMillis;
         }
 
         @Override
@@ -112,6 +113,33 @@ class ExpiryRacesTest {
             assertThat(counter == null || counter.expiry().isPresent())
                     .as("TTL %d", ttl)
                     .isTrue();
+        }
+    }
+
+    @Test
+    void aClockStepBetweenAWriteAndItsCommitChangesNoTtl() throws Exception {
+        try (ServedWatches watches = new ServedWatches(changes)) {
+            Client client = new Client();
+            var unused = watches.watch(prefix("").build(), client);
+            client.replies.take();
+            write(put("a", 10));
+
+            Written written = changes.write(group -> {
+                try {
+                    Written result = group.add(put("b", 20).build());
+                    time.setForwardMillis = 86_400_000;
+                    group.write();
+                    return result;
+                } catch (IOException e) {
+                    throw new AssertionError(e);
+                }
+            });
+            time.sleep(20);
+
+            Written refused = write(put("b", 0).addConditions(condition("b").setAbsent(true)));
+            assertThat(refused.getCurrent().getVersion()).isEqualTo(written.getVersion());
+            assertThat(refused.getCurrent().getDeadlineMillis()).isEqualTo(time.wallMillis());
+            assertThat(client.events(3)).containsExactly("PUT a", "PUT b", "EXPIRE a");
         }
     }
 
