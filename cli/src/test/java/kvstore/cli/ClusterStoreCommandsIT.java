@@ -210,7 +210,7 @@ class ClusterStoreCommandsIT {
         assertThat(run.kv("cluster", "set", "format", "hold")).as(run::errors).isZero();
         try {
             assertThat(run.kv("cluster", "status")).isZero();
-            assertThat(run.output()).containsPattern("rollback: to 0.7.0 or later; format changes are held");
+            assertThat(run.output()).containsPattern("rollback: to 0.8.0 or later; format changes are held");
         } finally {
             assertThat(run.kv("cluster", "set", "format", "auto")).isZero();
         }

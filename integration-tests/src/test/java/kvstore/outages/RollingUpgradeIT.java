@@ -67,18 +67,32 @@ class RollingUpgradeIT {
                 assertThat(kv(TODAY, "cluster", "set", "format", "hold")).contains("format changes are held");
             });
             assertThat(status(TODAY)).contains("rollback: to 0.7.0 or later; format changes are held");
-            assertThat(kv(TODAY, "cluster", "set", "format", "auto")).contains("format changes are automatic");
             assertRenameWorks(cluster.node("n1"));
             assertThat(kv(TODAY, "etcd", "enable")).contains("is enabled");
 
             replaceAll(released, load::awaitMore);
 
-            assertThat(status(released)).contains("rollback: to 0.7.0 or later; format changes are automatic");
+            assertThat(status(released)).contains("rollback: to 0.7.0 or later");
             System.out.println("a rolling upgrade and the way back: " + load.stopAndCheck());
             assertThat(Set.copyOf(cluster.checksums())).hasSize(1);
         } catch (Exception | AssertionError e) {
             throw ExplainedFailure.of(e, cluster.nodes());
         }
+    }
+
+    @Test
+    void releasedProgramRefusesANodeOnceTheVersionHasRisen() throws Exception {
+        Path released = releasedJar();
+        LocalCluster cluster = beginWithTheReleasedProgram(released);
+        replaceAll(TODAY, () -> {});
+        LocalNode node = cluster.node("n1");
+
+        Eventually.isTrue(
+                () -> Files.readString(node.directory().resolve("NODE")).startsWith("kvstore node format 8"));
+
+        assertThat(status(TODAY)).contains("rollback: to 0.8.0 or later");
+        stop(node);
+        assertThat(start(node, released).waitFor()).isNotZero();
     }
 
     @Test

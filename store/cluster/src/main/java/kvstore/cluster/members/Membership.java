@@ -170,7 +170,8 @@ public final class Membership {
                     NodeStatuses.of(List.of(joining), member.contacts()).get(joining.getId());
             throw new IllegalArgumentException("node " + NodeIds.nameOf(joining.getId()) + " runs "
                     + (status == null ? "an older release" : "release " + status.getSoftware())
-                    + ", and this cluster needs " + ClusterVersion.OLDEST_RELEASE + " or later; upgrade it first");
+                    + ", and this cluster needs " + ClusterVersion.oldestRelease(member.settings())
+                    + " or later; upgrade it first");
         }
     }
 

@@ -41,13 +41,16 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
     /** The format of {@link ClusterVersion#OLDEST}, which older releases refuse. */
     public static final int FORMAT = 7;
 
+    /** The format once the cluster has reached {@link ClusterVersion#NEWEST}. */
+    public static final int NEWEST_FORMAT = 8;
+
     private static final String FIRST_LINE = "kvstore node format ";
 
     public NodeIdentity {
         firstMembers = List.copyOf(firstMembers);
     }
 
-    /** Creates an identity in the current format. */
+    /** Creates an identity in the oldest supported format. */
     public NodeIdentity(UUID cluster, UUID group, Member self, List<Member> firstMembers) {
         this(cluster, group, self, firstMembers, FORMAT);
     }
@@ -117,8 +120,8 @@ public record NodeIdentity(UUID cluster, UUID group, Member self, List<Member> f
         List<String> lines =
                 CheckedText.decodeUtf8(path, content, SmallFile.REPLACE).lines().toList();
         int version = Integer.parseInt(lines.get(0).substring(FIRST_LINE.length()));
-        if (version > FORMAT) {
-            throw new UnsupportedFormatException(path, "node format", version, FORMAT);
+        if (version > NEWEST_FORMAT) {
+            throw new UnsupportedFormatException(path, "node format", version, NEWEST_FORMAT);
         }
         List<Member> members = new ArrayList<>();
         lines.stream().skip(4).forEach(line -> members.add(member(line)));

@@ -1,5 +1,6 @@
 package kvstore.cluster.node;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -48,13 +49,15 @@ final class VersionMonitor {
 
     /** Raises the directory's format, so that a release that is too old refuses to start with it. Call periodically. */
     void markDirectory() throws IOException {
-        if (identity.format() < NodeIdentity.FORMAT) {
+        Map<String, ByteString> applied = member.settings();
+        int format = ClusterVersion.isNewest(applied) ? NodeIdentity.NEWEST_FORMAT : NodeIdentity.FORMAT;
+        if (identity.format() < format) {
             LOG.info(
                     "raising the format of {}, which then needs release {} or later",
                     directory,
-                    ClusterVersion.OLDEST_RELEASE);
-            identity.withFormat(NodeIdentity.FORMAT).write(directory, disk);
-            identity = identity.withFormat(NodeIdentity.FORMAT);
+                    ClusterVersion.oldestRelease(applied));
+            identity.withFormat(format).write(directory, disk);
+            identity = identity.withFormat(format);
         }
     }
 
@@ -102,8 +105,9 @@ final class VersionMonitor {
     }
 
     private void raise(Collection<NodeStatus> peers) throws IOException {
-        List<Integer> reported = new ArrayList<>(List.of(ClusterVersion.NEWEST));
-        peers.forEach(status -> reported.add(status.getLogVersion()));
+        List<Integer> reported =
+                new ArrayList<>(List.of(ClusterVersion.offeredBy(ClusterVersion.NEWEST, settings.formatStatus())));
+        peers.forEach(status -> reported.add(ClusterVersion.offeredBy(status.getLogVersion(), status.getFormat())));
         Optional<Write> raise = ClusterVersion.raise(member.settings(), reported, member.group());
         if (raise.isPresent()) {
             var unused = settings.write(raise.get());

@@ -19,7 +19,10 @@ import kvstore.net.v1.Write;
  */
 public final class ClusterVersion {
     /** The log version of this release. */
-    public static final int NEWEST = 8;
+    public static final int NEWEST = 9;
+
+    /** The first release with {@link #NEWEST}. */
+    private static final String NEWEST_RELEASE = "0.8.0";
 
     /** The lowest log version that a member may have. */
     public static final int OLDEST = 8;
@@ -46,6 +49,21 @@ public final class ClusterVersion {
     public static int of(Map<String, ByteString> settings) {
         ByteString recorded = settings.get(SETTING);
         return recorded == null ? OLDEST : Integer.parseInt(recorded.toStringUtf8());
+    }
+
+    /** Returns whether the entries that are new in this release may be proposed, in any group of the cluster. */
+    public static boolean isNewest(Map<String, ByteString> settings) {
+        return of(settings) >= NEWEST;
+    }
+
+    /** Returns the oldest release that can be a member of a cluster. */
+    public static String oldestRelease(Map<String, ByteString> settings) {
+        return isNewest(settings) ? NEWEST_RELEASE : OLDEST_RELEASE;
+    }
+
+    /** Returns the version up to which a member lets the cluster rise. 0.7.0 stores a hold outside the log. */
+    public static int offeredBy(int logVersion, FormatStatus format) {
+        return format.getHeld() ? Math.min(logVersion, OLDEST) : logVersion;
     }
 
     /** Returns whether all members have reported a supported release, after which none can return to an older one. */
@@ -100,7 +118,7 @@ public final class ClusterVersion {
     public static FormatStatus status(Map<String, ByteString> settings) {
         return FormatStatus.newBuilder()
                 .setRequiredLogVersion(of(settings))
-                .setOldestRelease(OLDEST_RELEASE)
+                .setOldestRelease(oldestRelease(settings))
                 .setHeld(settings.containsKey(HOLD))
                 .build();
     }

@@ -137,6 +137,7 @@ class ClusterVersionIT {
 
         Eventually.isTrue(() -> !Files.exists(file));
         assertThat(settings()).containsKey(ClusterVersion.HOLD);
+        assertThat(ClusterVersion.of(settings())).isEqualTo(ClusterVersion.OLDEST);
     }
 
     @Test
@@ -151,7 +152,7 @@ class ClusterVersionIT {
         }
 
         cluster.start("n1");
-        Eventually.isTrue(() -> identityOf("n1").format() == NodeIdentity.FORMAT);
+        Eventually.isTrue(() -> identityOf("n1").format() >= NodeIdentity.FORMAT);
     }
 
     @Test

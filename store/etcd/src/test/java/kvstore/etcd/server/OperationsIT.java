@@ -90,7 +90,7 @@ class OperationsIT {
     }
 
     private void assertOlderReleasesRefuseNext() {
-        assertThat(directory.resolve("next/n1/NODE")).content().startsWith("kvstore node format 7");
+        assertThat(directory.resolve("next/n1/NODE")).content().containsPattern("^kvstore node format [78]");
     }
 
     /** Checks the cluster that continues one that {@link #fill} has filled. */
