@@ -9,16 +9,21 @@ import org.junit.jupiter.api.TestReporter;
  *
  * @param unit what is counted, such as "fsyncs per write"
  * @param tuned the tuned store's result for the same workload; one of its tests calls {@link #checkTuned}
+ * @param tunedName names that store in the report
  */
-public record Budget(String unit, double limit, double tuned) {
+public record Budget(String unit, double limit, double tuned, String tunedName) {
     /** The key of the JUnit report entry that {@code kv learn check} prints. */
     public static final String REPORT_KEY = "budget";
+
+    public Budget(String unit, double limit, double tuned) {
+        this(unit, limit, tuned, "tuned store");
+    }
 
     /** Reports the student's result beside the limit and the tuned store's, and fails if it exceeds the limit. */
     public void check(TestReporter reporter, double measured) {
         reporter.publishEntry(
                 REPORT_KEY,
-                unit + ": yours " + text(measured) + ", budget " + text(limit) + ", tuned store " + text(tuned));
+                unit + ": yours " + text(measured) + ", budget " + text(limit) + ", " + tunedName + " " + text(tuned));
         if (!(measured <= limit)) { // also rejects NaN, the result of a workload that did nothing
             throw new AssertionError(text(measured) + " " + unit + " exceed the budget of " + text(limit));
         }
