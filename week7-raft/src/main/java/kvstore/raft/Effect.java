@@ -16,7 +16,11 @@ public sealed interface Effect {
             @Nullable String vote,
             long from,
             List<Entry> entries,
-            @Nullable Snapshot snapshot) implements Effect {}
+            @Nullable Snapshot snapshot) implements Effect {
+        public Save {
+            entries = List.copyOf(entries);
+        }
+    }
 
     /** Send a message. Delivery is not guaranteed. */
     record Send(String to, Message message) implements Effect {}

@@ -29,6 +29,25 @@ public final class Log {
         changedFrom = NONE; // the loaded entries are already persisted
     }
 
+    /** Returns the log of a persistent state, for a driver that mirrors a node's saves. */
+    public static Log of(Stored stored) {
+        return new Log(stored, rule -> {});
+    }
+
+    /** Returns the log after a save. It may be this object, modified. */
+    public Log after(Effect.Save save) {
+        if (save.from() <= lastIndex()) {
+            truncate(save.from());
+        }
+        Snapshot newer = save.snapshot();
+        Log log = this;
+        if (newer != null) {
+            log = of(new Stored(0, null, newer, from(Math.min(newer.index(), lastIndex()) + 1, Integer.MAX_VALUE)));
+        }
+        save.entries().forEach(log::append);
+        return log;
+    }
+
     /** Returns the snapshot, which replaces the entries up to {@link Snapshot#index}. */
     public Snapshot snapshot() {
         return snapshot;

@@ -25,7 +25,11 @@ public sealed interface Message {
      */
     record Append(
             String from, long term, long round, long previousIndex, long previousTerm, List<Entry> entries, long commit)
-            implements Message {}
+            implements Message {
+        public Append {
+            entries = List.copyOf(entries);
+        }
+    }
 
     /**
      * The response to {@link Append} and {@link Install}.

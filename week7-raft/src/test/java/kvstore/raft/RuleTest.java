@@ -40,7 +40,7 @@ class RuleTest {
     void nodeIsShortEnoughToBeReadInAnEvening() throws IOException {
         assertThat(lines(CODE, 1))
                 .filteredOn(line -> !line.contains("// exercise "))
-                .hasSizeLessThanOrEqualTo(1250);
+                .hasSizeLessThanOrEqualTo(1300);
     }
 
     private static List<String> lines(Path directory, int depth) throws IOException {

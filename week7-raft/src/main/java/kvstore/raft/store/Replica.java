@@ -1,6 +1,9 @@
 package kvstore.raft.store;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import kvstore.raft.Effect;
 import kvstore.raft.Effect.Answer;
 import kvstore.raft.Event;
@@ -10,6 +13,7 @@ import kvstore.raft.Settings;
 import kvstore.raft.Status;
 import kvstore.raft.Stored;
 import kvstore.raft.Timeouts;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A driver that connects a Raft node to its storage and state machine. It performs the node's effects in order. Because
@@ -30,18 +34,37 @@ public final class Replica {
         void answer(Answer answer);
     }
 
-    private final RaftNode node;
+    private final Function<Event, List<Effect>> node;
+    private final Supplier<Status> status;
     private final Storage storage;
     private final StateMachine machine;
     private final Outside outside;
 
-    /** Starts a node from its persistent state. */
+    /**
+     * Starts a node from its persistent state.
+     *
+     * @param factory creates the node; null for a {@link RaftNode}
+     */
     public Replica(
-            String self, Storage storage, StateMachine machine, Timeouts timeouts, Settings settings, Outside outside)
+            @Nullable NodeFactory factory,
+            String self,
+            Storage storage,
+            StateMachine machine,
+            Timeouts timeouts,
+            Settings settings,
+            Outside outside)
             throws IOException {
         Stored stored = storage.load();
         machine.restore(stored.snapshot().state());
-        this.node = new RaftNode(self, stored, timeouts, settings);
+        if (factory == null) {
+            RaftNode guided = new RaftNode(self, stored, timeouts, settings);
+            this.node = guided::step;
+            this.status = guided::status;
+        } else {
+            ObservedNode observed = new ObservedNode(self, factory.start(self, stored, timeouts, settings), stored);
+            this.node = observed::step;
+            this.status = observed::status;
+        }
         this.storage = storage;
         this.machine = machine;
         this.outside = outside;
@@ -49,24 +72,24 @@ public final class Replica {
 
     /** Delivers an event to the node and performs the resulting effects. */
     public void step(Event event) throws IOException {
-        for (Effect effect : node.step(event)) {
+        for (Effect effect : effectsOf(event)) {
             carryOut(effect);
         }
     }
 
     /** Replaces the applied log entries with a snapshot. Has no effect until a joining node knows the membership. */
     public void compact() throws IOException {
-        step(new Event.Compact(node.status().commit(), machine.snapshot()));
+        step(new Event.Compact(status().commit(), machine.snapshot()));
     }
 
-    /** Returns the node, for callers that perform its effects one at a time. */
-    public RaftNode node() {
-        return node;
+    /** Delivers an event to the node, for callers that perform its effects one at a time. */
+    public List<Effect> effectsOf(Event event) {
+        return node.apply(event);
     }
 
     /** Returns the node's current status. */
     public Status status() {
-        return node.status();
+        return status.get();
     }
 
     /** Performs one effect. */

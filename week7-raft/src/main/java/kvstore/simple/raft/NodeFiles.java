@@ -11,6 +11,7 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.raft.Settings;
 import kvstore.raft.store.LogStore;
+import kvstore.raft.store.NodeFactory;
 import kvstore.raft.store.Replica;
 import kvstore.raft.store.StateMachine;
 
@@ -72,6 +73,7 @@ public final class NodeFiles implements Closeable {
     public Replica replica(String self, StateMachine.Interpreter interpreter, Replica.Outside outside)
             throws IOException {
         return new Replica(
+                NodeFactory.installed().orElse(null),
                 self,
                 storage,
                 new StateMachine(state, interpreter, rule -> {}),

@@ -21,6 +21,8 @@ public enum Check {
     LIN("one order explains what all clients saw"),
     /** Liveness. */
     LIVE("a write succeeds soon after the last fault, while a majority runs"),
+    /** The contract of a {@link kvstore.raft.store.Node}; see {@link ContractChecker}. */
+    API("a node's effects follow the contract in docs/week7/own-raft.md"),
     /** The node throws no exception. */
     RUN("a node handles every event");
 

@@ -7,6 +7,7 @@ import kvstore.raft.Settings;
 import kvstore.raft.Snapshot;
 import kvstore.raft.Status;
 import kvstore.raft.Timeouts;
+import kvstore.raft.store.NodeFactory;
 import kvstore.raft.store.Replica;
 import kvstore.raft.store.StateMachine;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ final class Host {
         void stopped(Host host);
     }
 
+    private final @Nullable NodeFactory factory;
     private final String name;
     private final MemoryStorage disk;
     private final Timeouts timeouts;
@@ -37,12 +39,14 @@ final class Host {
     private int effectsLeft = NEVER;
 
     Host(
+            @Nullable NodeFactory factory,
             String name,
             Snapshot first,
             Timeouts timeouts,
             Settings settings,
             Replica.Outside outside,
             Observer observer) {
+        this.factory = factory;
         this.name = name;
         this.disk = new MemoryStorage(first);
         this.timeouts = timeouts;
@@ -82,7 +86,7 @@ final class Host {
         state = new StateInMemory();
         machine = new StateMachine(state, rule -> observer.done(this, new Effect.Because(rule)));
         try {
-            replica = new Replica(name, disk, machine, timeouts, settings, outside);
+            replica = new Replica(factory, name, disk, machine, timeouts, settings, outside);
             observer.started(this);
             return true;
         } catch (IOException e) {
@@ -118,7 +122,7 @@ final class Host {
         if (replica == null) {
             return;
         }
-        for (Effect effect : replica.node().step(Decoded.event(event))) {
+        for (Effect effect : replica.effectsOf(Decoded.event(event))) {
             if (!(effect instanceof Effect.Because) && !carryOut(replica, effect)) {
                 stop();
                 return;

@@ -51,6 +51,10 @@ final class MemoryStorage implements Storage {
         }
     }
 
+    long lastIndex() {
+        return snapshot.index() + entries.size();
+    }
+
     /** Returns the latest persisted membership. */
     Members members() {
         for (int i = entries.size() - 1; i >= 0; i--) {

@@ -1,6 +1,8 @@
 package kvstore.raft.sim;
 
 import kvstore.raft.sim.Replayer.Played;
+import kvstore.raft.store.NodeFactory;
+import org.jspecify.annotations.Nullable;
 
 /** The aspect of Raft that a run focuses on. */
 public enum Profile {
@@ -21,9 +23,14 @@ public enum Profile {
 
     /** Generates and executes the run for a seed. */
     Played play(long seed) {
+        return play(seed, Setup.INSTALLED);
+    }
+
+    /** @param factory creates the nodes; null for {@link kvstore.raft.RaftNode} */
+    Played play(long seed, @Nullable NodeFactory factory) {
         return this == RIVALS || this == FACTIONS
-                ? new TurnScheduler(seed, this).run()
-                : new Scheduler(seed, this).run();
+                ? new TurnScheduler(seed, this, factory).run()
+                : new Scheduler(seed, this, factory).run();
     }
 
     boolean isAbout(Fault fault) {

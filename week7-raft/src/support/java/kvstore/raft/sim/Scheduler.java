@@ -15,6 +15,8 @@ import kvstore.raft.sim.Network.Flight;
 import kvstore.raft.sim.Replayer.Played;
 import kvstore.raft.sim.Step.Fate;
 import kvstore.raft.sim.Step.Kind;
+import kvstore.raft.store.NodeFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates a run from a seed by discrete-event simulation: scheduled actions execute in order of virtual time. Every
@@ -49,10 +51,10 @@ final class Scheduler {
     private int leadersSeen;
     private int value;
 
-    Scheduler(long seed, Profile profile) {
+    Scheduler(long seed, Profile profile, @Nullable NodeFactory factory) {
         this.seed = seed;
         this.plan = new Plan(seed, profile);
-        this.setup = plan.setup();
+        this.setup = plan.setup().with(factory);
         this.world = new SimulatedCluster(setup);
         this.network = new RandomStream(seed, 1);
         this.operator = new RandomStream(seed, 2);

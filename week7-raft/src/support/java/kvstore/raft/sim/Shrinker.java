@@ -128,7 +128,7 @@ final class Shrinker {
     }
 
     private static Setup without(Setup setup, long timeouts) {
-        return new Setup(setup.nodes(), setup.members(), setup.entries(), timeouts);
+        return new Setup(setup.nodes(), setup.members(), setup.entries(), timeouts, setup.factory());
     }
 
     private void leaveOutNode(String node) {
@@ -138,7 +138,9 @@ final class Shrinker {
         List<String> members =
                 setup.members().stream().filter(other -> !other.equals(node)).toList();
         if (!members.isEmpty()) {
-            fails(new Setup(nodes, members, setup.entries(), setup.timeouts()), keep(step -> !names(step, node)));
+            fails(
+                    new Setup(nodes, members, setup.entries(), setup.timeouts(), setup.factory()),
+                    keep(step -> !names(step, node)));
         }
     }
 

@@ -1,8 +1,11 @@
 package kvstore.raft.sim;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import kvstore.raft.Effect;
 import kvstore.raft.Effect.Answer;
@@ -27,9 +30,15 @@ final class SimulatedCluster implements Host.Observer {
 
     private final List<Host> hosts = new ArrayList<>();
     private final @Nullable Host[] byNumber = new Host[10];
+    private final Setup setup;
     private final Network network;
     private final Clients clients = new Clients();
     private final SafetyChecker checks;
+
+    /** The checkers of running nodes from a {@link Setup#factory}. A {@code RaftNode} has unit tests instead. */
+    private final Map<String, ContractChecker> contracts = new TreeMap<>();
+
+    private final List<String> committedRequests = new ArrayList<>();
     private final RunStats stats = new RunStats();
     private Consumer<Effect> watcher = effect -> {};
     private long now;
@@ -37,11 +46,12 @@ final class SimulatedCluster implements Host.Observer {
     private long checksum;
 
     SimulatedCluster(Setup setup) {
+        this.setup = setup;
         this.network = new Network();
         Settings settings = new Settings(ELECTION_TICKS, HEARTBEAT_TICKS, setup.entries());
         for (String node : setup.nodes()) {
             Snapshot first = Snapshot.first(setup.members().contains(node) ? setup.members() : List.of());
-            Host host = new Host(node, first, timeouts(setup, node), settings, outside(node), this);
+            Host host = new Host(setup.factory(), node, first, timeouts(setup, node), settings, outside(node), this);
             hosts.add(host);
             byNumber[Setup.number(node)] = host;
         }
@@ -147,13 +157,22 @@ final class SimulatedCluster implements Host.Observer {
         try {
             done = carryOut(step);
         } catch (RuntimeException e) {
-            checks.fail(Check.RUN, e + " after: " + RunText.of(step));
+            checks.fail(Check.RUN, e + " after: " + RunText.of(step) + origin(e));
             return true;
         }
         if (done) {
             stats.countStep();
         }
         return done;
+    }
+
+    /** Returns the innermost stack frame in a student's own node, as a further line, or nothing if there is none. */
+    private static String origin(RuntimeException e) {
+        return Arrays.stream(e.getStackTrace())
+                .filter(frame -> frame.getClassName().startsWith("kvstore.own."))
+                .findFirst()
+                .map(frame -> "\n  at " + frame)
+                .orElse("");
     }
 
     private boolean carryOut(Step step) {
@@ -199,7 +218,9 @@ final class SimulatedCluster implements Host.Observer {
     /** Delivers an event to a node and checks the invariants. Returns whether the node was up. */
     boolean event(Host host, Event event) {
         boolean up = host.isUp();
+        contract(host).ifPresent(contract -> contract.received(event));
         host.step(event);
+        contract(host).ifPresent(ContractChecker::stepped);
         checks.stepped(host);
         Status status = host.status();
         if (status != null) {
@@ -253,7 +274,15 @@ final class SimulatedCluster implements Host.Observer {
 
     @Override
     public void started(Host host) {
+        if (setup.factory() != null) {
+            contracts.put(
+                    host.name(), new ContractChecker(host, setup, committedRequests, text -> fail(Check.API, text)));
+        }
         checks.started(host);
+    }
+
+    private Optional<ContractChecker> contract(Host host) {
+        return Optional.ofNullable(contracts.get(host.name()));
     }
 
     @Override
@@ -270,6 +299,7 @@ final class SimulatedCluster implements Host.Observer {
         } else {
             effects++;
             stats.countEffect(effect);
+            contract(host).ifPresent(contract -> contract.done(effect));
             checks.done(host, effect);
         }
         watcher.accept(effect);

@@ -13,6 +13,8 @@ import kvstore.raft.sim.CriticalPoint.Stage;
 import kvstore.raft.sim.Network.Flight;
 import kvstore.raft.sim.Replayer.Played;
 import kvstore.raft.sim.Step.Fate;
+import kvstore.raft.store.NodeFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates adversarial runs in which the nodes take turns. There is no common clock, because Raft's safety must not
@@ -48,7 +50,7 @@ final class TurnScheduler {
     /** The nodes that the active node communicates with. One of them is often kept for the next turn. */
     private List<String> partners = List.of();
 
-    TurnScheduler(long seed, Profile profile) {
+    TurnScheduler(long seed, Profile profile, @Nullable NodeFactory factory) {
         this.seed = seed;
         this.turns = new RandomStream(seed, 5);
         this.faults = new RandomStream(seed, 6);
@@ -57,7 +59,7 @@ final class TurnScheduler {
         List<String> nodes = IntStream.rangeClosed(1, changes ? 5 : voters)
                 .mapToObj(number -> "n" + number)
                 .toList();
-        this.setup = new Setup(nodes, nodes.subList(0, voters), turns.percent(50) ? 1 : 8, 0);
+        this.setup = new Setup(nodes, nodes.subList(0, voters), turns.percent(50) ? 1 : 8, 0, factory);
         this.world = new SimulatedCluster(setup);
         this.moments = CriticalPoint.of(profile);
         this.requests = new Requests(world, new RandomStream(seed, 7), changes);

@@ -16,7 +16,7 @@ final class RandomRuns {
     static void assertInvariantsHold(List<Profile> profiles) {
         for (int seed = 1; seed <= SEEDS; seed++) {
             Profile profile = profiles.get(seed % profiles.size());
-            Optional<Failure> failure = profile.play(seed).failure();
+            Optional<Failure> failure = profile.play(seed, null).failure();
             if (failure.isPresent()) {
                 fail(
                         "Invariant %s is violated: %s%nExpected: %s.%nReplay: ./kv raft --mine --seed %d --profile %s",

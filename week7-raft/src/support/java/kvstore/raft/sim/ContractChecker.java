@@ -1,0 +1,146 @@
+package kvstore.raft.sim;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import kvstore.raft.Effect;
+import kvstore.raft.Effect.Answer;
+import kvstore.raft.Effect.Result;
+import kvstore.raft.Effect.Save;
+import kvstore.raft.Entry;
+import kvstore.raft.Event;
+import kvstore.raft.Message;
+import kvstore.raft.Request;
+import kvstore.raft.Role;
+import kvstore.raft.Status;
+import kvstore.raft.Stored;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the effects of one {@link kvstore.raft.store.Node} against its contract. This reports a mistake, such as a
+ * response before its save, in the step that makes it; the damage would show only after a rare combination of faults.
+ */
+final class ContractChecker {
+    private final Host host;
+    private final Setup setup;
+    private final Consumer<String> violations;
+
+    /** The writes that the node has received since its start, and whether it has appended the latest attempt. */
+    private final Map<String, Boolean> isAppended = new TreeMap<>();
+
+    /** The requests in the log by index, as far as any node has applied it. Shared by all nodes. */
+    private final List<String> committed;
+
+    private long applied;
+    private long savedTerm;
+    private @Nullable String savedVote;
+
+    ContractChecker(Host host, Setup setup, List<String> committed, Consumer<String> violations) {
+        this.host = host;
+        this.setup = setup;
+        this.committed = committed;
+        this.violations = violations;
+        Stored stored = host.disk().load();
+        this.applied = stored.snapshot().index();
+        this.savedTerm = stored.term();
+        this.savedVote = stored.vote();
+    }
+
+    void received(Event event) {
+        if (event instanceof Event.Write write) {
+            isAppended.put(key(write.command().request()), false);
+        }
+    }
+
+    void done(Effect effect) {
+        if (effect instanceof Save save) {
+            saved(save);
+        } else if (effect instanceof Effect.Send send) {
+            sent(send.to(), send.message());
+        } else if (effect instanceof Effect.Apply apply) {
+            applied = apply.entry().index();
+            if (applied > committed.size()) {
+                committed.add(key(apply.entry()));
+            }
+        } else if (effect instanceof Effect.Restore restore) {
+            applied = restore.snapshot().index();
+        } else if (effect instanceof Answer answer) {
+            answered(answer);
+        }
+    }
+
+    /** Called after the host has performed all effects of an event. */
+    void stepped() {
+        Status status = host.status();
+        if (status != null && status.role() == Role.LEADER) {
+            require(host.name().equals(savedVote), "leads, but has not saved its term with a vote for itself");
+            require(host.name().equals(status.leader()), "leads, but its leader() is " + status.leader());
+        }
+    }
+
+    private void saved(Save save) {
+        require(save.term() >= savedTerm, "saves term " + save.term() + " after term " + savedTerm);
+        require(
+                save.term() > savedTerm || savedVote == null || savedVote.equals(save.vote()),
+                "changes its vote in term " + savedTerm + " from " + savedVote + " to " + save.vote());
+        savedTerm = save.term();
+        savedVote = save.vote();
+        if (Objects.requireNonNull(host.status()).role() == Role.LEADER) {
+            save.entries().stream()
+                    .filter(entry -> entry.term() == savedTerm)
+                    .forEach(entry -> isAppended.replace(key(entry), true));
+        }
+    }
+
+    private void sent(String to, Message message) {
+        require(host.name().equals(message.from()), "sends a message with from = " + message.from());
+        require(!to.equals(host.name()) && setup.nodes().contains(to), "sends a message to " + to);
+        if (message instanceof Message.Vote vote && !vote.pre()) {
+            require(isSaved(vote.term(), host.name()), "requests votes before it has saved its term and its own vote");
+        } else if (message instanceof Message.Voted voted && voted.granted() && !voted.pre()) {
+            require(isSaved(voted.term(), to), "grants " + to + " a vote that it has not saved");
+        } else if (message instanceof Message.Append append) {
+            int count = append.entries().size();
+            require(
+                    count <= setup.entries(),
+                    "sends " + count + " entries, but entriesInMessage is " + setup.entries());
+        } else if (message instanceof Message.Appended response && response.accepted()) {
+            require(savedTerm >= response.term(), "accepts a request of term " + response.term() + " before saving it");
+            require(
+                    response.index() <= host.disk().lastIndex(),
+                    "acknowledges entry " + response.index() + ", which it has not saved");
+        }
+    }
+
+    private boolean isSaved(long term, String vote) {
+        return savedTerm == term && vote.equals(savedVote);
+    }
+
+    private void answered(Answer answer) {
+        String write = key(answer.request());
+        if (isAppended.containsKey(write) && answer.result() == Result.DONE) {
+            int position = committed.indexOf(write);
+            require(position >= 0 && position < applied, "answers DONE to " + write + " before it has applied it");
+        } else if (answer.result() == Result.NOT_LEADER) {
+            require(
+                    !isAppended.getOrDefault(write, false),
+                    "answers NOT_LEADER to " + write + ", which it has appended and which may still be committed");
+        }
+    }
+
+    private void require(boolean condition, String violation) {
+        if (!condition) {
+            violations.accept(host.name() + " " + violation);
+        }
+    }
+
+    private static String key(Entry entry) {
+        return entry.command() == null ? "" : key(entry.command().request());
+    }
+
+    private static String key(Request request) {
+        return "request " + request.number() + " of " + request.client();
+    }
+}
