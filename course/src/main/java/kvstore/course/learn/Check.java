@@ -81,7 +81,7 @@ final class Check {
             return WorkingCopy.testClassesOf(exercises.tasks(track));
         }
         Stream<String> listed = tasks.stream().flatMap(task -> task.tests().stream());
-        if (track == Track.MAIN) {
+        if (track != Track.TUNED) {
             return listed.toList();
         }
         return Stream.concat(
@@ -107,8 +107,9 @@ final class Check {
                         errors, new Progress(tasks, List.of()), Optional.empty(), Optional.empty(), List.of());
             }
             TestRun run = copy.testRun(classes.path());
-            Progress progress =
-                    new Progress(tasks, run.shadowedBy(base.classes()).of(tests, listener));
+            Progress progress = track == Track.OWN
+                    ? inStages(tasks, run.shadowedBy(base.classes()), listener)
+                    : new Progress(tasks, run.shadowedBy(base.classes()).of(tests, listener));
             if (finalTest.isEmpty() || !progress.isComplete(exercises)) {
                 return diagnose(run, base.classes(), progress, Optional.empty());
             }
@@ -119,10 +120,23 @@ final class Check {
         }
     }
 
+    /** Stops at the first stage that fails, because the later ones are slower and would fail for the same reason. */
+    private static Progress inStages(List<Task> tasks, TestRun run, TestProgress listener)
+            throws IOException, InterruptedException {
+        List<Verdict> verdicts = new ArrayList<>();
+        for (Task stage : tasks.stream().flatMap(task -> task.parts().stream()).toList()) {
+            verdicts.addAll(run.of(stage.tests(), listener));
+            if (!new Progress(tasks, verdicts).isDone(stage)) {
+                break;
+            }
+        }
+        return new Progress(tasks, verdicts);
+    }
+
     /** Compiles the main path on its own, so that it does not depend on the state of the tuned engine. */
     private List<String> compile(List<Path> base, Path into) throws IOException {
         if (track == Track.TUNED && exercises.week().engine().isPresent()) {
-            return copy.compileAll(base, into);
+            return copy.compileAll(file -> !Track.isOwn(file), base, into);
         }
         List<String> tests = new ArrayList<>(testsOf(exercises.tasks(track)));
         exercises.finalTest(track).ifPresent(test -> tests.addAll(test.tests()));
@@ -143,7 +157,7 @@ final class Check {
                 .filter(verdict -> !verdict.isInconclusive() && !verdict.text().contains(Task.NOT_DONE))
                 .map(Verdict::test);
         Optional<Task> culprit = Optional.empty();
-        if (failed.isPresent()) {
+        if (failed.isPresent() && track != Track.OWN) {
             doing.now("locating the mistake…");
             if (!base.isEmpty()
                     && run.of(List.of(failed.get()), verdict -> {}).stream().anyMatch(Verdict::isGreen)) {

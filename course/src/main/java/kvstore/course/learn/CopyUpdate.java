@@ -92,6 +92,7 @@ final class CopyUpdate {
         if (!hasBaseline) {
             files.write(Baseline.FILE, new String(first.toBytes(), ISO_8859_1));
         }
+        Authorship.recordStubs(exercises, copy);
         Conflicts.requireNone(
                 copy,
                 Stream.concat(given.keySet().stream(), copy.sources().stream().filter(BaseStamp::fits))
@@ -128,7 +129,10 @@ final class CopyUpdate {
             needed.addAll(store);
         }
         if (week.hasNodes() && RaftCopy.hasWholeModule(copy)) {
-            needed.addAll(origins.names());
+            origins.names().stream().filter(name -> !Track.isOwn(name)).forEach(needed::add);
+        }
+        if (exercises.ownTask().isPresent() && (requested == Track.OWN || copy.hasTrack(exercises, Track.OWN))) {
+            origins.names(Origins.Kind.WEEK).stream().filter(Track::isOwn).forEach(needed::add);
         }
         if (needsStore || hasStore || CopyPom.beganWithStore(first.files().getOrDefault(week.pom(), ""))) {
             given.put(week.pom(), CopyPom.of(origins, true));

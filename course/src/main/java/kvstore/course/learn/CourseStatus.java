@@ -98,6 +98,10 @@ public final class CourseStatus {
         } else if (copy.hasStarted(exercises, week.trackOnRequest())) {
             row += "; deeper track " + count(exercises.required(week.trackOnRequest()), stubs);
         }
+        Optional<OwnDesign> design = OwnDesign.writtenIn(exercises, copy);
+        if (design.isPresent()) {
+            row += "; " + design.get().task().name() + (design.get().hasPassed() ? " passed" : " begun");
+        }
         if (!ours.isEmpty()) {
             row += "; ours: " + (hasOwn || open.isPresent() ? String.join(", ", ours) : "all");
         }

@@ -77,7 +77,7 @@ final class EngineBuild {
     }
 
     private void addEarlier(Week week) throws IOException {
-        EarlierWeek earlier = EarlierWeek.of(week, track == Track.PROJECT ? Track.MAIN : track, copy, notes::add);
+        EarlierWeek earlier = EarlierWeek.of(week, track == Track.TUNED ? track : Track.MAIN, copy, notes::add);
         notes.add(earlier.note());
         if (week == Week.WEEK8 && earlier.own().isEmpty()) {
             addEarlier(Week.WEEK7); // its copy has the reference code of week 8
@@ -102,7 +102,7 @@ final class EngineBuild {
         if (own.isPresent()) {
             Set<String> packages = given.stream().map(EngineBuild::packageOf).collect(Collectors.toSet());
             for (String name : own.get().sources()) {
-                if (isMain(name) && (track.isInEngine(name) || !packages.contains(packageOf(name)))) {
+                if (isMain(name) && (track.isInEngine(name) || !(Track.isOwn(name) || packages.contains(packageOf(name))))) {
                     addSource(name, own.get().file(name));
                 }
             }

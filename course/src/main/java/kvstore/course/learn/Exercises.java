@@ -84,11 +84,11 @@ final class Exercises {
         }
     }
 
-    /** Returns whether a copy has a given file even without {@link Week#trackOnRequest}. */
+    /** Returns whether a copy has a given file even without {@link Week#trackOnRequest} and {@link Track#OWN}. */
     boolean isInNewCopy(String name) {
         Origins origins = origins();
         return !origins.has(name) // the POM, the README, or a file that week 8 inherits
-                || (origins.is(Origins.Kind.WEEK, name) && (!week.hasNodes() || RaftCopy.shows(this, name)));
+                || (origins.is(Origins.Kind.WEEK, name) && !Track.isOwn(name) && (!week.hasNodes() || RaftCopy.shows(this, name)));
     }
 
     Origins origins() {
@@ -120,6 +120,11 @@ final class Exercises {
     /** Returns the tasks of a track that are not optional. */
     List<Task> required(Track track) {
         return tasks(track).stream().filter(task -> !task.deeper()).toList();
+    }
+
+    /** Returns the week's exercise that starts from an empty file, if it has one. */
+    Optional<Task> ownTask() {
+        return tasks(Track.OWN).stream().findFirst();
     }
 
     boolean hasSecondTrack() {
@@ -172,12 +177,12 @@ final class Exercises {
     /** Returns the reference solution of a task, one element per marked region. */
     List<Solution> solution(Task task) throws IOException {
         List<Solution> found = new ArrayList<>();
-        for (Map.Entry<String, List<Region>> entry : regions.entrySet()) {
-            List<String> lines = lines(Files.readString(origins().path(entry.getKey())));
-            for (Region region : entry.getValue()) {
+        for (String file : files(task)) {
+            List<String> lines = lines(Files.readString(origins().path(file)));
+            for (Region region : regions.getOrDefault(file, List.of())) {
                 if (region.task().equals(task.exercise())) {
                     found.add(new Solution(
-                            entry.getKey(), region.begin() + 1, lines.subList(region.begin(), region.end())));
+file, region.begin() + 1, lines.subList(region.begin(), region.end())));
                 }
             }
         }

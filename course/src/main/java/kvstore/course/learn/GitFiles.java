@@ -23,6 +23,7 @@ final class GitFiles {
     private static final List<String> ATTRIBUTES = List.of(
             "/" + MergeBases.FILE + " merge=union -diff",
             "/" + Inheritance.FILE + " merge=union",
+            "/" + Authorship.FILE + " merge=union",
             "/" + WorkingCopy.PASSED + " merge=union");
 
     private GitFiles() {}

@@ -32,7 +32,7 @@ final class Inheritance {
             String file = name.split("/", 2)[1];
             boolean isGivenTest =
                     file.startsWith("src/test/") && (given.containsKey(name) || file.endsWith("/FirstTest.java"));
-            if (!isGivenTest && INHERITED.matcher(file).matches()) {
+            if (!isGivenTest && !Track.isOwn(name) && INHERITED.matcher(file).matches()) {
                 String text = week7.files().unstamped(name);
                 String ours = given.put(name, text);
                 if (ours == null || !MergeBases.isSame(ours, text)) {

@@ -100,14 +100,14 @@ public final class Learning {
             lines.addAll(new SolutionInserter(exercises, copy).taken(task));
         }
         lines.add("");
-        lines.addAll(next(exercises, task, copy));
+        lines.addAll(next(exercises, task.parts().get(0), copy));
         return lines;
     }
 
     static List<String> next(Exercises exercises, Task task, WorkingCopy copy) throws IOException {
         List<String> lines =
                 new ArrayList<>(List.of("Next: " + task.name() + ", " + task.title(), "  read   " + task.place()));
-        copy.placesOf(task.exercise(), exercises.solution(task)).forEach(place -> lines.add("  write  " + place));
+        copy.placesOf(exercises, task).forEach(place -> lines.add("  write  " + place));
         return lines;
     }
 
@@ -123,12 +123,23 @@ public final class Learning {
             lines.add("A final test can still find mistakes: 'kv learn check " + week
                     + "' runs it once all exercises pass.");
         }
+        if (task.track() == Track.OWN && later.isEmpty()) {
+            lines.addAll(ownDone(task, copy));
+        }
         Optional<Task> next = later.stream().filter(each -> !each.deeper()).findFirst();
         if (next.isPresent()) {
             lines.add("");
             lines.addAll(next(exercises, next.get(), copy));
         }
         return lines;
+    }
+
+    private List<String> ownDone(Task task, WorkingCopy copy) throws IOException {
+        if (!task.name().equals(task.exercise())) {
+            return List.of("Now run all stages together: ./kv learn check " + week + " " + task.exercise());
+        }
+        Authorship.record(copy, task, Authorship.Event.PASSED);
+        return List.of("--mine and the export now use your " + task.name() + ", and say so.");
     }
 
     private List<String> allDone(Track track, WorkingCopy copy) throws IOException {
@@ -144,6 +155,10 @@ public final class Learning {
         }
         if (track == week.storeTrack()) {
             lines.addAll(waysToRun());
+        }
+        if (track == Track.MAIN && !copy.hasStarted(exercises, Track.OWN)) {
+            exercises.ownTask().ifPresent(task -> lines.add(
+                    "Design it yourself, from an empty file: ./kv learn start " + week + " " + task.name()));
         }
         Track other = track == week.storeTrack() ? week.trackOnRequest() : week.storeTrack();
         if (track != Track.TUNED && exercises.hasSecondTrack() && !copy.hasStarted(exercises, other)) {
@@ -323,7 +338,7 @@ public final class Learning {
     /** Returns a task's reference solution. */
     public List<String> solution(String name) throws IOException {
         List<String> lines = new ArrayList<>();
-        for (Solution part : exercises.solution(exercises.named(name))) {
+        for (Solution part : exercises.solution(withSolution(name))) {
             if (!lines.isEmpty()) {
                 lines.add("");
             }
@@ -333,9 +348,46 @@ public final class Learning {
         return lines;
     }
 
+    private Task withSolution(String name) {
+        Task task = exercises.named(name);
+        if (task.track() == Track.OWN) {
+            throw new IllegalArgumentException(name + " has no solution, because you design it; the guided exercises of "
+                    + week + " show one design");
+        }
+        return task;
+    }
+
+    /** Inserts the reference solutions of the main path's unwritten exercises. Returns the lines to print. */
+    public List<String> putAll(Path directory) throws IOException {
+        List<String> lines = new ArrayList<>();
+        WorkingCopy copy = CopyUpdate.open(exercises, directory, lines::add);
+        List<String> inserted = new ArrayList<>();
+        List<String> kept = new ArrayList<>();
+        for (Task task : exercises.required(week.storeTrack())) {
+            if (copy.stateOf(exercises, task) != WorkingCopy.State.STUB) {
+                kept.add(task.name());
+                continue;
+            }
+            SolutionInserter inserter = new SolutionInserter(exercises, copy);
+            if (copy.isUnchanged(exercises, task)) {
+                inserter.of(task);
+            } else {
+                lines.addAll(inserter.of(task));
+            }
+            inserted.add(task.name());
+        }
+        if (!inserted.isEmpty()) {
+            lines.addAll(WordWrap.lines("Inserted our solutions: " + String.join(", ", inserted), "", COLUMNS));
+        }
+        if (!kept.isEmpty()) {
+            lines.addAll(WordWrap.lines("Already written, and kept: " + String.join(", ", kept), "", COLUMNS));
+        }
+        return lines;
+    }
+
     /** Inserts a task's reference solution into a working copy. Returns the lines to print. */
     public List<String> put(String name, Path directory) throws IOException {
-        Task task = exercises.named(name);
+        Task task = withSolution(name);
         List<String> lines = new ArrayList<>();
         WorkingCopy copy = CopyUpdate.open(exercises, directory, task.track(), lines::add);
         lines.addAll(new SolutionInserter(exercises, copy).of(task));

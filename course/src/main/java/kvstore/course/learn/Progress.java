@@ -73,6 +73,13 @@ final class Progress {
         return Optional.ofNullable(verdicts.get(test));
     }
 
+    /** Returns the measurements of the budgets' tests, whether they passed or not. */
+    List<String> budgets() {
+        return verdicts.values().stream()
+                .flatMap(verdict -> verdict.budgets().stream())
+                .toList();
+    }
+
     /** Returns the test's failure message. */
     String failure(String test) {
         Verdict verdict = verdicts.get(test);

@@ -52,6 +52,10 @@ final class ProgressText {
                             + remark(task, Verdict.Outcome.TIMED_OUT, "timed out")
                             + remark(task, Verdict.Outcome.SKIPPED, "not run")));
         }
+        if (!progress.budgets().isEmpty()) {
+            lines.add("");
+            progress.budgets().forEach(budget -> lines.add("budget  " + budget));
+        }
         if (next != null) {
             lines.add("");
             lines.addAll(explained(next));
@@ -193,8 +197,10 @@ final class ProgressText {
         List<String> lines = new ArrayList<>();
         lines.add(heading + shortName(verdict.test()));
         copy.placeOfTest(verdict.test()).ifPresent(place -> lines.add("  " + place));
+        // Without a hint that points into the code, the whole history or diagram is the only evidence.
+        int maxLines = Track.isOwn(verdict.test()) ? Integer.MAX_VALUE : MAX_FAILURE_LINES;
         lines.addAll(FailureText.lines(
-                verdict.text().replace(ClusterText.OWN_NODES, ClusterText.command(copy)), "  ", MAX_FAILURE_LINES));
+                verdict.text().replace(ClusterText.OWN_NODES, ClusterText.command(copy)), "  ", maxLines));
         if (!verdict.output().isBlank()) {
             lines.addAll(List.of("", "  Printed during this test:"));
             lines.addAll(FailureText.output(verdict.output()));
@@ -236,7 +242,7 @@ final class ProgressText {
         List<String> lines = new ArrayList<>();
         lines.add("Next: " + task.name() + ", " + task.title());
         lines.add("  read   " + task.place());
-        copy.placesOf(task.exercise(), exercises.solution(task)).forEach(place -> lines.add("  write  " + place));
+        copy.placesOf(exercises, task).forEach(place -> lines.add("  write  " + place));
         return lines;
     }
 

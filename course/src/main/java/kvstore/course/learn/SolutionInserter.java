@@ -45,6 +45,7 @@ final class SolutionInserter {
             done.add(copy.shown(files.get(i)) + (taken ? " has the stub again" : " has our solution")
                     + "; your version is in " + kept.getFileName());
         }
+        Authorship.record(copy, task, taken ? Authorship.Event.STUB : Authorship.Event.PUT);
         return done;
     }
 

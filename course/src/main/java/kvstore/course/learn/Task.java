@@ -21,6 +21,7 @@ import kvstore.lab.Promise;
  * @param deeper whether the task is optional: a working copy starts with its solution, which the student may remove
  * @param placeholders for each region, the naive statement that a copy has until the task is solved, so that the
  *     student can watch it fail; empty if the task's stubs throw an exception
+ * @param methods the methods that a stage writes; empty for all methods of its exercise
  * @param stages the stages that partition the tests; empty for most exercises
  */
 record Task(
@@ -35,6 +36,7 @@ record Task(
         boolean deeper,
         Track track,
         List<String> placeholders,
+        List<String> methods,
         List<Task> stages) {
     /** The suffix of the exception message thrown by a stub. */
     static final String NOT_DONE = Failures.NOT_DONE;
@@ -43,11 +45,12 @@ record Task(
         tests = List.copyOf(tests);
         testHints = Map.copyOf(testHints);
         placeholders = List.copyOf(placeholders);
+        methods = List.copyOf(methods);
         stages = List.copyOf(stages);
     }
 
     Task(String name, String title, String chapter, int step, String hint, Promise promise, List<String> tests) {
-        this(name, title, chapter, step, hint, promise, tests, Map.of(), false, Track.MAIN, List.of(), List.of());
+        this(name, title, chapter, step, hint, promise, tests, Map.of(), false, Track.MAIN, List.of(), List.of(), List.of());
     }
 
     /** The name in the source markers, which all stages of an exercise share. */
@@ -58,6 +61,11 @@ record Task(
     /** The rows of this task in a progress report: its stages, or else the task itself. */
     List<Task> parts() {
         return stages.isEmpty() ? List.of(this) : stages;
+    }
+
+    /** Returns whether a region of the exercise belongs to this task or stage. */
+    boolean writes(Part part) {
+        return part.task().equals(exercise()) && (methods.isEmpty() || methods.contains(part.method()));
     }
 
     /** Returns the hint for a failed test: its own, or else the task's. */

@@ -30,26 +30,28 @@ import kvstore.lab.Promise;
  * </pre>
  *
  * <p>The line {@code deeper} marks an optional task. {@code properties} is optional and separated by spaces. The
- * line {@code track tuned} or {@code track project} ends the main path: the tasks and the final test after it belong
- * to that {@link Track}.
+ * line {@code track own}, {@code track tuned} or {@code track project} ends the main path: the tasks and the final test
+ * after it belong to that {@link Track}.
  *
  * <p>The line {@code placeholders return false; | return;} gives one naive statement per region, which a new copy has
  * instead of a stub that throws. The program then runs without the exercise, and shows why it is needed.
  *
  * <p>Instead of listing tests, a task may be followed by stages. A stage starts with {@code stage NAME}, and has the
- * lines of a task. It inherits those that it omits.
+ * lines of a task. It inherits those that it omits. Its line {@code methods onVote grant} names the methods that it
+ * writes.
  */
 final class TaskFile {
     private static final String TASK = "task";
     private static final String STAGE = "stage";
     private static final String FINAL = "final";
-    private static final Map<String, Track> TRACKS = Map.of("track tuned", Track.TUNED, "track project", Track.PROJECT);
+    private static final Map<String, Track> TRACKS = Map.of("track own", Track.OWN, "track tuned", Track.TUNED, "track project", Track.PROJECT);
     private static final String TESTS = "tests";
     private static final String DEEPER = "deeper";
     private static final String PROPERTIES = "properties";
     private static final String PLACEHOLDERS = "placeholders";
+    private static final String METHODS = "methods";
     private static final List<String> KEYS = List.of(
-            TASK, FINAL, "title", "chapter", "step", "hint", "promise", TESTS, DEEPER, PROPERTIES, PLACEHOLDERS);
+            TASK, FINAL, "title", "chapter", "step", "hint", "promise", TESTS, DEEPER, PROPERTIES, PLACEHOLDERS, METHODS);
 
     private TaskFile() {}
 
@@ -162,13 +164,16 @@ final class TaskFile {
                     fields.containsKey(PLACEHOLDERS)
                             ? List.of(field(PLACEHOLDERS).split(" \\| ", -1))
                             : List.of(),
+                    words(METHODS),
                     stages.stream().map(Block::toTask).toList());
         }
 
         FinalTest toFinalTest() {
-            List<String> properties =
-                    fields.containsKey(PROPERTIES) ? List.of(field(PROPERTIES).split(" +", -1)) : List.of();
-            return new FinalTest(field(FINAL), field("hint"), properties, tests());
+            return new FinalTest(field(FINAL), field("hint"), words(PROPERTIES), tests());
+        }
+
+        private List<String> words(String key) {
+            return fields.containsKey(key) ? List.of(field(key).split(" +", -1)) : List.of();
         }
 
         private List<String> tests() {

@@ -73,6 +73,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
         private final Map<String, Verdict> verdicts = new LinkedHashMap<>();
         private final Set<String> planned = new LinkedHashSet<>();
         private final List<Verdict> lost = new ArrayList<>();
+        private final List<String> budgets = new ArrayList<>();
         private @Nullable String running;
         private @Nullable Verdict last;
         private String output = "";
@@ -206,9 +207,10 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
             case "deadlock" -> hearing.deadlocked = true;
             case "begin" -> hearing.running = words.get(1);
             case "output" -> hearing.output = decoded(words.get(1));
+            case "budget" -> hearing.budgets.add(decoded(words.get(1)));
             case "end" -> {
                 Verdict.Outcome outcome = Verdict.Outcome.valueOf(words.get(2).toUpperCase(Locale.ROOT));
-                hear(hearing, new Verdict(words.get(1), outcome, decoded(words.get(3)), hearing.output), listener);
+                hear(hearing, new Verdict(words.get(1), outcome, decoded(words.get(3)), hearing.output, hearing.budgets), listener);
             }
             case "done" -> hearing.done = true;
             default -> {} // not a protocol line
@@ -221,6 +223,7 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
 
     private static void hear(Hearing hearing, Verdict verdict, Listener listener) {
         hearing.running = null;
+        hearing.budgets.clear();
         Verdict before = hearing.verdicts.get(verdict.test());
         if (before == null || (verdict.isRed() && !before.isRed())) {
             hearing.verdicts.put(verdict.test(), verdict);

@@ -5,6 +5,9 @@ enum Track {
     /** In weeks 1 to 6, 10 and 12, the naive and the simple code; in the others, all exercises but the project. */
     MAIN,
 
+    /** In weeks 1, 2 and 7, one optional exercise that starts from an empty file. See {@link OwnDesign}. */
+    OWN,
+
     /** The production code of weeks 1 to 6, 10 and 12. */
     TUNED,
 
@@ -14,7 +17,15 @@ enum Track {
     /** Returns whether a source file or class belongs to the program that this track builds. */
     boolean isInEngine(String fileOrClass) {
         String name = fileOrClass.replace('/', '.');
+        if (isOwn(name)) {
+            return this == OWN;
+        }
         boolean isMain = name.contains("kvstore.simple.") || name.contains("kvstore.raft.");
         return !name.contains("kvstore.naive.") && isMain == (this != TUNED);
+    }
+
+    /** Returns whether a source file or class belongs to {@link #OWN} alone. */
+    static boolean isOwn(String fileOrClass) {
+        return fileOrClass.replace('/', '.').contains("kvstore.own.");
     }
 }

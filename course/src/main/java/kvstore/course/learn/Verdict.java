@@ -1,5 +1,7 @@
 package kvstore.course.learn;
 
+import java.util.List;
+
 /**
  * The result of a test.
  *
@@ -7,10 +9,15 @@ package kvstore.course.learn;
  * @param outcome the combined outcome of all its invocations
  * @param text the failure message; empty if there is none
  * @param output the end of what a failed test printed
+ * @param budgets the measurements that the test published, one line each
  */
-public record Verdict(String test, Outcome outcome, String text, String output) {
+public record Verdict(String test, Outcome outcome, String text, String output, List<String> budgets) {
+    public Verdict {
+        budgets = List.copyOf(budgets);
+    }
+
     public Verdict(String test, Outcome outcome, String text) {
-        this(test, outcome, text, "");
+        this(test, outcome, text, "", List.of());
     }
 
     /** The outcome of a test. A skipped test counts as neither passed nor failed. */

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -93,7 +94,7 @@ final class WorkingCopy {
     /** Returns whether the copy has a track. The files alone decide this, so the student can also delete a track. */
     boolean hasTrack(Exercises exercises, Track track) throws IOException {
         List<Task> tasks = exercises.tasks(track);
-        if (track != week.trackOnRequest()
+        if ((track != week.trackOnRequest() && track != Track.OWN)
                 || tasks.isEmpty()
                 || tasks.stream()
                         .flatMap(task -> exercises.files(task).stream())
@@ -184,19 +185,17 @@ final class WorkingCopy {
         return directory.resolve(week.module());
     }
 
-    /**
-     * Returns the locations of a task's regions, as {@code file:line}.
-     *
-     * @param ours the parts of the reference solution
-     */
-    List<String> placesOf(String task, List<Solution> ours) throws IOException {
+    /** Returns the locations of the regions of a task or stage, as {@code file:line}. */
+    List<String> placesOf(Exercises exercises, Task task) throws IOException {
         List<String> places = new ArrayList<>();
-        for (String file : ours.stream().map(Solution::file).distinct().toList()) {
-            List<Region> regions = regionsOf(week, task, file);
-            regions.forEach(region -> places.add(named.resolve(file) + ":" + (region.begin() + 1)));
+        for (String file : exercises.files(task)) {
+            List<Region> regions = regionsOf(week, task.exercise(), file);
             if (regions.isEmpty()) {
-                places.add(named.resolve(file).toString());
+                places.add(shown(file));
+            } else if (!task.methods().isEmpty()) {
+                regions = Part.in(week, Layout.normalize(text(file))).stream().filter(task::writes).map(Part::region).toList();
             }
+            regions.forEach(region -> places.add(shown(file) + ":" + (region.begin() + 1)));
         }
         return places;
     }
@@ -256,7 +255,7 @@ final class WorkingCopy {
     enum State {
         /** At least one part is not written yet. */
         STUB,
-        /** The reference solution, apart from whitespace. */
+        /** The reference solution, apart from whitespace, which the student has not typed. */
         REFERENCE,
         /** The student's code, whether it is correct or not. */
         OWN
@@ -268,14 +267,15 @@ final class WorkingCopy {
         if (isOpen(task, ours) || !unwrittenMethods(exercises.files(task)).isEmpty()) {
             return State.STUB;
         }
-        return has(task.name(), ours) ? State.REFERENCE : State.OWN;
+        boolean isTyped = Authorship.isLatest(this, task, Authorship.Event.STUB);
+        return !isTyped && has(task.name(), ours) ? State.REFERENCE : State.OWN;
     }
 
-    /** Returns a checksum of the Java sources and tests. */
+    /** Returns a checksum of the Java sources and tests, other than those of {@link Track#OWN}. */
     String fingerprint() throws IOException {
         StringBuilder sources = new StringBuilder();
         for (String file : sources()) {
-            if (file.endsWith(".java")) {
+            if (file.endsWith(".java") && !Track.isOwn(file)) {
                 sources.append(files.unstamped(file));
             }
         }
@@ -413,7 +413,7 @@ final class WorkingCopy {
             TaskFile.finalTests(week).values().forEach(test -> tests.addAll(test.tests()));
             return compile(tests, List.of(), into);
         }
-        return compileAll(List.of(), into);
+        return compileAll(file -> true, List.of(), into);
     }
 
     /**
@@ -436,13 +436,13 @@ final class WorkingCopy {
         return Compilation.compileWithNeeded(wanted, sourcePath, classPath(earlier), into, directory);
     }
 
-    /** Compiles the whole module against the given classes of earlier weeks. Returns the errors. */
-    List<String> compileAll(List<Path> earlier, Path into) throws IOException {
+    /** Compiles the wanted files of the module against the given classes of earlier weeks. Returns the errors. */
+    List<String> compileAll(Predicate<String> isWanted, List<Path> earlier, Path into) throws IOException {
         List<Path> sources = new ArrayList<>();
         for (String below : List.of("src/main/java", "src/test/java")) {
             for (String file : Exercises.sources(module(), below)) {
                 boolean describesOurs = below.equals("src/test/java") && file.endsWith("package-info.java");
-                if (file.endsWith(".java") && !describesOurs) { // a package can be annotated only once
+                if (file.endsWith(".java") && isWanted.test(file) && !describesOurs) { // a package can be annotated only once
                     sources.add(module().resolve(file));
                 }
             }

@@ -54,14 +54,16 @@ class StarterTest {
         new Starter(exercises, root).writeTo(directory.resolve("copy"), week.trackOnRequest());
         WorkingCopy copy = WorkingCopy.in(directory.resolve("copy"), week, root);
 
-        for (Task task : exercises.tasks()) {
+        List<Task> guided = exercises.tasks().stream().filter(task -> task.track() != Track.OWN).toList();
+
+        for (Task task : guided) {
             new SolutionInserter(exercises, copy).of(task);
         }
 
         List<String> given = copy.sources().stream()
                 .filter(name -> !name.endsWith("/FirstTest.java") && !name.contains(".java.mine"))
                 .toList();
-        exercises.tasks().forEach(task -> assertThat(given).containsAll(exercises.files(task)));
+        guided.forEach(task -> assertThat(given).containsAll(exercises.files(task)));
         for (String name : given) {
             assertThat(copy.file(name))
                     .as(name)

@@ -12,8 +12,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import kvstore.repeat.Budget;
 import org.jspecify.annotations.Nullable;
 import org.junit.platform.engine.TestExecutionResult;
+import org.junit.platform.engine.reporting.ReportEntry;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
@@ -91,6 +93,14 @@ final class EventReporter implements TestExecutionListener {
             sinceNanos = System.nanoTime();
             timeout = new TestTimeout(limitMillis);
         });
+    }
+
+    @Override
+    public synchronized void reportingEntryPublished(TestIdentifier one, ReportEntry entry) {
+        String line = entry.getKeyValuePairs().get(Budget.REPORT_KEY);
+        if (line != null) {
+            say("budget\t" + base64(line));
+        }
     }
 
     @Override

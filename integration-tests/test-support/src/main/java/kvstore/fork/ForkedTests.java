@@ -34,7 +34,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
  * TEST} after 10 s, {@code late TEST} on timeout, {@code deadlock TEST} if no thread makes progress,
  * {@code end TEST green|red|timed_out|skipped TEXT}, and finally {@code done}.
  * TEXT is the failure message in Base64. Before {@code end}, {@code output TEXT} has the last lines that a failed test
- * printed. All invocations of a method count as one test.
+ * printed, and {@code budget TEXT} a measurement. All invocations of a method count as one test.
  *
  * <p><b>Errors.</b> A test that times out terminates this process, because its threads are in an unknown
  * state. The parent starts a new process for the remaining tests. The same applies to a test that terminates the
