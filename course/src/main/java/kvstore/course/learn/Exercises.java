@@ -207,6 +207,7 @@ file, region.begin() + 1, lines.subList(region.begin(), region.end())));
 
     List<String> coreFiles(Track track) {
         return required(track).stream()
+                .filter(task -> !task.startsWithProgram())
                 .flatMap(task -> files(task).stream())
                 .distinct()
                 .toList();
@@ -240,7 +241,10 @@ file, region.begin() + 1, lines.subList(region.begin(), region.end())));
     }
 
     /** Returns the stub that replaces a task's solution in a region, whose index counts the task's regions in its file. */
-    List<String> stub(Task task, int region, String indentation) {
+    List<String> stub(Task task, int region, String indentation) throws IOException {
+        if (task.isDebugging()) {
+            return Flaw.plantIn(solution(task).get(region));
+        }
         return Stream.of(
                         "// " + task.title() + ".",
                         "// Read " + task.placeOfAllStages() + ".",

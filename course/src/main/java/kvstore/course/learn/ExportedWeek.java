@@ -63,7 +63,7 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, WorkingCopy
     }
 
     private boolean isInStore(Task task) {
-        return exercises.files(task).stream().anyMatch(Track.MAIN::isInEngine);
+        return !task.startsWithProgram() && exercises.files(task).stream().anyMatch(Track.MAIN::isInEngine);
     }
 
     private boolean isStub(Task task) {
@@ -96,7 +96,7 @@ record ExportedWeek(Exercises exercises, WorkingCopy copy, Map<Task, WorkingCopy
         if (!hasWorkingBase(all)) {
             return tests();
         }
-        if (isWritten()) { // only the naive store can be unfinished
+        if (isWritten()) { // only tasks that the store does not need can be unfinished
             return states.keySet().stream()
                     .filter(this::isStub)
                     .flatMap(task -> task.tests().stream())

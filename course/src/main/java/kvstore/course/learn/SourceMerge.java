@@ -72,7 +72,9 @@ final class SourceMerge {
         Map<Part, Part> successors = Part.pair(inBase, inNewer);
         Map<Part, List<String>> baseBodies = new HashMap<>();
         Map<Part, List<String>> newerBodies = new HashMap<>();
-        Part.pair(inBase, inOwn).forEach((part, mine) -> {
+        for (Map.Entry<Part, Part> pair : Part.pair(inBase, inOwn).entrySet()) {
+            Part part = pair.getKey();
+            Part mine = pair.getValue();
             Part successor = successors.get(part);
             // A solution without a successor stays an edit, so its removal is a conflict.
             if (isStub(mine) || (successor != null && !mine.hasBodyOf(part))) {
@@ -81,7 +83,7 @@ final class SourceMerge {
                     newerBodies.put(successor, isStub(mine) ? stub(successor, inNewer) : mine.body());
                 }
             }
-        });
+        }
         for (Task task : exercises.tasks()) {
             List<Part> added = ofTask(task, inNewer).stream()
                     .filter(part -> !successors.containsValue(part))
@@ -91,7 +93,9 @@ final class SourceMerge {
                     ? startsAsStub(task, added, base, inOwn)
                     : !mine.isEmpty() && mine.stream().allMatch(this::isStub);
             if (isUnstarted) {
-                added.forEach(part -> newerBodies.put(part, stub(part, inNewer)));
+                for (Part part : added) {
+                    newerBodies.put(part, stub(part, inNewer));
+                }
             } else if (!added.isEmpty()) {
                 extended.add(task.name());
             }
@@ -123,7 +127,7 @@ final class SourceMerge {
         return parts.stream().filter(part -> part.task().equals(task.name())).toList();
     }
 
-    private List<String> stub(Part part, List<Part> inFile) {
+    private List<String> stub(Part part, List<Part> inFile) throws IOException {
         Task task = exercises.named(part.task());
         return exercises
                 .stub(task, ofTask(task, inFile).indexOf(part), part.region().indentation())

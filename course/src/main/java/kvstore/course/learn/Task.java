@@ -58,6 +58,19 @@ record Task(
         return name.split("/", 2)[0];
     }
 
+    /** Whether this task is named {@code debug-…}. It starts with a {@link Flaw}, and its regions are in one file. */
+    boolean isDebugging() {
+        return name.startsWith("debug-");
+    }
+
+    /**
+     * Whether the student changes a given program: in a debugging task, or in one named {@code …-budget}, whose
+     * placeholders are correct but slow. The student's store works without such a task.
+     */
+    boolean startsWithProgram() {
+        return isDebugging() || (exercise().endsWith("-budget") && !placeholders.isEmpty());
+    }
+
     /** The rows of this task in a progress report: its stages, or else the task itself. */
     List<Task> parts() {
         return stages.isEmpty() ? List.of(this) : stages;

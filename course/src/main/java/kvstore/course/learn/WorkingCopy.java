@@ -327,7 +327,9 @@ final class WorkingCopy {
     /** Whether any region of a task still contains its stub, or will once its file is added. */
     boolean isOpen(Task task, List<Solution> ours) throws IOException {
         for (String file : ours.stream().map(Solution::file).distinct().toList()) {
-            if (files.exists(file) ? task.hasStubIn(week, text(file)) : !task.deeper()) {
+            if (files.exists(file)
+                    ? task.hasStubIn(week, text(file)) || Flaw.isUntouched(ours, text(file))
+                    : !task.deeper()) {
                 return true;
             }
         }
@@ -338,7 +340,9 @@ final class WorkingCopy {
     List<String> unwritten(Exercises exercises, Track track) throws IOException {
         List<String> names = new ArrayList<>();
         for (Task task : exercises.tasks(track)) {
-            if (exercises.files(task).stream().anyMatch(track::isInEngine) && isOpen(task, exercises.solution(task))) {
+            if (!task.startsWithProgram()
+                    && exercises.files(task).stream().anyMatch(track::isInEngine)
+                    && isOpen(task, exercises.solution(task))) {
                 names.add(task.name());
             }
         }
