@@ -112,7 +112,7 @@ public final class CourseStatus {
         if (open.isEmpty()) {
             return passed ? List.of() : List.of("Next: " + command("check", week, ""));
         }
-        List<String> next = new ArrayList<>(Learning.next(exercises, open.get(), copy));
+        List<String> next = new ArrayList<>(NextStep.lines(exercises, open.get(), copy));
         next.add("Then: " + command("check", week, " " + open.get().name()));
         return next;
     }

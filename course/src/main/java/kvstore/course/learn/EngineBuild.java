@@ -102,7 +102,8 @@ final class EngineBuild {
         if (own.isPresent()) {
             Set<String> packages = given.stream().map(EngineBuild::packageOf).collect(Collectors.toSet());
             for (String name : own.get().sources()) {
-                if (isMain(name) && (track.isInEngine(name) || !(Track.isOwn(name) || packages.contains(packageOf(name))))) {
+                if (isMain(name)
+                        && (track.isInEngine(name) || !(Track.isOwn(name) || packages.contains(packageOf(name))))) {
                     addSource(name, own.get().file(name));
                 }
             }

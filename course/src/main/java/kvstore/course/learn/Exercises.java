@@ -88,7 +88,9 @@ final class Exercises {
     boolean isInNewCopy(String name) {
         Origins origins = origins();
         return !origins.has(name) // the POM, the README, or a file that week 8 inherits
-                || (origins.is(Origins.Kind.WEEK, name) && !Track.isOwn(name) && (!week.hasNodes() || RaftCopy.shows(this, name)));
+                || (origins.is(Origins.Kind.WEEK, name)
+                        && !Track.isOwn(name)
+                        && (!week.hasNodes() || RaftCopy.shows(this, name)));
     }
 
     Origins origins() {
@@ -181,8 +183,7 @@ final class Exercises {
             List<String> lines = lines(Files.readString(origins().path(file)));
             for (Region region : regions.getOrDefault(file, List.of())) {
                 if (region.task().equals(task.exercise())) {
-                    found.add(new Solution(
-file, region.begin() + 1, lines.subList(region.begin(), region.end())));
+                    found.add(new Solution(file, region.begin() + 1, lines.subList(region.begin(), region.end())));
                 }
             }
         }

@@ -107,7 +107,10 @@ final class FileUpdates {
      */
     private boolean introducesFinishedWeek(String name) throws IOException {
         Track older = week == Week.WEEK12 ? Track.TUNED : Track.MAIN;
-        if (!(week.hasNodes() || week == Week.WEEK12) || older.isInEngine(name) || Track.isOwn(name) || !hasExercises(name)) {
+        if (!(week.hasNodes() || week == Week.WEEK12)
+                || older.isInEngine(name)
+                || Track.isOwn(name)
+                || !hasExercises(name)) {
             return false;
         }
         return bases.addedLater(given).containsKey(name)

@@ -69,7 +69,7 @@ public final class Learning {
             CopyUpdate.open(exercises, directory, lines::add);
             lines.add(1, EarlierWeek.beforeWeek8(exercises, copy, lines::add).note());
         }
-        lines.addAll(next(exercises, exercises.taskOrStage(first(false)), copy));
+        lines.addAll(NextStep.lines(exercises, exercises.taskOrStage(first(false)), copy));
         return lines;
     }
 
@@ -100,14 +100,7 @@ public final class Learning {
             lines.addAll(new SolutionInserter(exercises, copy).taken(task));
         }
         lines.add("");
-        lines.addAll(next(exercises, task.parts().get(0), copy));
-        return lines;
-    }
-
-    static List<String> next(Exercises exercises, Task task, WorkingCopy copy) throws IOException {
-        List<String> lines =
-                new ArrayList<>(List.of("Next: " + task.name() + ", " + task.title(), "  read   " + task.place()));
-        copy.placesOf(exercises, task).forEach(place -> lines.add("  write  " + place));
+        lines.addAll(NextStep.lines(exercises, task.parts().get(0), copy));
         return lines;
     }
 
@@ -129,7 +122,7 @@ public final class Learning {
         Optional<Task> next = later.stream().filter(each -> !each.deeper()).findFirst();
         if (next.isPresent()) {
             lines.add("");
-            lines.addAll(next(exercises, next.get(), copy));
+            lines.addAll(NextStep.lines(exercises, next.get(), copy));
         }
         return lines;
     }
@@ -157,8 +150,10 @@ public final class Learning {
             lines.addAll(waysToRun());
         }
         if (track == Track.MAIN && !copy.hasStarted(exercises, Track.OWN)) {
-            exercises.ownTask().ifPresent(task -> lines.add(
-                    "Design it yourself, from an empty file: ./kv learn start " + week + " " + task.name()));
+            exercises
+                    .ownTask()
+                    .ifPresent(task -> lines.add(
+                            "Design it yourself, from an empty file: ./kv learn start " + week + " " + task.name()));
         }
         Track other = track == week.storeTrack() ? week.trackOnRequest() : week.storeTrack();
         if (track != Track.TUNED && exercises.hasSecondTrack() && !copy.hasStarted(exercises, other)) {
@@ -351,8 +346,8 @@ public final class Learning {
     private Task withSolution(String name) {
         Task task = exercises.named(name);
         if (task.track() == Track.OWN) {
-            throw new IllegalArgumentException(name + " has no solution, because you design it; the guided exercises of "
-                    + week + " show one design");
+            throw new IllegalArgumentException(name
+                    + " has no solution, because you design it; the guided exercises of " + week + " show one design");
         }
         return task;
     }

@@ -21,7 +21,9 @@ record OwnDesign(Week week, Task task, WorkingCopy copy) {
     static Optional<OwnDesign> writtenIn(Week week, Path directory, Path root) throws IOException {
         boolean isStarted = WorkingCopy.exists(directory, week)
                 && WorkingCopy.in(directory, week, root).sources().stream().anyMatch(Track::isOwn);
-        return isStarted ? writtenIn(Exercises.of(week, root), WorkingCopy.in(directory, week, root)) : Optional.empty();
+        return isStarted
+                ? writtenIn(Exercises.of(week, root), WorkingCopy.in(directory, week, root))
+                : Optional.empty();
     }
 
     /** Whether all stages have passed since it was a stub. Later weeks and the export wait for that. */

@@ -91,7 +91,7 @@ final class ProgressText {
                 .findFirst();
         if (open.isPresent() && !open.get().name().equals(task.exercise())) {
             List<String> earlier = new ArrayList<>(List.of(task.name() + " needs an earlier exercise.", ""));
-            earlier.addAll(places(open.get()));
+            earlier.addAll(NextStep.lines(exercises, open.get(), copy));
             return earlier;
         }
         Matcher stub = Signatures.STUB.matcher(progress.failure(test));
@@ -150,7 +150,7 @@ final class ProgressText {
     }
 
     private List<String> toBegin(Task task, String test) throws IOException {
-        List<String> lines = places(task);
+        List<String> lines = NextStep.lines(exercises, task, copy);
         copy.placeOfTest(test).ifPresent(place -> lines.add("  test   " + place));
         String promise = task.promise() + " (" + task.promise().page() + ")";
         lines.addAll(item("rule", raftRule(test).orElse(promise)));
@@ -177,7 +177,7 @@ final class ProgressText {
         }
         raftRule(test).ifPresent(rule -> lines.addAll(item("rule", rule)));
         lines.add("");
-        lines.addAll(places(faulty));
+        lines.addAll(NextStep.lines(exercises, faulty, copy));
         return lines;
     }
 
@@ -227,7 +227,7 @@ final class ProgressText {
             lines.addAll(item("hint", result.test().hint()));
             if (culprit.isPresent()) {
                 lines.add("");
-                lines.addAll(places(culprit.get()));
+                lines.addAll(NextStep.lines(exercises, culprit.get(), copy));
             }
         }
         return lines;
@@ -236,14 +236,6 @@ final class ProgressText {
     /** Returns the Raft rule that the test covers, if any. */
     private Optional<String> raftRule(String test) throws IOException {
         return copy.ruleOfTest(test).map(rule -> rule.number() + ": " + rule.sentence());
-    }
-
-    private List<String> places(Task task) throws IOException {
-        List<String> lines = new ArrayList<>();
-        lines.add("Next: " + task.name() + ", " + task.title());
-        lines.add("  read   " + task.place());
-        copy.placesOf(exercises, task).forEach(place -> lines.add("  write  " + place));
-        return lines;
     }
 
     private static List<String> item(String word, String text) {

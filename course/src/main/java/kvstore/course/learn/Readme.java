@@ -38,9 +38,12 @@ final class Readme {
         } else if (week.engine().isPresent()) {
             lines.addAll(List.of("", "`./kv --mine` runs your engine."));
         }
-        exercises.ownTask().ifPresent(task -> lines.addAll(List.of(
-                "",
-                "Afterwards, design it yourself from an empty file: `./kv learn start " + week + " " + task.name() + "`.")));
+        exercises
+                .ownTask()
+                .ifPresent(task -> lines.addAll(List.of(
+                        "",
+                        "Afterwards, design it yourself from an empty file: `./kv learn start " + week + " "
+                                + task.name() + "`.")));
         if (exercises.hasSecondTrack()) {
             lines.addAll(List.of(
                     "",

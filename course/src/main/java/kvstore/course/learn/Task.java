@@ -50,7 +50,20 @@ record Task(
     }
 
     Task(String name, String title, String chapter, int step, String hint, Promise promise, List<String> tests) {
-        this(name, title, chapter, step, hint, promise, tests, Map.of(), false, Track.MAIN, List.of(), List.of(), List.of());
+        this(
+                name,
+                title,
+                chapter,
+                step,
+                hint,
+                promise,
+                tests,
+                Map.of(),
+                false,
+                Track.MAIN,
+                List.of(),
+                List.of(),
+                List.of());
     }
 
     /** The name in the source markers, which all stages of an exercise share. */

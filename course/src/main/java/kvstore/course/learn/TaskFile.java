@@ -44,14 +44,26 @@ final class TaskFile {
     private static final String TASK = "task";
     private static final String STAGE = "stage";
     private static final String FINAL = "final";
-    private static final Map<String, Track> TRACKS = Map.of("track own", Track.OWN, "track tuned", Track.TUNED, "track project", Track.PROJECT);
+    private static final Map<String, Track> TRACKS =
+            Map.of("track own", Track.OWN, "track tuned", Track.TUNED, "track project", Track.PROJECT);
     private static final String TESTS = "tests";
     private static final String DEEPER = "deeper";
     private static final String PROPERTIES = "properties";
     private static final String PLACEHOLDERS = "placeholders";
     private static final String METHODS = "methods";
     private static final List<String> KEYS = List.of(
-            TASK, FINAL, "title", "chapter", "step", "hint", "promise", TESTS, DEEPER, PROPERTIES, PLACEHOLDERS, METHODS);
+            TASK,
+            FINAL,
+            "title",
+            "chapter",
+            "step",
+            "hint",
+            "promise",
+            TESTS,
+            DEEPER,
+            PROPERTIES,
+            PLACEHOLDERS,
+            METHODS);
 
     private TaskFile() {}
 

@@ -210,7 +210,10 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
             case "budget" -> hearing.budgets.add(decoded(words.get(1)));
             case "end" -> {
                 Verdict.Outcome outcome = Verdict.Outcome.valueOf(words.get(2).toUpperCase(Locale.ROOT));
-                hear(hearing, new Verdict(words.get(1), outcome, decoded(words.get(3)), hearing.output, hearing.budgets), listener);
+                hear(
+                        hearing,
+                        new Verdict(words.get(1), outcome, decoded(words.get(3)), hearing.output, hearing.budgets),
+                        listener);
             }
             case "done" -> hearing.done = true;
             default -> {} // not a protocol line

@@ -185,21 +185,6 @@ final class WorkingCopy {
         return directory.resolve(week.module());
     }
 
-    /** Returns the locations of the regions of a task or stage, as {@code file:line}. */
-    List<String> placesOf(Exercises exercises, Task task) throws IOException {
-        List<String> places = new ArrayList<>();
-        for (String file : exercises.files(task)) {
-            List<Region> regions = regionsOf(week, task.exercise(), file);
-            if (regions.isEmpty()) {
-                places.add(shown(file));
-            } else if (!task.methods().isEmpty()) {
-                regions = Part.in(week, Layout.normalize(text(file))).stream().filter(task::writes).map(Part::region).toList();
-            }
-            regions.forEach(region -> places.add(shown(file) + ":" + (region.begin() + 1)));
-        }
-        return places;
-    }
-
     /**
      * Returns a test's location as {@code file:line}; empty if the test is inherited or not in the copy.
      *
@@ -446,7 +431,9 @@ final class WorkingCopy {
         for (String below : List.of("src/main/java", "src/test/java")) {
             for (String file : Exercises.sources(module(), below)) {
                 boolean describesOurs = below.equals("src/test/java") && file.endsWith("package-info.java");
-                if (file.endsWith(".java") && isWanted.test(file) && !describesOurs) { // a package can be annotated only once
+                if (file.endsWith(".java")
+                        && isWanted.test(file)
+                        && !describesOurs) { // a package can be annotated only once
                     sources.add(module().resolve(file));
                 }
             }

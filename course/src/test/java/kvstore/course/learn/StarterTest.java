@@ -54,7 +54,9 @@ class StarterTest {
         new Starter(exercises, root).writeTo(directory.resolve("copy"), week.trackOnRequest());
         WorkingCopy copy = WorkingCopy.in(directory.resolve("copy"), week, root);
 
-        List<Task> guided = exercises.tasks().stream().filter(task -> task.track() != Track.OWN).toList();
+        List<Task> guided = exercises.tasks().stream()
+                .filter(task -> task.track() != Track.OWN)
+                .toList();
 
         for (Task task : guided) {
             new SolutionInserter(exercises, copy).of(task);

@@ -20,8 +20,11 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = Version.class,
         description = "Prints the reference solution of an exercise.",
-        footer = {"", "--put keeps your version beside the file, as FILE.mine. Without TASK, it fills in"
- + " all exercises of the main path that you have not written."})
+        footer = {
+            "",
+            "--put keeps your version beside the file, as FILE.mine. Without TASK, it fills in"
+                    + " all exercises of the main path that you have not written."
+        })
 @Uses({})
 final class LearnSolutionCommand implements Callable<Integer> {
     private final CommandContext context;
@@ -29,7 +32,11 @@ final class LearnSolutionCommand implements Callable<Integer> {
     @Mixin
     WeekArguments target = new WeekArguments();
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "TASK", description = "The exercise; 'kv learn check' lists them.")
+    @Parameters(
+            index = "1",
+            arity = "0..1",
+            paramLabel = "TASK",
+            description = "The exercise; 'kv learn check' lists them.")
     @Nullable
     String task;
 
