@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * A component that the student has written from an empty file, in {@code kvstore.own}. Our version of that package delegates
- * to the guided code, and the student's version shadows it.
+ * A component that the student has written from an empty file, in {@code kvstore.own}. It replaces the guided one as a
+ * {@link java.util.ServiceLoader} provider. The repository registers no provider, and so always runs the guided code.
  */
 record OwnDesign(Week week, Task task, WorkingCopy copy) {
     /** Returns the design in a copy, once its stub is gone. The commands of its own week then run it. */

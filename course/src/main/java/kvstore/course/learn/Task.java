@@ -22,6 +22,7 @@ import kvstore.lab.Promise;
  * @param placeholders for each region, the naive statement that a copy has until the task is solved, so that the
  *     student can watch it fail; empty if the task's stubs throw an exception
  * @param methods the methods that a stage writes; empty for all methods of its exercise
+ * @param provides for an {@link OwnDesign}, the implementation class of each service that it provides
  * @param stages the stages that partition the tests; empty for most exercises
  */
 record Task(
@@ -37,6 +38,7 @@ record Task(
         Track track,
         List<String> placeholders,
         List<String> methods,
+        Map<String, String> provides,
         List<Task> stages) {
     /** The suffix of the exception message thrown by a stub. */
     static final String NOT_DONE = Failures.NOT_DONE;
@@ -46,6 +48,7 @@ record Task(
         testHints = Map.copyOf(testHints);
         placeholders = List.copyOf(placeholders);
         methods = List.copyOf(methods);
+        provides = Map.copyOf(provides);
         stages = List.copyOf(stages);
     }
 
@@ -63,6 +66,7 @@ record Task(
                 Track.MAIN,
                 List.of(),
                 List.of(),
+                Map.of(),
                 List.of());
     }
 

@@ -31,7 +31,7 @@ import kvstore.lab.Promise;
  *
  * <p>The line {@code deeper} marks an optional task. {@code properties} is optional and separated by spaces. The
  * line {@code track own}, {@code track tuned} or {@code track project} ends the main path: the tasks and the final test
- * after it belong to that {@link Track}.
+ * after it belong to that {@link Track}. An {@link OwnDesign} has the line {@code provides SERVICE IMPLEMENTATION}.
  *
  * <p>The line {@code placeholders return false; | return;} gives one naive statement per region, which a new copy has
  * instead of a stub that throws. The program then runs without the exercise, and shows why it is needed.
@@ -51,6 +51,7 @@ final class TaskFile {
     private static final String PROPERTIES = "properties";
     private static final String PLACEHOLDERS = "placeholders";
     private static final String METHODS = "methods";
+    private static final String PROVIDES = "provides";
     private static final List<String> KEYS = List.of(
             TASK,
             FINAL,
@@ -63,7 +64,8 @@ final class TaskFile {
             DEEPER,
             PROPERTIES,
             PLACEHOLDERS,
-            METHODS);
+            METHODS,
+            PROVIDES);
 
     private TaskFile() {}
 
@@ -162,6 +164,7 @@ final class TaskFile {
         Task toTask() {
             Map<String, String> hints = new HashMap<>(testHints);
             stages.forEach(stage -> hints.putAll(stage.testHints));
+            List<String> provides = words(PROVIDES);
             return new Task(
                     field(TASK),
                     field("title"),
@@ -177,6 +180,7 @@ final class TaskFile {
                             ? List.of(field(PLACEHOLDERS).split(" \\| ", -1))
                             : List.of(),
                     words(METHODS),
+                    provides.isEmpty() ? Map.of() : Map.of(provides.get(0), provides.get(1)),
                     stages.stream().map(Block::toTask).toList());
         }
 
