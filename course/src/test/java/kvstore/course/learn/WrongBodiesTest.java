@@ -71,11 +71,10 @@ class WrongBodiesTest {
 
     private static List<Task> selected(Exercises exercises) {
         Optional<String> only = Setting.EXERCISES.text();
-        if (only.isEmpty()) {
-            return exercises.tasks();
-        }
         return exercises.tasks().stream()
-                .filter(task -> (exercises.week() + "/" + task.name() + "/").startsWith(only.get() + "/"))
+                .filter(task -> task.track() != Track.OWN) // our region only delegates; see OwnEnginesTest
+                .filter(task ->
+                        only.isEmpty() || (exercises.week() + "/" + task.name() + "/").startsWith(only.get() + "/"))
                 .toList();
     }
 

@@ -34,8 +34,10 @@ public interface SimpleStore extends Closeable {
         return Optional.empty();
     }
 
-    /** Describes the log, the memory and the tables for statistics. */
-    StorePicture describe();
+    /** Describes the log, the memory and the tables for statistics. By default, it describes nothing. */
+    default StorePicture describe() {
+        return new StorePicture(new StorePicture.LogPart(0, 0, 0, 0, 0), List.of(), List.of());
+    }
 
     /** An action that modifies the store's files. */
     @FunctionalInterface

@@ -14,4 +14,9 @@ public interface StoreFactory {
 
     /** Creates the files that a new store needs besides its log. An attempt before a crash may have left them. */
     default void createFiles(DataDirectory directory) throws IOException {}
+
+    /** Returns whether the store ignores the given log, and makes its writes durable in files of its own. */
+    default boolean hasOwnLog() {
+        return false;
+    }
 }

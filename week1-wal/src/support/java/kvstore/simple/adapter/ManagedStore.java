@@ -27,6 +27,7 @@ public final class ManagedStore implements Closeable {
     private final DataDirectory directory;
     private final WriteAheadLog log;
     private final SimpleStore store;
+    private final boolean hasOwnLog;
     private final boolean syncEachWrite;
     private @Nullable Throwable firstFailure;
     private boolean hasUnsyncedWrites;
@@ -45,10 +46,13 @@ public final class ManagedStore implements Closeable {
         this.directory = directory;
         this.log = new WriteAheadLog(directory);
         this.store = factory.newStore(directory, log, memtableBytes);
+        this.hasOwnLog = factory.hasOwnLog();
         // There is always a log and never a background thread, so INTERVAL and NONE get the next stronger mode.
         this.syncEachWrite = mode == Durability.SYNC || mode == Durability.INTERVAL;
         try {
-            directory.requireFile(FileNames.LOG);
+            if (!hasOwnLog) {
+                directory.requireFile(FileNames.LOG);
+            }
             store.recover();
         } catch (IOException | RuntimeException | Error e) {
             Closing.after(e, store);
@@ -68,8 +72,10 @@ public final class ManagedStore implements Closeable {
             }
         }
         factory.createFiles(directory);
-        try (WriteAheadLog log = new WriteAheadLog(directory)) {
-            log.rewrite(EntryIterator.of(List.of()));
+        if (!factory.hasOwnLog()) {
+            try (WriteAheadLog log = new WriteAheadLog(directory)) {
+                log.rewrite(EntryIterator.of(List.of()));
+            }
         }
     }
 
@@ -88,16 +94,20 @@ public final class ManagedStore implements Closeable {
     }
 
     public void write(List<KeyValue> batch) throws IOException {
+        write(batch, syncEachWrite);
+    }
+
+    void write(List<KeyValue> batch, boolean sync) throws IOException {
         change(() -> {
             if (!batch.isEmpty()) {
-                store.write(batch, syncEachWrite);
-                hasUnsyncedWrites = !syncEachWrite;
+                store.write(batch, sync);
+                hasUnsyncedWrites = !sync;
             }
         });
     }
 
     public void sync() throws IOException {
-        change(log::sync);
+        change(hasOwnLog ? () -> store.write(List.of(), true) : log::sync);
         hasUnsyncedWrites = false;
     }
 
@@ -157,10 +167,11 @@ public final class ManagedStore implements Closeable {
         closed = true;
         try (directory;
                 store) {
-            if (firstFailure == null) {
-                log.mark();
-            } else if (hasUnsyncedWrites) {
+            if (firstFailure != null && hasUnsyncedWrites) {
                 throw new WritesStoppedException(firstFailure);
+            }
+            if (firstFailure == null && !hasOwnLog) {
+                log.mark();
             }
         }
     }

@@ -39,6 +39,11 @@ public abstract class SimpleEngine implements StorageEngine, StoreFactory {
         factory.createFiles(directory);
     }
 
+    @Override
+    public boolean hasOwnLog() {
+        return factory.hasOwnLog();
+    }
+
     /** Verifies the files other than the log. */
     protected List<FileReport> verifyTables(DataDirectory directory) throws IOException {
         return List.of();

@@ -31,6 +31,7 @@ import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
 import kvstore.watch.StorePicture;
+import kvstore.watch.StorePicture.MemtablePart;
 import kvstore.watch.StorePicture.TablePart;
 import org.jspecify.annotations.Nullable;
 
@@ -198,7 +199,11 @@ final class StoreAdapter implements KeyValueStore {
                 .map(table -> table.level() > 0 ? "level " + table.level() : table.name())
                 .distinct()
                 .count();
-        return StoreStats.of(picture.memtables().get(0).bytes(), tables.size())
+        return StoreStats.of(
+                        picture.memtables().stream()
+                                .mapToLong(MemtablePart::bytes)
+                                .sum(),
+                        tables.size())
                 .with("log_size", picture.log().bytes(), "bytes")
                 .with("table_size", tables.stream().mapToLong(TablePart::bytes).sum(), "bytes")
                 .with("read_amplification", sortedRuns, "tables at most")

@@ -1,0 +1,62 @@
+package kvstore.simple.check;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import kvstore.io.AppendFile;
+import kvstore.io.ForwardingDisk;
+import kvstore.io.ReadFile;
+import kvstore.io.sim.SimulatedDisk;
+
+/** Counts the bytes that a store reads, and enforces the precondition of {@link #openLog}, as a real disk cannot. */
+final class MeteredDisk extends ForwardingDisk {
+    private final SimulatedDisk simulated;
+    private long bytesRead;
+
+    MeteredDisk(SimulatedDisk disk) {
+        super(disk);
+        this.simulated = disk;
+    }
+
+    long bytesRead() {
+        return bytesRead;
+    }
+
+    @Override
+    public AppendFile openLog(Path file, long end) throws IOException {
+        byte[] bytes = simulated.bytesOf(file);
+        for (long at = end; at < bytes.length; at++) {
+            if (bytes[(int) at] != 0) {
+                throw new IllegalArgumentException("openLog does not truncate, so only zeros may follow the end: file="
+                        + file.getFileName() + ", end=" + end + ", size=" + bytes.length);
+            }
+        }
+        return disk.openLog(file, end);
+    }
+
+    @Override
+    public ReadFile openImmutable(Path file) throws IOException {
+        return openRead(file);
+    }
+
+    @Override
+    public ReadFile openRead(Path path) throws IOException {
+        ReadFile file = disk.openRead(path);
+        return new ReadFile() {
+            @Override
+            public void read(long position, byte[] bytes, int offset, int length) throws IOException {
+                file.read(position, bytes, offset, length);
+                bytesRead += length;
+            }
+
+            @Override
+            public long size() throws IOException {
+                return file.size();
+            }
+
+            @Override
+            public void close() throws IOException {
+                file.close();
+            }
+        };
+    }
+}
