@@ -20,7 +20,7 @@ final class Follower {
         // exercise week7/append
         long previous = request.previousIndex();
         if (state.applies(Rule.PREVIOUS_ENTRY, !log.has(previous, request.previousTerm()))) {
-            answer(request, false, state.commit); // all logs agree up to the commit index
+            answer(request, false, state.commit); // up to there, this log matches the leader's
             return;
         }
         add(request.entries());

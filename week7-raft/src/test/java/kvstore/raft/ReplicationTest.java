@@ -196,6 +196,28 @@ class ReplicationTest {
     }
 
     @Test
+    void acknowledgementDoesNotMoveNextBack() {
+        NodeHarness leader = leader(Snapshot.first(NODES), 1, 1);
+
+        leader.receive(NodeHarness.accepted("n2", TERM, 1));
+
+        assertThat(requests(leader))
+                .as("previousIndex of the requests, after next was at least 3")
+                .extracting(Append::previousIndex)
+                .allMatch(previous -> previous >= 2, "at least 2");
+    }
+
+    /** Committing is a later exercise, so this test gives advance() its other job: to finish a membership change. */
+    @Test
+    void appendCallsAdvance() {
+        NodeHarness leader = leader(new Snapshot(3, 1, new Members(NODES, NODES), new byte[0]));
+
+        assertThat(leader.terms())
+                .as("the terms of the leader's empty entry, and of the entry that advance() appends")
+                .containsExactly(TERM, TERM);
+    }
+
+    @Test
     @DisplayName("rule 15: a rejection acknowledges nothing")
     void rejectionsCommitNothing() {
         NodeHarness leader = leader(Snapshot.first(NODES), 1);

@@ -96,6 +96,17 @@ class SnapshotTest {
     }
 
     @Test
+    @DisplayName("rule 25: a newer snapshot replaces an earlier one")
+    void secondSnapshotIsInstalled() {
+        NodeHarness follower = NodeHarness.withSnapshot(2, 1);
+        Snapshot second = new Snapshot(5, 1, MEMBERS, STATE);
+
+        follower.receive(new Install("n2", 1, 1, second));
+
+        assertThat(follower.last(Effect.Restore.class)).containsExactly(new Effect.Restore(second));
+    }
+
+    @Test
     @DisplayName("rule 25: a snapshot that is not installed is acknowledged, or the leader would resend it forever")
     void olderSnapshotIsAcknowledged() {
         NodeHarness follower = NodeHarness.withLog(1, 1, 1, 1, 1);

@@ -1,10 +1,10 @@
 package kvstore.course.learn;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import kvstore.course.raft.ForkedSimulator.NodesFailedException;
 import kvstore.raft.Rule;
 import kvstore.raft.trace.Findings;
 import kvstore.raft.trace.FoundViolation;
@@ -14,8 +14,6 @@ import kvstore.raft.trace.RunTrace;
 final class ClusterText {
     /** The exercise after which nodes can elect a leader. */
     private static final String ELECTION = "lead";
-
-    private static final String FILE = "failure.run";
 
     /** The command that simulates the nodes of the default working copy. Failure messages of tests may suggest it. */
     static final String OWN_NODES = "kv raft --mine";
@@ -38,7 +36,7 @@ final class ClusterText {
             Optional<Verdict> failure =
                     result.finalResult().get().failure().filter(verdict -> !verdict.isInconclusive());
             boolean isMistake = failure.isPresent() && !failure.get().text().contains(Task.NOT_DONE);
-            return isMistake ? failure(StudentNodes.of(exercises, copy).randomFailure()) : List.of();
+            return isMistake ? simulated(nodes -> failure(nodes, nodes.randomFailure())) : List.of();
         }
         Progress progress = result.progress();
         Optional<Task> next = progress.next();
@@ -47,29 +45,37 @@ final class ClusterText {
             Optional<Rule> rule = copy.ruleOfTest(test);
             boolean begun = !progress.failure(test).contains(Task.NOT_DONE) && !copy.isUnchanged(exercises, next.get());
             return begun && !progress.isUndecided(next.get()) && rule.isPresent()
-                    ? failure(StudentNodes.of(exercises, copy).shortestFailure(rule.get()))
+                    ? simulated(nodes -> failure(nodes, nodes.shortestFailure(rule.get())))
                     : List.of();
         }
         boolean elects = progress.tasks().stream()
                         .allMatch(task -> task.exercise().equals(ELECTION))
                 && progress.tasks().stream().anyMatch(task -> task.name().equals(ELECTION + "/count"));
-        return elects
-                ? drawn(
-                        "Your nodes elect a leader:",
-                        StudentNodes.of(exercises, copy).election())
-                : List.of();
+        return elects ? simulated(nodes -> drawn("Your nodes elect a leader:", nodes.election())) : List.of();
     }
 
-    private List<String> failure(Optional<Findings> findings) throws IOException {
+    private interface Simulation {
+        List<String> describe(StudentNodes nodes) throws IOException;
+    }
+
+    /** The tests have given the verdict, so nodes that end their JVM only lose their diagram. */
+    private List<String> simulated(Simulation simulation) throws IOException {
+        try (StudentNodes nodes = StudentNodes.of(exercises, copy)) {
+            return simulation.describe(nodes);
+        } catch (NodesFailedException e) {
+            return FailureText.lines("No cluster is drawn: " + e.getMessage(), "", Integer.MAX_VALUE);
+        }
+    }
+
+    private static List<String> failure(StudentNodes nodes, Optional<Findings> findings) throws IOException {
         if (findings.isEmpty()) {
             return List.of();
         }
         FoundViolation found = findings.get().found().orElseThrow();
         RunTrace trace = findings.get().trace().orElseThrow();
-        Files.writeString(copy.file(FILE), trace.run());
         List<String> lines = drawn("A simulated cluster of your nodes fails in this run:", trace);
         lines.addAll(violation(found.check(), found.text()));
-        lines.add("View it in a browser: ./" + command(copy) + " '" + copy.shown(FILE) + "' --html failure.html");
+        lines.addAll(nodes.save(trace));
         return lines;
     }
 

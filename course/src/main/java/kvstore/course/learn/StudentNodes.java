@@ -1,5 +1,8 @@
 package kvstore.course.learn;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -7,24 +10,22 @@ import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import kvstore.bench.process.ScratchDirectory;
-import kvstore.course.raft.SequenceDiagram;
-import kvstore.lab.bugs.MutatedSimulator;
+import kvstore.cli.terminal.AtomicFile;
+import kvstore.course.raft.ForkedSimulator;
 import kvstore.lab.bugs.RaftBug;
 import kvstore.raft.Rule;
 import kvstore.raft.trace.Findings;
 import kvstore.raft.trace.RunTrace;
+import kvstore.raft.trace.SequenceDiagram;
 import kvstore.raft.trace.Simulator;
 
-/** Runs the student's Raft nodes as a cluster in the simulator. */
-public final class StudentNodes {
-    private static final String CLASS = ".class";
+/** Runs the student's Raft nodes as a cluster in the simulator, in a JVM of their own. */
+public final class StudentNodes implements Closeable {
     private static final String ROUND_TRIP = "n1 > n2\nn2 > n1\n";
     private static final String ELECTION = "n1 timeout\n" + ROUND_TRIP;
 
@@ -36,20 +37,20 @@ public final class StudentNodes {
 
     private static final Duration SHRINK_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Simulator simulator;
+    private static final String SAVED_RUN = "failure.run";
+    private static final String REPLAY_TEST = "kvstore.raft.sim.ReplayTest#savedRunBreaksNoCheck";
 
-    private StudentNodes(Path classes) throws IOException {
-        Map<String, byte[]> own = new HashMap<>();
-        for (String file : Exercises.sources(classes, "kvstore/raft")) {
-            String name = file.substring(0, file.length() - CLASS.length()).replace('/', '.');
-            own.put(name, Files.readAllBytes(classes.resolve(file)));
-        }
-        try {
-            this.simulator = MutatedSimulator.simulator(own);
-        } catch (ReflectiveOperationException | LinkageError e) {
-            throw new IOException("the simulator does not work with these nodes; something other than the exercises has"
-                    + " changed in the working copy: " + e);
-        }
+    private final Exercises exercises;
+    private final WorkingCopy copy;
+    private final ScratchDirectory scratch;
+    private final ForkedSimulator simulator;
+
+    private StudentNodes(Exercises exercises, WorkingCopy copy, ScratchDirectory scratch, Path classes)
+            throws IOException {
+        this.exercises = exercises;
+        this.copy = copy;
+        this.scratch = scratch;
+        this.simulator = new ForkedSimulator(classes);
     }
 
     /**
@@ -62,7 +63,8 @@ public final class StudentNodes {
 
     /** @param kept the tasks whose placeholders stay; other unsolved tasks get the reference solution */
     private static StudentNodes of(Exercises exercises, WorkingCopy copy, Predicate<Task> kept) throws IOException {
-        try (ScratchDirectory scratch = Compilation.scratch()) {
+        ScratchDirectory scratch = Compilation.scratch();
+        try {
             Week week = exercises.week();
             for (String file : Exercises.sources(copy.module(), "src")) {
                 Path to = scratch.path().resolve(week.module()).resolve(file);
@@ -74,7 +76,7 @@ public final class StudentNodes {
                     scratch.path().resolve(week.module()).resolve(Checksums.POM));
             WorkingCopy complete = WorkingCopy.in(scratch.path(), week, exercises.root());
             for (Task task : exercises.tasks()) {
-                if (!kept.test(task) && complete.isOpen(task, exercises.solution(task))) {
+                if (task.track() == Track.MAIN && !kept.test(task) && complete.isOpen(task, exercises.solution(task))) {
                     new SolutionInserter(exercises, complete).of(task);
                 }
             }
@@ -83,7 +85,10 @@ public final class StudentNodes {
                 throw new IOException("the nodes in " + copy.shown(week.module()) + " do not compile; 'kv learn check "
                         + week + "' says why");
             }
-            return new StudentNodes(classes);
+            return new StudentNodes(exercises, copy, scratch, classes);
+        } catch (IOException | RuntimeException e) {
+            scratch.close();
+            throw e;
         }
     }
 
@@ -95,14 +100,14 @@ public final class StudentNodes {
     }
 
     /**
-     * Returns a simulator for the working copy of week 7 or 8 in a directory. Its placeholders stay.
+     * Compiles the nodes of the working copy of week 7 or 8 in a directory. Its placeholders stay.
      *
      * @param root the repository root
      */
-    public static Simulator simulatorIn(Path directory, Path root, Consumer<String> notes) throws IOException {
+    public static StudentNodes in(Path directory, Path root, Consumer<String> notes) throws IOException {
         Exercises exercises = Exercises.of(weekOf(directory), root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory, notes);
-        return of(exercises, copy, task -> !task.placeholders().isEmpty()).simulator;
+        return of(exercises, copy, task -> !task.placeholders().isEmpty());
     }
 
     /** Returns whether a copy is of week 7 or of week 8. */
@@ -119,6 +124,50 @@ public final class StudentNodes {
             latest = time.compareTo(latest) > 0 ? time : latest;
         }
         return latest;
+    }
+
+    /** Returns the simulator, which is valid until {@link #close}. */
+    public Simulator simulator() {
+        return simulator;
+    }
+
+    /** Formats the end of what the nodes printed in the simulator's latest call. Empty if they printed nothing. */
+    public List<String> printed() {
+        List<String> lines = new ArrayList<>(FailureText.output(String.join("\n", simulator.printed())));
+        if (!lines.isEmpty()) {
+            lines.addAll(0, List.of("", "Last printed by your nodes:"));
+        }
+        return lines;
+    }
+
+    /** Saves a failing run in the copy, where its replay test finds it. Returns the lines that say how to use it. */
+    public List<String> save(RunTrace trace) throws IOException {
+        AtomicFile.install(copy.file(SAVED_RUN), trace.run().getBytes(UTF_8));
+        List<String> lines = new ArrayList<>(List.of(
+                "",
+                "The run is saved in " + copy.shown(SAVED_RUN) + ".",
+                "  view   ./" + ClusterText.command(copy) + " '" + copy.shown(SAVED_RUN) + "' --html failure.html"));
+        if (!hasThrowingStub()) {
+            copy.placeOfTest(REPLAY_TEST).ifPresent(place -> lines.add("  debug  " + place));
+        }
+        return lines;
+    }
+
+    /** The simulator replaces such a stub with the reference solution, but the copy's replay test would stop at it. */
+    private boolean hasThrowingStub() throws IOException {
+        for (Task task : exercises.tasks(Track.MAIN)) {
+            boolean isInNode = exercises.files(task).stream().anyMatch(file -> file.matches(".*/kvstore/raft/[^/]+"));
+            if (isInNode && task.placeholders().isEmpty() && copy.isOpen(task, exercises.solution(task))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public void close() throws IOException {
+        simulator.close();
+        scratch.close();
     }
 
     /** An election without faults. */

@@ -1,5 +1,5 @@
 /**
- * Visualizations of Raft simulator runs, for the terminal and as HTML.
+ * Runs the Raft simulator with the nodes of a student, and renders its runs as HTML.
  *
  * <p><b>Internal:</b> this package may change in any release.
  */

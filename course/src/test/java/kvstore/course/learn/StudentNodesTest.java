@@ -1,6 +1,7 @@
 package kvstore.course.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,12 +10,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import kvstore.course.raft.ForkedSimulator.NodesFailedException;
 import kvstore.raft.Rule;
 import kvstore.raft.trace.FoundViolation;
 import kvstore.raft.trace.RunTrace;
 import kvstore.repeat.LongTest;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests running a student's own nodes in the simulator. */
 @LongTest
@@ -25,6 +31,8 @@ class StudentNodesTest {
     @SuppressWarnings("NullAway.Init")
     Path directory;
 
+    private @Nullable StudentNodes started;
+
     /** Creates a working copy in which the exercises "append" and "commit" are unsolved. */
     private Path copy() throws IOException {
         Path root = StarterHarness.root();
@@ -32,9 +40,48 @@ class StudentNodesTest {
         return directory;
     }
 
-    private static StudentNodes nodes(Path copy) throws IOException {
+    private StudentNodes nodes(Path copy) throws IOException {
         Path root = StarterHarness.root();
-        return StudentNodes.of(Exercises.of(Week.WEEK7, root), WorkingCopy.in(copy, Week.WEEK7, root));
+        started = StudentNodes.of(Exercises.of(Week.WEEK7, root), WorkingCopy.in(copy, Week.WEEK7, root));
+        return started;
+    }
+
+    @AfterEach
+    void closeNodes() throws IOException {
+        if (started != null) {
+            started.close();
+        }
+    }
+
+    /** Returns nodes that execute a statement at each tick. */
+    private StudentNodes nodesThat(String statement) throws IOException {
+        Student.edit(copy().resolve(ELECTIONS), "elapsedTicks\\+\\+;", "$0 " + statement);
+        return nodes(directory);
+    }
+
+    @Test
+    void onlyTheEndOfTheNodesOutputIsKept() throws IOException {
+        StudentNodes nodes = nodesThat("for (int i = 0; i < 5000; i++) System.out.println(elapsedTicks + \" \" + i);");
+
+        nodes.election();
+
+        assertThat(nodes.printed()).hasSize(22).endsWith("  | 10 4999");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "System.exit(0); | called System.exit",
+                "new Object() { void f() { f(); } }.f(); | threw java.lang.StackOverflowError",
+                "while (elapsedTicks > 0) System.out.println(); | endless loop"
+            })
+    void nodesThatEndTheirJvmAreReportedWithTheirPlace(String statement, String report) throws IOException {
+        StudentNodes nodes = nodesThat(statement);
+
+        assertThatThrownBy(nodes::election)
+                .isInstanceOf(NodesFailedException.class)
+                .hasMessageContainingAll(report, "Elections.java:");
     }
 
     @Test

@@ -106,10 +106,12 @@ final class Host {
         return true;
     }
 
-    /** Cancels all scheduled faults. */
-    void repair() {
+    /** Cancels all scheduled faults. Returns false if there were none. */
+    boolean repair() {
+        boolean wasDoomed = effectsLeft != NEVER || disk.isFull();
         effectsLeft = NEVER;
         disk.setFull(false);
+        return wasDoomed;
     }
 
     private void stop() {

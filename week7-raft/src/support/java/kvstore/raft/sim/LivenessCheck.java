@@ -1,8 +1,8 @@
 package kvstore.raft.sim;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import kvstore.raft.Event;
 import kvstore.raft.Role;
 import kvstore.raft.Status;
 import kvstore.raft.sim.Step.Call;
@@ -19,31 +19,31 @@ final class LivenessCheck {
     private static final String CLIENT = "c9";
 
     private final SimulatedCluster world;
+    private final Consumer<Step> taken;
     private long askedInTerm;
     private int delivered;
 
-    LivenessCheck(SimulatedCluster world) {
+    /** @param taken receives each step before it is executed, because it may throw */
+    LivenessCheck(SimulatedCluster world, Consumer<Step> taken) {
         this.world = world;
+        this.taken = taken;
     }
 
     void run(List<String> down) {
         world.checkClients();
-        world.network().heal();
+        step(new Step.Heal());
         for (Host host : world.hosts()) {
-            host.repair();
-            if (down.contains(host.name())) {
-                host.crashAfter(0);
-            } else {
-                host.start();
-            }
+            step(new Step.Repair(host.name()));
+            step(down.contains(host.name()) ? new Step.Crash(host.name(), 0) : new Step.Start(host.name()));
         }
         for (int tick = 0; tick < TIMEOUTS * 2 * SimulatedCluster.ELECTION_TICKS && delivered < MAX_MESSAGES; tick++) {
             for (Host host : world.hosts()) {
-                world.event(host, new Event.Tick());
+                step(new Step.Tick(host.name(), 1));
                 write(host);
                 deliverAll();
             }
-            if (askedInTerm > 0 && !world.clients().waits(CLIENT)) {
+            if (world.failure().isPresent()
+                    || (askedInTerm > 0 && !world.clients().waits(CLIENT))) {
                 return;
             }
         }
@@ -54,15 +54,22 @@ final class LivenessCheck {
                         + " messages, although these run: " + up);
     }
 
+    private void step(Step step) {
+        if (world.failure().isEmpty()) {
+            taken.accept(step);
+            world.carryOut(step);
+        }
+    }
+
     /** Sends the test write once to each new leader. */
     private void write(Host host) {
         Status status = host.status();
         if (status != null && status.role() == Role.LEADER && status.term() > askedInTerm) {
-            Event event = askedInTerm == 0
-                    ? world.clients().call(new Call(CLIENT, Kind.PUT, "end", "1", host.name()), 0)
-                    : world.clients().again(CLIENT, host.name()).orElseThrow();
+            step(
+                    askedInTerm == 0
+                            ? new Call(CLIENT, Kind.PUT, "end", "1", host.name())
+                            : new Step.Again(CLIENT, host.name()));
             askedInTerm = status.term();
-            world.event(host, event);
         }
     }
 
@@ -74,9 +81,8 @@ final class LivenessCheck {
             any = false;
             for (Host from : world.hosts()) {
                 for (Host to : world.hosts()) {
-                    List<Network.Flight> flights = world.network().inFlight(from.name(), to.name());
-                    if (!flights.isEmpty()) {
-                        world.event(to, new Event.Received(flights.remove(0).message));
+                    if (!world.network().inFlight(from.name(), to.name()).isEmpty()) {
+                        step(new Step.Deliver(from.name(), to.name(), 1, Step.Fate.ARRIVES, null));
                         any = true;
                         delivered++;
                     }

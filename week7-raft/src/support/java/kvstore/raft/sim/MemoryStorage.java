@@ -23,6 +23,10 @@ final class MemoryStorage implements Storage {
         this.snapshot = first;
     }
 
+    boolean isFull() {
+        return full;
+    }
+
     void setFull(boolean full) {
         this.full = full;
     }

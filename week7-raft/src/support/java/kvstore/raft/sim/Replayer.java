@@ -3,6 +3,7 @@ package kvstore.raft.sim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import kvstore.raft.sim.Step.Deliver;
 
 /** Replays a run. */
@@ -17,9 +18,17 @@ final class Replayer {
     private Replayer() {}
 
     static Played play(Run run) {
+        return play(run, () -> false);
+    }
+
+    /** @param impatient ends the run early, without a failure, by returning true */
+    static Played play(Run run, BooleanSupplier impatient) {
         SimulatedCluster world = new SimulatedCluster(run.setup());
         List<Step> taken = new ArrayList<>();
         for (Step step : run.steps()) {
+            if (impatient.getAsBoolean()) {
+                return new Played(new Run(run.setup(), taken), Optional.empty(), world);
+            }
             Step exact = step instanceof Deliver deliver ? exact(world, deliver) : step;
             if (world.step(exact)) {
                 taken.add(exact);
@@ -32,6 +41,42 @@ final class Replayer {
             world.checkClients();
         }
         return new Played(new Run(run.setup(), taken), world.failure(), world);
+    }
+
+    /**
+     * Replays a run for a debugger, once and on the calling thread. During each step, the thread is named after that
+     * step's row in the diagram, such as {@code row 7}, so that a breakpoint's condition can select it.
+     */
+    static Optional<Failure> debug(Run run) {
+        Thread thread = Thread.currentThread();
+        String name = thread.getName();
+        try {
+            thread.setName("row 0");
+            SimulatedCluster world = new SimulatedCluster(run.setup());
+            int row = 1;
+            for (int i = 0; i < run.steps().size() && world.failure().isEmpty(); i++) {
+                thread.setName("row " + row);
+                row += world.step(run.steps().get(i)) ? 1 : 0; // an impossible step has no row
+            }
+            world.checkClients();
+            return world.failure();
+        } finally {
+            thread.setName(name);
+        }
+    }
+
+    /**
+     * If a safety check has failed within {@link Step.Calm}, replaces that step with its single steps, so that a diagram
+     * shows the violation. Returns any other run unchanged.
+     */
+    static Played withCalmExpanded(Played played) {
+        List<Step> steps = new ArrayList<>(played.taken().steps());
+        if (played.failure().filter(failure -> failure.check() != Check.LIVE).isEmpty()
+                || !(steps.remove(steps.size() - 1) instanceof Step.Calm)) {
+            return played;
+        }
+        steps.addAll(played.world().calmSteps());
+        return play(new Run(played.taken().setup(), steps));
     }
 
     /**

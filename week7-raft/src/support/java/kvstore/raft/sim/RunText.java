@@ -26,6 +26,7 @@ import kvstore.raft.sim.Step.Kind;
  * c1 again at n2          c1 retries its request
  * n1 crash                or "n1 crash after 2": it loses power two effects later
  * n1 disk full            the next save fails, and n1 stops
+ * n1 repair               cancels both kinds of scheduled failure
  * n1 start
  * n1 snapshot             n1 compacts its log
  * n1 members n1 n2 n4     n1 is asked to change the members
@@ -39,7 +40,7 @@ public final class RunText {
 
     private static final Pattern HEADER = Pattern.compile("(nodes|members|entries|timeouts) (.+)");
     private static final Pattern DELIVER = Pattern.compile("(n\\d) > (n\\d)(?: #(\\d{1,6}))?(?: (lost|twice))?");
-    private static final Pattern NODE = Pattern.compile("(n\\d) (timeout|start|snapshot|disk full|crash)");
+    private static final Pattern NODE = Pattern.compile("(n\\d) (timeout|start|repair|snapshot|disk full|crash)");
     private static final Pattern NUMBERED = Pattern.compile("(n\\d) (tick|crash after)(?: (\\d{1,6}))?");
     private static final Pattern MEMBERS = Pattern.compile("(n\\d) members((?: n\\d)+)");
     private static final Pattern CALL =
@@ -125,6 +126,7 @@ public final class RunText {
         return switch (what) {
             case "timeout" -> new Step.Timeout(node);
             case "start" -> new Step.Start(node);
+            case "repair" -> new Step.Repair(node);
             case "snapshot" -> new Step.Compact(node);
             case "crash" -> new Step.Crash(node, 0);
             default -> new Step.FullDisk(node);
@@ -196,6 +198,8 @@ public final class RunText {
             return crash.node() + " crash" + (crash.effects() == 0 ? "" : " after " + crash.effects());
         } else if (step instanceof Step.FullDisk full) {
             return full.node() + " disk full";
+        } else if (step instanceof Step.Repair repair) {
+            return repair.node() + " repair";
         } else if (step instanceof Step.Start start) {
             return start.node() + " start";
         } else if (step instanceof Step.Compact compact) {

@@ -28,6 +28,9 @@ final class Scheduler {
 
     private static final int TIMEOUT = SimulatedCluster.ELECTION_TICKS * TICK;
 
+    /** Ends the faults early if nodes flood the network. Correct nodes stay far below this number. */
+    private static final int MAX_STEPS = 5_000;
+
     /** A scheduled action. Actions with the same time run in the order in which they were scheduled. */
     private record Due(long time, long number, Runnable action) {}
 
@@ -70,7 +73,7 @@ final class Scheduler {
         every(Fault.CHANGES, operator, this::change);
         while (world.failure().isEmpty()) {
             Due next = queue.remove();
-            if (next.time() > plan.length * (long) TIMEOUT) {
+            if (next.time() > plan.length * (long) TIMEOUT || steps.size() >= MAX_STEPS) {
                 step(new Step.Calm(Plan.staysDown(seed, world, steps)));
                 break;
             }

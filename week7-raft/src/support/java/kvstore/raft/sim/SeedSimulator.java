@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import kvstore.raft.Rule;
 import kvstore.raft.sim.Replayer.Played;
@@ -19,6 +20,13 @@ import kvstore.raft.trace.Variant;
 /** The {@link Simulator} implementation used by commands and tests. */
 public final class SeedSimulator implements Simulator {
     private static final List<Profile> PROFILES = List.of(Profile.values());
+
+    private final AtomicLong runCount = new AtomicLong();
+
+    /** Returns the number of seeds and variants that have been played. A watchdog thread may call it. */
+    public long runCount() {
+        return runCount.get();
+    }
 
     @Override
     public List<String> profiles() {
@@ -36,6 +44,7 @@ public final class SeedSimulator implements Simulator {
                     ? PROFILES.get((int) Long.remainderUnsigned(seed, PROFILES.size()))
                     : Profile.valueOf(profile.toUpperCase(Locale.ROOT));
             Played played = chosen.play(seed);
+            runCount.incrementAndGet();
             stats.add(played.world().stats());
             checksum = RandomStream.mix(checksum + played.world().checksum());
             if (played.failure().isPresent()) {
@@ -90,7 +99,7 @@ public final class SeedSimulator implements Simulator {
 
     @Override
     public Findings replay(String text) {
-        Played played = Replayer.play(RunText.parse(text));
+        Played played = Shrinker.forDiagram(Replayer.play(RunText.parse(text)));
         RunStats stats = RunStats.none();
         stats.add(played.world().stats());
         int steps = played.taken().steps().size();
@@ -125,8 +134,9 @@ public final class SeedSimulator implements Simulator {
         return changed;
     }
 
-    private static Variant variant(Run run, int step, String difference, List<Step> steps) {
-        Played played = Replayer.play(new Run(run.setup(), steps));
+    private Variant variant(Run run, int step, String difference, List<Step> steps) {
+        runCount.incrementAndGet();
+        Played played = Shrinker.forDiagram(Replayer.play(new Run(run.setup(), steps)));
         String outcome = played.failure()
                 .map(failure -> failure.check() + ": " + failure.text())
                 .orElse("");

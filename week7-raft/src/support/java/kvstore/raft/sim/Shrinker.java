@@ -37,6 +37,27 @@ final class Shrinker {
      * Shrinks the run. Returns true if nothing more can be removed, or false if the time or run budget was exhausted.
      */
     boolean shrink() {
+        removeSteps(); // first with the calm phase as one step, which adapts to whatever is removed before it
+        Played expanded = Replayer.withCalmExpanded(smallest);
+        if (!expanded.equals(smallest)) {
+            smallest = expanded;
+            removeSteps();
+        }
+        return !isOver();
+    }
+
+    /** Keeps a written run as it is, except that a failure within its calm phase gets the rows that lead to it. */
+    static Played forDiagram(Played played) {
+        Played expanded = Replayer.withCalmExpanded(played);
+        if (expanded.equals(played)) {
+            return played;
+        }
+        Shrinker shrinker = new Shrinker(expanded, () -> false);
+        shrinker.countNoTicks();
+        return shrinker.smallest;
+    }
+
+    private void removeSteps() {
         countNoTicks();
         int before;
         do {
@@ -49,7 +70,6 @@ final class Shrinker {
             leaveOutParts();
             simplify();
         } while (size() < before && !isOver());
-        return !isOver();
     }
 
     Played smallest() {
@@ -69,7 +89,7 @@ final class Shrinker {
             return false;
         }
         runs++;
-        Played played = Replayer.play(new Run(setup, steps));
+        Played played = Replayer.play(new Run(setup, steps), impatient);
         boolean same = played.failure()
                         .filter(failure -> failure.check() == check)
                         .isPresent()
@@ -88,6 +108,9 @@ final class Shrinker {
         SimulatedCluster world = new SimulatedCluster(run.setup());
         List<Step> steps = new ArrayList<>();
         for (Step step : run.steps()) {
+            if (isOver()) {
+                return;
+            }
             long before = world.effects();
             world.step(step);
             if (!(step instanceof Step.Tick tick)) {
@@ -108,6 +131,9 @@ final class Shrinker {
         SortedMap<String, Integer> waiting = new TreeMap<>();
         List<Step> steps = new ArrayList<>();
         for (Step step : run.steps()) {
+            if (isOver()) {
+                return;
+            }
             long before = world.effects();
             world.step(step);
             if (step instanceof Step.Tick tick) {

@@ -40,6 +40,7 @@ final class SimulatedCluster implements Host.Observer {
 
     private final List<String> committedRequests = new ArrayList<>();
     private final RunStats stats = new RunStats();
+    private final List<Step> calmSteps = new ArrayList<>();
     private Consumer<Effect> watcher = effect -> {};
     private long now;
     private long effects;
@@ -145,6 +146,11 @@ final class SimulatedCluster implements Host.Observer {
         return checks.failure();
     }
 
+    /** Returns the single steps of which {@link Step.Calm} has consisted, up to any failure. */
+    List<Step> calmSteps() {
+        return calmSteps;
+    }
+
     /** Sets the listener for all subsequent effects. */
     void watch(Consumer<Effect> newWatcher) {
         watcher = newWatcher;
@@ -175,7 +181,8 @@ final class SimulatedCluster implements Host.Observer {
                 .orElse("");
     }
 
-    private boolean carryOut(Step step) {
+    /** Like {@link #step}, for a step that is a part of another one. */
+    boolean carryOut(Step step) {
         if (step instanceof Step.Tick tick) {
             boolean up = host(tick.node()).isUp();
             for (int i = 0; i < tick.count(); i++) {
@@ -190,6 +197,8 @@ final class SimulatedCluster implements Host.Observer {
             return host(crash.node()).crashAfter(crash.effects());
         } else if (step instanceof Step.FullDisk full) {
             host(full.node()).disk().setFull(true);
+        } else if (step instanceof Step.Repair repair) {
+            return host(repair.node()).repair();
         } else if (step instanceof Step.Start start) {
             return host(start.node()).start();
         } else if (step instanceof Step.Cut cut) {
@@ -210,7 +219,7 @@ final class SimulatedCluster implements Host.Observer {
             repeated.ifPresent(event -> event(host(again.node()), event));
             return repeated.isPresent();
         } else if (step instanceof Step.Calm calm) {
-            new LivenessCheck(this).run(calm.down());
+            new LivenessCheck(this, calmSteps::add).run(calm.down());
         }
         return true;
     }

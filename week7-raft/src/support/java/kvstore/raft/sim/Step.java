@@ -40,6 +40,9 @@ public sealed interface Step {
     /** Fills a node's disk, so that the next save fails and the node stops. */
     record FullDisk(String node) implements Step {}
 
+    /** Cancels a node's scheduled crash, and frees its disk. */
+    record Repair(String node) implements Step {}
+
     /** Restarts a node from its persistent state. */
     record Start(String node) implements Step {}
 

@@ -106,22 +106,24 @@ final class TraceRecorder {
         return boxes;
     }
 
+    /** Names a message as the paper does. A narrow diagram omits the part up to the colon. */
     private static String label(Message message) {
         if (message instanceof Message.Vote vote) {
-            return vote.pre() ? "pre-vote?" : "vote?";
+            return vote.pre() ? "PreVote" : "RequestVote";
         } else if (message instanceof Message.Voted voted) {
-            return voted.granted() ? "yes" : "no";
+            return voted.granted() ? "granted" : "denied";
         } else if (message instanceof Message.Append append) {
             return append.entries().isEmpty()
                     ? "heartbeat"
-                    : append.entries().stream()
-                            .map(entry -> EntryText.of(entry).orElse("empty"))
-                            .collect(Collectors.joining(" "));
+                    : "AppendEntries: "
+                            + append.entries().stream()
+                                    .map(entry -> EntryText.of(entry).orElse("empty"))
+                                    .collect(Collectors.joining(" "));
         } else if (message instanceof Message.Appended appended) {
-            return (appended.accepted() ? "has " : "not after ") + appended.index();
+            return (appended.accepted() ? "success: has " : "failure: back to ") + appended.index();
         } else if (message instanceof Message.Install install) {
-            return "snapshot " + install.snapshot().index();
+            return "InstallSnapshot " + install.snapshot().index();
         }
-        return "installed";
+        return message.getClass().getSimpleName(); // a type that a student has added
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.raft.sim.Replayer.Played;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,16 @@ class ShrinkerTest {
         assertThat(shrinker.shrink()).isTrue();
         assertThat(shrinker.smallest().taken().steps()).singleElement().isInstanceOf(Step.Calm.class);
         assertThat(shrinker.smallest().failure()).map(Failure::check).contains(Check.LIVE);
+    }
+
+    @Test
+    void replayStopsAtTheStepAtWhichTimeIsUp() {
+        AtomicInteger steps = new AtomicInteger();
+
+        Played played = Replayer.play(failing().taken(), () -> steps.incrementAndGet() > 3);
+
+        assertThat(played.taken().steps()).hasSize(3);
+        assertThat(played.failure()).isEmpty();
     }
 
     @Test

@@ -24,8 +24,8 @@ import kvstore.course.learn.StudentCode;
 import kvstore.course.learn.StudentNodes;
 import kvstore.course.learn.command.WeekArguments;
 import kvstore.course.page.ReportFile;
+import kvstore.course.raft.ForkedSimulator.NodesFailedException;
 import kvstore.course.raft.RunPage;
-import kvstore.course.raft.SequenceDiagram;
 import kvstore.lab.bugs.BugInjector;
 import kvstore.lab.bugs.RaftBug;
 import kvstore.lab.bugs.SourceChange;
@@ -35,6 +35,7 @@ import kvstore.raft.sim.SeedSimulator;
 import kvstore.raft.trace.Findings;
 import kvstore.raft.trace.FoundViolation;
 import kvstore.raft.trace.RunTrace;
+import kvstore.raft.trace.SequenceDiagram;
 import kvstore.raft.trace.Simulator;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -152,27 +153,47 @@ public final class RaftCommand extends Subcommand {
             print(planted.name() + ": " + planted.what());
             print("breaks " + List.of(Rule.values()).get(planted.rule() - 1));
             print("");
-            for (String line : new BugInjector(sources).diff(planted)) {
-                print(line);
-            }
+            print(new BugInjector(sources).diff(planted));
             print("");
         }
         if (planted != null || basic) {
             simulator = changedNodes(planted);
         }
         if (context.flags().mine) {
-            simulator = StudentNodes.simulatorIn(
-                    into == null ? new StudentCode(context.environment()).raftCopy() : into,
-                    WeekArguments.root(),
-                    context::note);
+            return simulateMine(chosen);
         }
-        if (file != null) {
-            return show(simulator, simulator.replay(Files.readString(file, StandardCharsets.UTF_8)), "");
+        if (file == null && planted != null && !basic && seed == null && seeds == null && profile == null) {
+            return status(show(simulator, simulator.replay(planted.run()), ""));
         }
-        if (planted != null && !basic && seed == null && seeds == null && profile == null) {
-            return show(simulator, simulator.replay(planted.run()), "");
+        return status(simulate(simulator, chosen));
+    }
+
+    private static int status(Findings findings) {
+        return findings.found().isPresent() ? ExitStatus.DAMAGED : ExitStatus.DONE;
+    }
+
+    private Findings simulate(Simulator simulator, String chosen) throws IOException {
+        return file == null
+                ? search(simulator, chosen)
+                : show(simulator, simulator.replay(Files.readString(file, StandardCharsets.UTF_8)), "");
+    }
+
+    private int simulateMine(String chosen) throws IOException {
+        Path copy = into == null ? new StudentCode(context.environment()).raftCopy() : into;
+        try (StudentNodes nodes = StudentNodes.in(copy, WeekArguments.root(), context::note)) {
+            try {
+                Findings findings = simulate(nodes.simulator(), chosen);
+                print(html == null ? nodes.printed() : List.of()); // for a page, variants of the run were played last
+                if (findings.found().isPresent()) {
+                    print(nodes.save(findings.trace().orElseThrow()));
+                }
+                return status(findings);
+            } catch (NodesFailedException e) {
+                print(("RUN broken: " + e.getMessage()).lines().toList());
+                print(nodes.printed());
+                return ExitStatus.DAMAGED;
+            }
         }
-        return search(simulator, chosen);
     }
 
     private Simulator changedNodes(@Nullable RaftBug planted) throws IOException {
@@ -205,7 +226,7 @@ public final class RaftCommand extends Subcommand {
         return all.get(names.indexOf(name));
     }
 
-    private int search(Simulator simulator, String chosen) throws IOException {
+    private Findings search(Simulator simulator, String chosen) throws IOException {
         long first = seed == null ? 1 : seed;
         int count = seeds != null ? seeds : seed != null ? 1 : SEEDS;
         long start = System.nanoTime();
@@ -232,8 +253,9 @@ public final class RaftCommand extends Subcommand {
                 findings.crashes(),
                 findings.snapshots(),
                 findings.changes()));
-        print(findings.rulesDecided() + " of " + findings.rules().size() + " rules have decided something; checksum "
-                + Long.toHexString(findings.checksum()));
+        // Only state.applies reports a rule, and students need not call it.
+        String rules = findings.rulesDecided() + " of " + findings.rules().size() + " rules have decided something; ";
+        print((context.flags().mine ? "" : rules) + "checksum " + Long.toHexString(findings.checksum()));
         String again = findings.found().map(this::again).orElse("");
         return show(simulator, findings, again);
     }
@@ -250,7 +272,7 @@ public final class RaftCommand extends Subcommand {
     }
 
     /** @param again the command that reproduces a search result; empty when replaying a recorded run */
-    private int show(Simulator simulator, Findings findings, String again) throws IOException {
+    private Findings show(Simulator simulator, Findings findings, String again) throws IOException {
         String verdict = findings.found().map(RaftCommand::verdict).orElse("no check failed");
         StringBuilder text = new StringBuilder(verdict).append('\n');
         if (!again.isEmpty()) {
@@ -268,17 +290,20 @@ public final class RaftCommand extends Subcommand {
             RunTrace trace = findings.trace().get();
             text.append('\n').append(SequenceDiagram.of(trace, context.flags().style() == Style.PLAIN));
         }
-        if (!again.isEmpty()) {
+        findings.found()
+                .ifPresent(found -> found.text()
+                        .lines()
+                        .skip(1)
+                        .forEach(line -> text.append(line).append('\n')));
+        if (!again.isEmpty() && !context.flags().mine) { // the run of the student's nodes is saved instead
             text.append("\nThe same as a file:\n\n")
                     .append(findings.trace().orElseThrow().run());
         }
-        for (String line : text.toString().lines().toList()) {
-            print(line);
-        }
+        print(text.toString().lines().toList());
         if (html != null) {
             write(new ReportFile("--html", html), simulator, findings, verdict, text.toString());
         }
-        return findings.found().isPresent() ? ExitStatus.DAMAGED : ExitStatus.DONE;
+        return findings;
     }
 
     private static String verdict(FoundViolation found) {
@@ -302,6 +327,12 @@ public final class RaftCommand extends Subcommand {
                 command,
                 text);
         file.write(page);
+    }
+
+    private void print(List<String> lines) throws IOException {
+        for (String line : lines) {
+            print(line);
+        }
     }
 
     private void print(String line) throws IOException {

@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import kvstore.cli.Run;
+import kvstore.lab.bugs.SourceTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,7 +53,7 @@ class RaftCommandTest {
 
         assertThat(run.output())
                 .startsWith("LIVE broken in step 4: ")
-                .contains("pre-vote? -", "wants t1", "all faults end, but n2 n3 stay down");
+                .contains("PreVote -", "wants t1", "all faults end, but n2 n3 stay down");
         assertThat(run.output().lines().skip(2)).allMatch(line -> line.length() <= 80);
         assertThat(run.output().chars()).allMatch(letter -> letter < 128);
     }
@@ -73,6 +76,20 @@ class RaftCommandTest {
                 .containsPattern("seed [0-9]+: [0-9]+ steps, [0-9]+ after shrinking; again: kv raft --seed [0-9]+ "
                         + "--profile log --bug append-answered-before-saved\n")
                 .contains("The same as a file:\n\nnodes n");
+    }
+
+    @Test
+    void diagramShowsAnElectionThatFailsAfterTheFaultsHaveEnded() throws IOException {
+        String figure8 = Files.readString(SourceTree.find().root().resolve("docs/week7/runs/old-entry.run"));
+        Path calm = file(figure8.substring(0, figure8.lastIndexOf("n3 > n2")) + "n1 > n2 #3 lost\ncalm without n1\n");
+
+        assertThat(run.kv("raft", "--basic", "--bug", "old-terms-committed", calm.toString()))
+                .isEqualTo(3);
+
+        Matcher verdict = Pattern.compile("LC broken in step (\\d+): n3 leads term (\\d+)")
+                .matcher(run.output());
+        assertThat(verdict.find()).as(run::output).isTrue();
+        assertThat(run.output()).containsPattern("(?m)^" + verdict.group(1) + " .*leads t" + verdict.group(2));
     }
 
     @Test

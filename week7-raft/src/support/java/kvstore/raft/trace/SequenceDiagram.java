@@ -1,7 +1,6 @@
-package kvstore.course.raft;
+package kvstore.raft.trace;
 
 import java.util.List;
-import kvstore.raft.trace.RunTrace;
 import kvstore.raft.trace.RunTrace.Box;
 import kvstore.raft.trace.RunTrace.Frame;
 import kvstore.raft.trace.RunTrace.Node;
@@ -10,6 +9,10 @@ import kvstore.raft.trace.RunTrace.Node;
 public final class SequenceDiagram {
     private static final int WIDTH = 80;
     private static final int MARGIN = 4;
+
+    /** A failure is in the last row, so a run that could not be shrunk loses its beginning. */
+    private static final int MAX_ROWS = 200;
+
     private static final String LEGEND = "[1] is a committed entry of term 1, (1) is not committed yet";
 
     private final RunTrace trace;
@@ -41,7 +44,11 @@ public final class SequenceDiagram {
         Line names = new Line();
         trace.nodes().forEach(node -> names.put(column(node), node));
         text.append(names.finish());
-        for (int i = 1; i < trace.frames().size(); i++) {
+        int first = Math.max(1, trace.frames().size() - MAX_ROWS);
+        if (first > 1) {
+            text.append("rows 1 to ").append(first - 1).append(" are omitted\n");
+        }
+        for (int i = first; i < trace.frames().size(); i++) {
             text.append(row(i));
         }
         return text.append(LEGEND).append('\n').toString();
@@ -64,6 +71,14 @@ public final class SequenceDiagram {
         } else {
             arrow(line, frame, change);
         }
+        String row = line.finish();
+        return row.contains(change) ? row : row + below(frame.to(), change);
+    }
+
+    /** Shows a state change that does not fit into its row, because it may be the one that a check has rejected. */
+    private String below(String node, String change) {
+        Line line = new Line();
+        line.put(Math.min(column(node), WIDTH - change.length()), change);
         return line.finish();
     }
 
@@ -72,22 +87,24 @@ public final class SequenceDiagram {
         int from = column(frame.from());
         int to = column(frame.to());
         if (from < to) {
-            String label = cut(frame.label(), to - from - 5);
+            String label = fit(frame.label(), to - from - 4);
             line.put(from, label);
             line.fill(from + label.length() + 1, to - 2);
             line.put(to - 2, frame.lost() ? "✕" : "►");
-            line.put(to, cut(change, WIDTH - to));
+            line.put(to, change.length() <= WIDTH - to ? change : "");
         } else {
-            String changed = cut(change, from - to - 5);
+            String changed = change.length() <= from - to - 3 ? change : "";
             line.put(to, changed);
             int tip = to + changed.length() + (changed.isEmpty() ? 0 : 1);
             line.fill(tip + 1, from - 1);
             line.put(tip, frame.lost() ? "✕" : "◄");
-            line.put(from, cut(frame.label(), WIDTH - from));
+            line.put(from, fit(frame.label(), WIDTH - from));
         }
     }
 
-    private static String cut(String text, int length) {
+    /** Shortens a label, at first by the message's name before the colon. */
+    private static String fit(String label, int length) {
+        String text = label.length() <= length ? label : label.replaceFirst("^\\w+: ", "");
         return text.length() <= length ? text : text.substring(0, Math.max(0, length - 1)) + "…";
     }
 
