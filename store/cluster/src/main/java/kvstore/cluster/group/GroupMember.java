@@ -33,6 +33,7 @@ import kvstore.cluster.v1.SettingsReply;
 import kvstore.consensus.Consensus;
 import kvstore.consensus.NotProposedException;
 import kvstore.net.Durations;
+import kvstore.net.v1.Condition;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Write;
 
@@ -74,7 +75,12 @@ public final class GroupMember implements Closeable {
         this.configuration = new GroupConfiguration(log);
         this.clock = new GroupClock(log, machine, timer);
         this.proposals = new Proposals(
-                log::propose, log::pipelinesEntries, clock::millis, clock::isNeeded, log::expectEntriesEvery, timer);
+                new StampCheck(log::propose, this::hasCurrentStamp)::propose,
+                log::pipelinesEntries,
+                clock::millis,
+                clock::isNeeded,
+                log::expectEntriesEvery,
+                timer);
         clock.start(proposals::proposeTime);
     }
 
@@ -119,6 +125,13 @@ public final class GroupMember implements Closeable {
     /** Returns the keys that the locally applied log has changed recently. */
     public KeyHistory history() {
         return KeyHistory.of(machine.store());
+    }
+
+    /** The locks come first: a part that is resolved in between has then changed the stamp. */
+    private boolean hasCurrentStamp(Condition condition) {
+        return leads()
+                && locks().writersOf(condition.getKey()).isEmpty()
+                && history().stamp(condition.getKey()) == condition.getStamp();
     }
 
     /** Allocates a client ID through the log. */

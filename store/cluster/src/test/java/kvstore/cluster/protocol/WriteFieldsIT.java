@@ -231,7 +231,7 @@ class WriteFieldsIT {
     }
 
     @OnWritableServers("Condition.stamp")
-    void outdatedStampRefusesTheWriteExceptInACluster(ServerKind kind) {
+    void outdatedStampRefusesTheWrite(ServerKind kind) {
         TextClient client = servers.client(kind);
         long stamp =
                 client.accepted("get {key: '$b' with_stamp: true}").getFound().getStamp();
@@ -241,7 +241,7 @@ class WriteFieldsIT {
         client.put("$b", "1");
         client.write("changes {kind: DELETE key: '$b'}");
 
-        assertThat(client.write(write).getRefusedCondition()).isEqualTo(kind.isCluster() ? 0 : 1);
+        assertThat(client.write(write).getRefusedCondition()).isEqualTo(1);
     }
 
     @OnWritableServers({

@@ -58,26 +58,18 @@ final class TransactionCommands {
         }
         List<ByteString> reads = new ArrayList<>();
         List<ByteString> finds = new ArrayList<>(watched.keySet());
-        List<ByteString> guards = new ArrayList<>();
         List<OnEntries> actions = new ArrayList<>();
-        // A cluster's commit cannot detect that an absent key was created and deleted after its stamp was read. It does
-        // detect a change of any key of the transaction, so no update that the absent key guards is overwritten.
-        boolean guarded = watched.values().stream().anyMatch(stamp -> !stamp.exists());
         for (List<ByteString> words : transaction.commands()) {
             OnEntries action = prepare(words, session);
             reads.addAll(action.reads());
             finds.addAll(action.finds());
-            if (guarded && !action.readOnly()) {
-                guards.addAll(table.find(words).keys().in(words));
-            }
             actions.add(action);
         }
-        finds.addAll(guards);
         return new OnEntries(
                 reads,
                 finds,
                 List.copyOf(watched.keySet()),
-                draft -> execute(draft, watched, guards, actions),
+                draft -> execute(draft, watched, actions),
                 List::of,
                 actions.stream().allMatch(OnEntries::readOnly));
     }
@@ -91,15 +83,17 @@ final class TransactionCommands {
         }
     }
 
-    private static Answer execute(
-            WriteBuffer draft, Map<ByteString, KeyStamp> watched, List<ByteString> guards, List<OnEntries> actions) {
+    private static Answer execute(WriteBuffer draft, Map<ByteString, KeyStamp> watched, List<OnEntries> actions) {
         for (Map.Entry<ByteString, KeyStamp> key : watched.entrySet()) {
             if (!draft.stamp(key.getKey()).equals(key.getValue())) {
                 return Answer.NO_ARRAY;
             }
         }
+        if (watched.containsValue(KeyStamp.UNKNOWN) && !actions.stream().allMatch(OnEntries::readOnly)) {
+            throw new CommandException("EXECABORT Transaction discarded: this server cannot watch an absent key;"
+                    + " connect to the primary, or finish the upgrade of the cluster");
+        }
         watched.keySet().forEach(draft::dependOnStamp);
-        guards.forEach(draft::get);
         return Answer.all(actions.stream()
                 .map(action -> TentativeResults.decide(action, draft))
                 .toList());

@@ -33,7 +33,6 @@ import kvstore.net.SteppedTime;
 import kvstore.net.StoreService;
 import kvstore.net.link.Failures;
 import kvstore.net.redis.Action.OnEntries;
-import kvstore.net.v1.Condition;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Found;
 import kvstore.net.v1.Get;
@@ -65,7 +64,7 @@ final class BatchDriver implements StoreService, Closeable {
     /** Whether reads are served at once, like those of a single server from memory. */
     boolean quickReads;
 
-    /** Whether to ignore the stamps of conditions, like a cluster. */
+    /** Whether to report no stamps, like a leader of 0.7.0. */
     boolean ignoresStamps;
 
     boolean sharded;
@@ -180,8 +179,8 @@ final class BatchDriver implements StoreService, Closeable {
             return Failures.reply(request.getId(), Failures.of(failure.get(), "injected failure"));
         }
         Request.Builder sent = request.toBuilder();
-        if (ignoresStamps && request.hasWrite()) {
-            sent.getWriteBuilder().getConditionsBuilderList().forEach(Condition.Builder::clearStamp);
+        if (ignoresStamps && request.hasGet()) {
+            sent.getGetBuilder().clearWithStamp();
         }
         CompletableFuture<Reply> pending = new CompletableFuture<>();
         served.ask(List.of(sent.build()), pending::complete);

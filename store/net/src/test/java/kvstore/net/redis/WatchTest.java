@@ -51,13 +51,12 @@ class WatchTest {
     }
 
     @Test
-    void clusterDoesNotOverwriteAnUpdateThatALockGuardedJustBeforeTheCommit() {
+    void serverWithoutStampsRefusesATransactionThatWatchesAnAbsentKey() {
         server.ignoresStamps = true;
         server.ask(1, "WATCH lock");
-        beforeNextWrite("SET lock 1", "SET counter 7", "DEL lock");
 
-        assertThat(server.ask(1, "MULTI", "SET counter 1", "EXEC")).isEqualTo(ABORTED);
-        assertThat(server.ask(1, "GET counter")).isEqualTo("$1 7");
+        assertThat(server.ask(1, "MULTI", "SET counter 1", "EXEC")).startsWith("-EXECABORT");
+        assertThat(server.ask(1, "EXISTS counter")).isEqualTo(":0");
     }
 
     @Test
