@@ -255,9 +255,7 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
                         .build();
             }
         }
-        return changes(request, lineage, replicated.position()).toBuilder()
-                .setFenced(true)
-                .build();
+        return changes(request, lineage, replicated.position());
     }
 
     private FetchReply changes(FetchRequest request, Lineage lineage, long last) throws IOException {
@@ -266,6 +264,7 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
         }
         FetchReply.Builder reply =
                 FetchReply.newBuilder().setLastOperation(last).setRound(copies.lastRound());
+        reply.setFenced(Objects.requireNonNull(replicated.state()).isFenced());
         if (request.getNewestReign() != lineage.newest().id()) {
             reply.setLineage(lineage.toMessage());
         }

@@ -53,7 +53,7 @@ public final class Promotion {
             }
             long keepBytes = LeaderOptions.defaults().keepBytes();
             try (Standby standby = Standby.open(store, directory, options, keepBytes, primary, ids)) {
-                takeOver(standby, primary, note);
+                takeOver(standby, primary, ids, note);
                 return new Result(Standbys.promote(store, directory, options, ids), true);
             }
         }
@@ -78,9 +78,13 @@ public final class Promotion {
         }
     }
 
-    private static void takeOver(Standby standby, LeaderLink primary, Consumer<String> note) throws IOException {
+    private static void takeOver(Standby standby, LeaderLink primary, LongSupplier ids, Consumer<String> note)
+            throws IOException {
         try {
-            catchUp(standby, primary, false); // shortens the outage, and finds a refusal before the fence
+            // This shortens the outage, and finds a refusal before the fence.
+            if (!catchUp(standby, primary, false).getFenced()) {
+                standby.changeId(ids.getAsLong()); // or a clone could pass for this standby repeating its promotion
+            }
             note.accept("fencing " + primary.address() + ", which then rejects all requests");
             if (!catchUp(standby, primary, true).getFenced()) {
                 throw new IOException("the primary at " + primary.address() + " is of a release that cannot be fenced;"
@@ -100,13 +104,17 @@ public final class Promotion {
 
     /** Applies all writes that the primary has at its first response, and returns that response. */
     private static FetchReply catchUp(Standby standby, LeaderLink primary, boolean fence) throws IOException {
-        FetchReply first =
-                primary.fetch(standby.request(0).toBuilder().setFence(fence).build());
+        FetchReply first = primary.fetch(request(standby, fence));
         standby.apply(first);
         while (standby.position() < first.getLastOperation()) {
-            standby.apply(
-                    primary.fetch(standby.request(0).toBuilder().setFence(fence).build()));
+            standby.apply(primary.fetch(request(standby, fence)));
         }
         return first;
+    }
+
+    /** A fencing request confirms no writes, because the primary would count the new ID as another standby. */
+    private static FetchRequest request(Standby standby, boolean fence) {
+        FetchRequest request = standby.request(0);
+        return fence ? request.toBuilder().setFence(true).setWhole(false).build() : request;
     }
 }

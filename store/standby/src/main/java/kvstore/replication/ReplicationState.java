@@ -95,6 +95,10 @@ record ReplicationState(Role role, long copy, long offset, long wholeAt, String 
         return equals(fencedBy(standby));
     }
 
+    ReplicationState withCopy(long id) {
+        return new ReplicationState(role, id, offset, wholeAt, leader, lineage);
+    }
+
     ReplicationState with(Lineage changed) {
         return new ReplicationState(role, copy, offset, wholeAt, leader, changed);
     }

@@ -108,6 +108,11 @@ public final class Standby implements Closeable {
         }
     }
 
+    /** Durably takes a new replica ID, which a clone of this directory does not share. */
+    void changeId(long id) throws IOException {
+        replicated.become(state().withCopy(id));
+    }
+
     /** Returns whether the initial copy still has to be completed with {@link #copy}. */
     public boolean isCopying() {
         return state().role() == Role.COPYING;

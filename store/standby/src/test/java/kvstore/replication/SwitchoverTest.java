@@ -102,6 +102,18 @@ class SwitchoverTest {
     }
 
     @Test
+    void cloneOfAPromotedStandbyIsNotPromotedToo() throws IOException {
+        Machine clone = new Machine(second.disk
+                .history()
+                .state("after " + second.disk.operationCount() + ": none")
+                .disk());
+
+        assertThat(promote(second, link).fenced()).isTrue();
+
+        assertRemainsStandby(clone, link, "was replaced");
+    }
+
+    @Test
     void primaryThatIgnoresTheFenceIsNotAbandoned() {
         assertRemainsStandby(
                 second,
