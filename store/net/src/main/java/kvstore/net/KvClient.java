@@ -39,8 +39,8 @@ import kvstore.net.client.RetryLoop;
 import kvstore.net.client.Route;
 import kvstore.net.client.Writes;
 import kvstore.net.link.HostResolver;
+import kvstore.net.link.OneShard;
 import kvstore.net.link.Ranges;
-import kvstore.net.link.WholeStore;
 import kvstore.net.v1.Compact;
 import kvstore.net.v1.Flush;
 import kvstore.net.v1.Get;
@@ -139,12 +139,12 @@ public final class KvClient implements ClusterStore {
 
     /** Connects with a login and a retry timeout, as in {@link #connect(String, Duration)}. */
     public static KvClient connect(String addresses, Login login, Duration maxWait) throws IOException {
-        return connect(addresses, new HandshakeState(login, WholeStore.expected()), maxWait);
+        return connect(addresses, new HandshakeState(login), maxWait);
     }
 
     /** Connects to one server of a sharded store, which other clients cannot read. For {@code ShardedStore}. */
     public static KvClient connectToShard(String address, Login login) throws IOException {
-        return connect(address, new HandshakeState(login), TIMEOUT);
+        return connect(address, new HandshakeState(login, OneShard.expected()), TIMEOUT);
     }
 
     private static KvClient connect(String addresses, HandshakeState greeting, Duration maxWait) throws IOException {

@@ -17,7 +17,7 @@ import kvstore.net.link.Authentication;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Listeners;
 import kvstore.net.link.NetworkThread;
-import kvstore.net.link.WholeStore;
+import kvstore.net.link.OneShard;
 import kvstore.net.link.Workers;
 import kvstore.net.server.OpenSnapshots;
 import kvstore.net.server.ReaderBudget;
@@ -72,7 +72,7 @@ public final class KvServer implements Closeable {
         this.server = Listeners.forGrpc(address, loops, limit, authentication)
                 .addTransportFilter(singleCalls)
                 // The last interceptor runs first, so a call that was queued still has its caller.
-                .addService(ServerInterceptors.intercept(endpoint, new WholeStore(), authentication, singleCalls))
+                .addService(ServerInterceptors.intercept(endpoint, new OneShard(), authentication, singleCalls))
                 .addServices(Stream.concat(others.stream(), wellKnown.all().stream())
                         .map(other -> ServerInterceptors.intercept(
                                 other, authentication.guard().observers()))
@@ -90,16 +90,28 @@ public final class KvServer implements Closeable {
     }
 
     /**
-     * Starts a server.
+     * Starts a server without TLS, for clients on this machine.
      *
-     * @param host the name or address on which to listen, such as {@code 127.0.0.1}
+     * @param host the loopback name or address on which to listen, such as {@code 127.0.0.1}
      * @param port 0 for any free port
      * @param others additional gRPC services to serve at the same address
      * @throws IOException if the address cannot be used, such as a port that is in use
      */
     public static KvServer start(StoreService service, String host, int port, BindableService... others)
             throws IOException {
-        return start(service, host, port, new ReplyMemory(Runtime.getRuntime().maxMemory() / 4), others);
+        return start(service, host, port, Protection.ofLoopback(host), others);
+    }
+
+    /** Starts a server on any host. With {@link Protection#NONE}, every client that reaches it has full access. */
+    public static KvServer start(
+            StoreService service, String host, int port, Protection protection, BindableService... others)
+            throws IOException {
+        return new KvServer(
+                service,
+                Address.toListenOn(host, port),
+                new ReplyMemory(Runtime.getRuntime().maxMemory() / 4),
+                Authentication.ofSingleServer(protection),
+                List.of(others));
     }
 
     static KvServer start(StoreService service, String host, int port, ReplyMemory memory, BindableService... others)

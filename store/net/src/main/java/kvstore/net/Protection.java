@@ -1,5 +1,6 @@
 package kvstore.net;
 
+import java.io.IOException;
 import kvstore.net.link.Encryption;
 import kvstore.net.v1.Failure.Reason;
 
@@ -11,6 +12,19 @@ public record Protection(Encryption encryption, Guard guard) {
     /** Returns the settings of a server without user accounts. */
     public static Protection of(Encryption encryption) {
         return new Protection(encryption, Guard.WITHOUT_USERS);
+    }
+
+    /**
+     * Returns the settings of a server whose program has chosen none.
+     *
+     * @throws IllegalArgumentException if other machines could reach the host
+     */
+    public static Protection ofLoopback(String host) throws IOException {
+        if (!Address.toListenOn(host, 0).getAddress().isLoopbackAddress()) {
+            throw new IllegalArgumentException("without TLS, any client that reaches " + host + " can read and change"
+                    + " everything; pass a Protection with certificates, or Protection.NONE to accept that");
+        }
+        return NONE;
     }
 
     /**

@@ -77,7 +77,8 @@ final class ShardGuard {
                 .collect(Collectors.joining(","));
         return Failures.of(
                 Reason.INVALID,
-                "this server holds only one shard; use --sharded --connect " + servers + ", or ShardedStore in Java");
+                "this server holds only one shard; use --sharded --connect " + servers
+                        + ", or ShardedStore in Java, of release 0.8.0 or later");
     }
 
     /**

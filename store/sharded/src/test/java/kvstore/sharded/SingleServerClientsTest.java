@@ -14,6 +14,7 @@ import java.util.List;
 import kvstore.KeyRange;
 import kvstore.net.KvClient;
 import kvstore.net.Login;
+import kvstore.net.StoreConnection;
 import kvstore.net.Watch;
 import kvstore.net.WatchQuery;
 import kvstore.net.redis.RedisServer;
@@ -71,6 +72,15 @@ class SingleServerClientsTest {
         }
         try (ShardedStore store = servers.open("ab")) {
             assertThat(store.get(KEY)).isEqualTo(KEY);
+        }
+    }
+
+    @Test
+    void clientThatSendsNoHeaderCannotReadOneShard() throws Exception {
+        servers.open("ab").close();
+
+        try (StoreConnection bare = StoreConnection.open(servers.addressOf('a'))) {
+            assertRefused(() -> bare.snapshot(false).get());
         }
     }
 

@@ -18,6 +18,7 @@ import kvstore.net.Login;
 import kvstore.net.StoreConnection;
 import kvstore.net.client.ConnectionProblem;
 import kvstore.net.link.Channels;
+import kvstore.net.link.OneShard;
 import kvstore.replication.v1.FetchReply;
 import kvstore.replication.v1.FetchRequest;
 import kvstore.replication.v1.ReplicationGrpc;
@@ -76,7 +77,7 @@ public final class RemoteLeader implements LeaderLink {
      */
     @Override
     public Cursor scan(KeyRange range) throws IOException {
-        StoreConnection connection = StoreConnection.open(address, login);
+        StoreConnection connection = StoreConnection.open(address, login, OneShard.expected());
         try {
             Snapshot snapshot = connection.snapshot(true).get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return new CursorOverNetwork(connection, snapshot, snapshot.scan(range));

@@ -141,17 +141,17 @@ public final class RedisServer implements Closeable {
     }
 
     /**
-     * Starts a server.
+     * Starts a server without TLS, for clients on this machine.
      *
-     * @param host the name or address on which to listen, such as {@code 127.0.0.1}
+     * @param host the loopback name or address on which to listen, such as {@code 127.0.0.1}
      * @param port 0 for any free port
      * @throws IOException if the address cannot be used, such as a port that is in use
      */
     public static RedisServer start(StoreService service, String host, int port) throws IOException {
-        return start(service, host, port, Protection.NONE);
+        return start(service, host, port, Protection.ofLoopback(host));
     }
 
-    /** Starts a server with the given TLS and authentication settings. */
+    /** Starts a server on any host. With {@link Protection#NONE}, every client that reaches it has full access. */
     public static RedisServer start(StoreService service, String host, int port, Protection protection)
             throws IOException {
         return new RedisServer(

@@ -12,7 +12,7 @@ import kvstore.net.link.Authentication;
 import kvstore.net.link.Callbacks;
 import kvstore.net.link.Failures;
 import kvstore.net.link.NetworkThread;
-import kvstore.net.link.WholeStore;
+import kvstore.net.link.OneShard;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.HelloReply;
 import kvstore.net.v1.HelloRequest;
@@ -104,7 +104,7 @@ public final class StoreEndpoint extends StoreGrpc.StoreImplBase {
 
     /** Returns the service view for the caller of the current call. */
     private StoreService service() {
-        return (WholeStore.isExpected() ? service : service.asShard()).as(Authentication.caller());
+        return (OneShard.isExpected() ? service.asShard() : service).as(Authentication.caller());
     }
 
     private SnapshotRequests requests() {

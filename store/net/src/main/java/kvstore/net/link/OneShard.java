@@ -10,13 +10,13 @@ import io.grpc.ServerInterceptor;
 import io.grpc.stub.MetadataUtils;
 
 /**
- * The gRPC header by which a client declares that it expects the whole store, so that one server of a sharded store
- * rejects its reads. Sharded clients and standbys omit it.
+ * The gRPC header by which sharded clients and standbys declare that they expect only this server's keys. Without it,
+ * one server of a sharded store rejects reads.
  */
-public final class WholeStore implements ServerInterceptor {
+public final class OneShard implements ServerInterceptor {
     private static final Metadata.Key<String> HEADER =
-            Metadata.Key.of("kv-whole-store", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Context.Key<Boolean> EXPECTED = Context.keyWithDefault("kvstore.wholeStore", false);
+            Metadata.Key.of("kv-one-shard", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Context.Key<Boolean> EXPECTED = Context.keyWithDefault("kvstore.oneShard", false);
 
     /** Returns an interceptor that adds the header to outgoing calls. */
     public static ClientInterceptor expected() {
