@@ -6,10 +6,12 @@ import static kvstore.simple.cluster.TestCluster.keyOf;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import kvstore.simple.cluster.SimulatedGroups.Fate;
+import kvstore.simple.server.Reply;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -17,6 +19,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(FailureReport.class)
 class ProjectJoinTest {
     private static final int REPEATED_JOIN = 3;
+
+    /** The attempts that rule 4 demands for one request. */
+    private static final int ONE_REQUEST = 2 * Groups.NODES;
 
     /** What clients do after the first join. */
     private static final List<Consumer<TestCluster>> STEPS = List.of(
@@ -68,6 +73,14 @@ class ProjectJoinTest {
     void joinResumesAfterAnOutageOfTheGroups() throws Exception {
         interruptEverywhere(Fate.REQUEST_LOST, false, 0);
         interruptEverywhere(Fate.REPLY_LOST, false, 0);
+    }
+
+    /** The other group still accepts the new ring and the deletions, so only the router can stop the join. */
+    @Test
+    void joinLosesNoKeyIfOnlyOneGroupIsUnreachable() throws Exception {
+        isolateEverywhere(2, Integer.MAX_VALUE);
+        isolateEverywhere(2, ONE_REQUEST);
+        isolateEverywhere(1, ONE_REQUEST);
     }
 
     @Test
@@ -125,6 +138,30 @@ class ProjectJoinTest {
                 cluster.restartRouter();
             }
             finish(cluster, lateStep);
+        }
+    }
+
+    /** From one message of a join on, a number of messages to one group are lost. */
+    private static void isolateEverywhere(int isolated, int lost) throws IOException {
+        boolean isReached = true;
+        for (int message = 1; isReached; message++) {
+            TestCluster cluster = new TestCluster();
+            cluster.situation = "after only group " + isolated + " was unreachable from message " + message
+                    + " of JOIN 2" + (lost == ONE_REQUEST ? ", for " + lost + " attempts" : "");
+            AtomicInteger left = new AtomicInteger(lost);
+            BooleanSupplier reached = cluster.atMessage(message, (group, node) -> {
+                cluster.network = (to, anyNode) ->
+                        to == isolated && left.getAndDecrement() > 0 ? Fate.REQUEST_LOST : Fate.DELIVERED;
+                return cluster.network.fate(group, node);
+            });
+            boolean hasJoined = cluster.call("JOIN", 2).equals(Reply.ok());
+            isReached = reached.getAsBoolean();
+            cluster.network = RELIABLE;
+            cluster.assertContents();
+            if (!hasJoined) {
+                cluster.join(2);
+            }
+            cluster.assertPlacement(1, 2);
         }
     }
 

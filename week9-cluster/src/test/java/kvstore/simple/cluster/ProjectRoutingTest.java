@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import kvstore.simple.cluster.SimulatedGroups.Fate;
@@ -111,6 +112,32 @@ class ProjectRoutingTest {
                     .contains(catchThrowable(() -> oneServer.handle(Command.of(words)))
                             .getMessage());
         }
+    }
+
+    /** The router's commands are your design, so the test records them, and sends them and their tails as a client. */
+    @Test
+    void clientCannotSendTheRoutersOwnCommands() throws Exception {
+        TestCluster cluster = new TestCluster(2);
+        cluster.restartRouter();
+        cluster.assertContents();
+        Commands oneServer = new Commands(SimulatedGroups.newStore());
+        Set<String> tried = new HashSet<>(Set.of("JOIN/1", "OWNER/1"));
+
+        for (Command sent : cluster.groups.received()) {
+            for (int first = 0; first < sent.words().size(); first++) {
+                Command tail =
+                        new Command(sent.words().subList(first, sent.words().size()));
+                boolean isNew = tried.add(tail.name() + "/" + tail.arguments());
+                if (isNew && catchThrowable(() -> oneServer.handle(tail)) != null) {
+                    cluster.expectFailure(tail.words().toArray());
+                }
+            }
+        }
+
+        cluster.assertContents();
+        cluster.restartRouter();
+        cluster.assertContents();
+        cluster.assertPlacement(1, 2);
     }
 
     @Test

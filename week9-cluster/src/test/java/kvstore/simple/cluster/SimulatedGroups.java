@@ -49,6 +49,7 @@ final class SimulatedGroups {
 
     private final List<List<KeyValueStore>> replicas = new ArrayList<>();
     private final List<Message> delayed = new ArrayList<>();
+    private final List<Command> received = new ArrayList<>();
 
     /** Has its own lock, so that it can be shown while a shard hangs. */
     private final List<String> trace = Collections.synchronizedList(new ArrayList<>());
@@ -103,6 +104,7 @@ final class SimulatedGroups {
 
     /** Executes a command directly on a group. */
     synchronized Reply execute(int group, Command command) throws IOException {
+        received.add(command);
         Reply reply = executeOn(replicas.get(group - 1).get(0), command);
         if (!command.isRead()) {
             assertThat(executeOn(replicas.get(group - 1).get(1), command))
@@ -120,6 +122,11 @@ final class SimulatedGroups {
         } catch (IOException e) {
             throw new AssertionError("this exception would stop every node of the group: command=" + command, e);
         }
+    }
+
+    /** Returns the commands that the groups have executed so far. */
+    synchronized List<Command> received() {
+        return List.copyOf(received);
     }
 
     /** Returns all that a group stores, and asserts that its replicas are equal. */
