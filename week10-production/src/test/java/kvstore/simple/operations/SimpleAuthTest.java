@@ -49,12 +49,19 @@ class SimpleAuthTest {
     void hashesAreComparedInConstantTime() throws IOException {
         assertThat(stored().matches(PASSWORD)).isTrue();
 
-        try (InputStream in = Objects.requireNonNull(PasswordHash.class.getResourceAsStream("PasswordHash.class"))) {
-            boolean callsIsEqual = new String(in.readAllBytes(), ISO_8859_1).contains("isEqual");
-            assertThat(callsIsEqual)
-                    .as("PasswordHash calls MessageDigest.isEqual")
-                    .isTrue();
-        }
+        assertThat(passwordHashMentions("isEqual"))
+                .as("PasswordHash calls MessageDigest.isEqual")
+                .isTrue();
+    }
+
+    /** Predictable salts look random too, so this test looks for the JDK's secure generator. */
+    @Test
+    void saltsAreUnpredictable() throws IOException {
+        assertThat(PasswordHash.of(PASSWORD, ITERATIONS).salt()).isNotEmpty();
+
+        assertThat(passwordHashMentions("java/security/SecureRandom"))
+                .as("PasswordHash uses a SecureRandom")
+                .isTrue();
     }
 
     @Test
@@ -136,5 +143,11 @@ class SimpleAuthTest {
             executed.add(command.name());
             return EXECUTED;
         });
+    }
+
+    private static boolean passwordHashMentions(String name) throws IOException {
+        try (InputStream in = Objects.requireNonNull(PasswordHash.class.getResourceAsStream("PasswordHash.class"))) {
+            return new String(in.readAllBytes(), ISO_8859_1).contains(name);
+        }
     }
 }

@@ -6,13 +6,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import kvstore.simple.server.Client;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Handler;
@@ -27,6 +30,7 @@ class SimpleShutdownTest {
 
     private static final Duration SHORT = Duration.ofMillis(20);
     private static final long HANG_SECONDS = 20;
+    private static final int RACES = 450;
 
     /** Each permit lets one SLOW command finish. */
     private final Semaphore finish = new Semaphore(0);
@@ -94,6 +98,29 @@ class SimpleShutdownTest {
         assertThat(List.of(result(first), result(second))).containsOnly(Reply.ok());
     }
 
+    /**
+     * No test can stop a thread between two synchronized blocks, so this one lets a command and a drain race for the lock,
+     * in each order. A right solution passes every race.
+     */
+    @Test
+    void drainNeverMissesACommandThatIsAboutToStart() throws Exception {
+        for (int race = 0; race < RACES; race++) {
+            CompletableFuture<Boolean> drained = new CompletableFuture<>();
+            Shutdown racing = new Shutdown(command -> new Reply.Status("drained=" + drained.join()));
+            FutureTask<Reply> reply = new FutureTask<>(() -> send(racing, "SET"));
+            FutureTask<Boolean> drain = new FutureTask<>(() -> racing.drain(Duration.ZERO));
+            List<List<Runnable>> queues = List.of(List.of(reply), List.of(reply, drain), List.of(drain, reply));
+
+            race(racing, queues.get(race % queues.size()));
+            drain.run(); // unless it was queued; then it has started already
+            drained.complete(result(drain));
+
+            assertThat(result(reply))
+                    .withFailMessage("a command started after drain had reported that none was in progress")
+                    .isNotEqualTo(new Reply.Status("drained=true"));
+        }
+    }
+
     @Test
     void stopDrainsThenClosesTheConnectionsThenTheStore() throws Exception {
         var unused = startSlowCommand(shutdown);
@@ -153,6 +180,23 @@ class SimpleShutdownTest {
         Future<Reply> reply = inThread(() -> send(handler, "SLOW"));
         Eventually.isTrue(() -> finish.getQueueLength() > waiting);
         return reply;
+    }
+
+    /** Queues the tasks for a lock, and releases it. Returns just as a single task gets the lock, to race with it. */
+    private static void race(Object lock, List<Runnable> tasks) {
+        List<Thread> threads = new ArrayList<>();
+        synchronized (lock) {
+            for (Runnable task : tasks) {
+                Thread thread = start(task);
+                threads.add(thread);
+                while (thread.getState() == Thread.State.RUNNABLE) {
+                    LockSupport.parkNanos(1);
+                }
+            }
+        }
+        while (threads.size() == 1 && threads.get(0).getState() == Thread.State.BLOCKED) {
+            Thread.onSpinWait();
+        }
     }
 
     private static void awaitWaiting(Thread thread) throws Exception {
