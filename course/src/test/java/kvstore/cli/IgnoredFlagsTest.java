@@ -69,7 +69,7 @@ class IgnoredFlagsTest {
             entry("simulate", "memtable-size compaction"),
             entry("inspect|gym|raft", "mine"),
             entry("learn run|raft node|raft start", "mine data"),
-            entry("learn stop|raft kill|raft status|raft stop", "data"),
+            entry("learn stop|learn watch|raft kill|raft status|raft stop", "data"),
             entry("help", "mine"),
             entry(
                     "certs|certs create|certs renew|certs user|completion|learn|learn bugs|learn check"

@@ -19,7 +19,9 @@ import kvstore.cli.cluster.NodePorts;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
+import kvstore.cli.terminal.Output;
 import kvstore.course.learn.Week;
+import kvstore.course.raft.node.NodeTable;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.directory.CheckedText;
 import kvstore.directory.DataDirectory;
@@ -298,6 +300,11 @@ public final class Deployment {
         }
         reportCrashes(selected, environment);
         return killed;
+    }
+
+    /** Prints the state of the Raft nodes whenever it changes, until none runs. */
+    public void watch(Output out) throws IOException, InterruptedException {
+        NodeTable.watch(groups, out);
     }
 
     /** Prints the stack traces of the nodes of a cluster that crashed in their last run. */

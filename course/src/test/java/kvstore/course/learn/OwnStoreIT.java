@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import kvstore.cli.Run;
 import kvstore.ports.FreePorts;
@@ -135,6 +136,27 @@ class OwnStoreIT {
         assertThat(start(WEEK9)).isEqualTo(2);
         assertThat(run.errors()).contains("cannot replay");
         assertThat(run.kv("raft", "start", "--data=" + data.resolve("g1"))).isEqualTo(2);
+    }
+
+    @Test
+    void watchShowsEachNodeUntilAllHaveStopped() throws Exception {
+        assertThat(kv("learn", "watch", "week7")).isEqualTo(2);
+        assertThat(run.errors()).contains("kv learn run week7");
+        assertThat(kv("learn", "run", "week7", "n1", "n2", "--port=" + port))
+                .as(run::errors)
+                .isZero();
+        Run watcher = new Run(student.directory());
+
+        CompletableFuture<Integer> watching =
+                CompletableFuture.supplyAsync(() -> watcher.kv("learn", "watch", "week7", "--data=" + data));
+        Eventually.isTrue(() -> watcher.output().contains("leader"));
+        assertThat(kv("learn", "stop", "week7")).isZero();
+
+        assertThat(watching.get()).isZero();
+        assertThat(watcher.output())
+                .containsPattern("role +term +log +commit")
+                .containsPattern("n[12] +\\S+ +leader +\\d+ +\\d+ +\\d+")
+                .containsPattern("n1 .* not running\nn2 .* not running\nn3 .* not running");
     }
 
     @Test

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** {@code kv learn start|status|check|run|stop|hint|solution|bugs|export}. */
+/** {@code kv learn start|status|check|run|watch|stop|hint|solution|bugs|export}. */
 @Command(
         name = "learn",
         mixinStandardHelpOptions = true,
@@ -37,6 +37,7 @@ public final class LearnCommand implements Callable<Integer> {
         line.addSubcommand("status", new LearnStatusCommand(context));
         line.addSubcommand("check", new LearnCheckCommand(context));
         line.addSubcommand("run", new LearnRunCommand(context));
+        line.addSubcommand("watch", new LearnWatchCommand(context));
         line.addSubcommand("stop", new LearnStopCommand(context));
         line.addSubcommand("hint", new LearnHintCommand(context));
         line.addSubcommand("solution", new LearnSolutionCommand(context));
@@ -49,7 +50,7 @@ public final class LearnCommand implements Callable<Integer> {
     public Integer call() {
         throw new CommandLine.ParameterException(
                 spec.commandLine(),
-                "learn needs a subcommand: kv learn start WEEK, status, check WEEK, run WEEK, stop WEEK, hint WEEK TASK, solution WEEK TASK, bugs WEEK, or export DIR");
+                "learn needs a subcommand: kv learn start WEEK, status, check WEEK, run WEEK, watch WEEK, stop WEEK, hint WEEK TASK, solution WEEK TASK, bugs WEEK, or export DIR");
     }
 
     /** For help and completion. */

@@ -24,7 +24,11 @@ final class ProcessArguments {
     }
 
     Path directory(CommandContext context) {
+        return directory(context, week());
+    }
+
+    static Path directory(CommandContext context, Week week) {
         String data = context.flags().data;
-        return data == null ? Path.of("run", week().toString()) : Path.of(data);
+        return data == null ? Path.of("run", week.toString()) : Path.of(data);
     }
 }

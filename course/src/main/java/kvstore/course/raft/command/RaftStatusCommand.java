@@ -3,50 +3,41 @@ package kvstore.course.raft.command;
 import static kvstore.cli.command.FlagGroup.DATA;
 
 import java.io.IOException;
-import java.util.Locale;
+import java.util.Map;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.course.launch.Deployment;
+import kvstore.course.raft.node.NodeTable;
 import kvstore.course.raft.node.RaftCluster;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
 /** {@code kv raft status}. */
 @Command(
         name = "status",
-        description = "Lists the nodes created by 'kv raft start'.",
+        description = "Shows the role, term, log length and commit index of the nodes of 'kv raft start'.",
         footer = {"", "Exit status: 0 if all nodes respond, otherwise 4."})
 @Uses(DATA)
 final class RaftStatusCommand extends Subcommand {
+    @Option(names = "--watch", description = "Print the table whenever it changes, until Ctrl-C or until no node runs.")
+    boolean watch;
+
     RaftStatusCommand(CommandContext context) {
         super(context);
     }
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        int status = ExitStatus.DONE;
         RaftCluster cluster = RaftStartCommand.existing(context);
         Deployment.reportCrashes(cluster, context.environment());
-        for (RaftCluster.Node node : cluster.nodes()) {
-            context.out().println(node.name() + "  " + node.address() + "  " + state(node));
-            status = node.stats().isEmpty() ? ExitStatus.IO_ERROR : status;
+        if (watch) {
+            Deployment.of(cluster).watch(context.out());
+            return ExitStatus.DONE;
         }
-        return status;
-    }
-
-    private static String state(RaftCluster.Node node) {
-        if (node.pid().isEmpty()) {
-            return "does not run; 'kv raft start' starts it";
-        }
-        return node.stats().isEmpty()
-                ? "does not answer; process " + node.pid().getAsLong()
-                : String.format(
-                        Locale.ROOT,
-                        "%s  term %d, %d %s committed",
-                        node.leads() ? "leads  " : "follows",
-                        node.term(),
-                        node.committed(),
-                        node.committed() == 1 ? "entry" : "entries");
+        NodeTable table = NodeTable.of(Map.of("", cluster));
+        table.print(context.out());
+        return table.allRespond() ? ExitStatus.DONE : ExitStatus.IO_ERROR;
     }
 }

@@ -24,6 +24,7 @@ import kvstore.net.StoreConnection;
 import kvstore.net.v1.Figure;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.Stats;
+import kvstore.raft.Role;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.raft.RaftServer;
@@ -37,6 +38,8 @@ public final class RaftCluster {
     static final String HOST = "127.0.0.1";
 
     static final String LEADS = "leads";
+    static final String ROLE = "role";
+    static final String LAST_INDEX = "last_index";
     static final String TERM = "term";
     static final String COMMITTED = "committed";
 
@@ -58,6 +61,16 @@ public final class RaftCluster {
         /** Whether the node believes that it is the leader. */
         public boolean leads() {
             return stat(LEADS) == 1;
+        }
+
+        /** The node's role; a follower if it does not respond. */
+        public Role role() {
+            return Role.values()[(int) stat(ROLE)];
+        }
+
+        /** The index of the last entry in the node's log, including those that a snapshot has replaced. */
+        public long lastIndex() {
+            return stat(LAST_INDEX);
         }
 
         /** The node's current term. */
