@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Follows the {@code next} links of the project's own course. */
 class MainPathTest {
-    private static final int WEEKS = 12;
+    private static final int WEEKS = 10;
 
     private final Map<String, MarkdownPage> pages = new TreeMap<>();
     private final List<String> path;
@@ -36,7 +36,7 @@ class MainPathTest {
         assertThat(path)
                 .containsSubsequence(introductions)
                 .containsSubsequence("docs/week9/README.md", "docs/week9/project.md", "docs/week10/README.md")
-                .endsWith("docs/week12/finish.md");
+                .endsWith("docs/week10/finish.md");
     }
 
     @Test
@@ -55,6 +55,7 @@ class MainPathTest {
     }
 
     private static boolean isOptional(MarkdownPage page) {
-        return page.sections().get(0).text().contains(" Optional: ");
+        return page.path().matches("docs/week1[12]/.*")
+                || page.sections().get(0).text().contains(" Optional: ");
     }
 }

@@ -25,6 +25,7 @@ import kvstore.course.standalone.StartCluster;
 import kvstore.course.standalone.StartServer;
 import kvstore.course.standalone.StartService;
 import kvstore.course.standalone.StartServiceCluster;
+import kvstore.course.standalone.StartShardedService;
 import kvstore.course.standalone.StartShards;
 import kvstore.course.standalone.StartShell;
 import kvstore.io.RealDisk;
@@ -113,7 +114,7 @@ public final class Export {
         Class<?> main = switch (latest) {
             case WEEK1, WEEK2, WEEK3 -> StartShell.class;
             case WEEK4, WEEK5, WEEK6 -> StartServer.class;
-            case WEEK10 -> hasWorkingRaft() ? StartServiceCluster.class : StartService.class;
+            case WEEK10 -> finishedService();
             default -> entryPointOf(latest);
         };
         Week storage = latest.engine().isPresent() ? latest : Week.WEEK3;
@@ -132,6 +133,9 @@ public final class Export {
         }
         services.values().forEach(provider -> entryPoints.add(provider.getName()));
         weeks.forEach(week -> entryPoints.add(entryPointOf(week.week()).getName()));
+        if (main == StartShardedService.class) {
+            entryPoints.remove(StartShards.class.getName()); // it would serve the same directory without the password
+        }
         try (ScratchDirectory scratch = Compilation.scratch()) {
             ExportSources sources = new ExportSources(root, scratch.path(), notes);
             Map<String, byte[]> files = new TreeMap<>();
@@ -162,10 +166,16 @@ public final class Export {
         }
     }
 
-    /** Returns whether the student has started a week that uses Raft, and its node has no stub. */
-    private boolean hasWorkingRaft() {
-        return weeks.stream()
-                .anyMatch(week -> (week.week().hasNodes() || week.week() == Week.WEEK9) && week.works(weeks));
+    /** Returns week 10's service on the largest store that the student has finished. */
+    private Class<?> finishedService() {
+        List<Week> finished = weeks.stream()
+                .filter(week -> week.works(weeks))
+                .map(ExportedWeek::week)
+                .toList();
+        if (finished.contains(Week.WEEK9)) {
+            return StartShardedService.class;
+        }
+        return finished.stream().anyMatch(Week::hasNodes) ? StartServiceCluster.class : StartService.class;
     }
 
     private static Class<?> engineOf(Week week) {

@@ -1,5 +1,6 @@
 package kvstore.course.standalone;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kvstore.KeyValueStore;
@@ -26,14 +28,17 @@ final class LocalNodes {
     /** Set by the shutdown hook. */
     private volatile boolean isStopping;
 
-    private record Member(int port, Invocation.Program program) {}
+    /** The processes that have been started. The shutdown hook reads them. */
+    private final Map<Member, Process> started = new ConcurrentHashMap<>();
+
+    private record Member(int port, Invocation.Program program, boolean isRouter) {}
 
     LocalNodes(Invocation invocation) {
         this.invocation = invocation;
     }
 
-    void add(String name, int port, Invocation.Program program) {
-        members.put(name, new Member(port, program));
+    void addRouter(String name, int port, Invocation.Program program) {
+        members.put(name, new Member(port, program, true));
     }
 
     /**
@@ -63,7 +68,7 @@ final class LocalNodes {
                     + (invocation.port() + cluster.firstPort() - basePort) + "; pass that port, or another directory");
         }
         for (String name : cluster.names()) {
-            add(group + name, cluster.redisPort(name), programs.apply(name));
+            members.put(group + name, new Member(cluster.redisPort(name), programs.apply(name), false));
         }
     }
 
@@ -84,21 +89,12 @@ final class LocalNodes {
 
     private void runAll(Class<?> main) throws IOException {
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopAll));
-        String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         List<CompletableFuture<Void>> exits = new ArrayList<>();
         for (Map.Entry<String, Member> member : members.entrySet()) {
             String name = member.getKey();
-            Process process = new ProcessBuilder(
-                            java,
-                            "-XX:+UseSerialGC",
-                            "-cp",
-                            System.getProperty("java.class.path"),
-                            main.getName(),
-                            invocation.directory().toString(),
-                            Integer.toString(invocation.port()),
-                            name)
-                    .inheritIO()
-                    .start();
+            Process process =
+                    new ProcessBuilder(commandOf(main, name)).inheritIO().start();
+            started.put(member.getValue(), process);
             System.out.println(name + " is process " + process.pid() + ", on port "
                     + member.getValue().port());
             exits.add(process.onExit().thenRun(() -> System.out.println(name + " has exited")));
@@ -109,10 +105,37 @@ final class LocalNodes {
         }
     }
 
-    /** Sends SIGTERM to the processes, and kills those that do not exit in time. */
+    private List<String> commandOf(Class<?> main, String name) {
+        List<String> command = new ArrayList<>();
+        if (File.separatorChar == '/') {
+            // A terminal sends Ctrl-C to all processes at once. The children ignore it, and stopAll stops them in
+            // order.
+            command.addAll(List.of("/bin/sh", "-c", "trap '' INT; exec \"$@\"", "sh"));
+        }
+        command.addAll(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName(),
+                invocation.directory().toString(),
+                Integer.toString(invocation.port()),
+                name));
+        return command;
+    }
+
+    /** Stops the router first, because its commands in progress need the nodes. */
     private void stopAll() {
         isStopping = true;
-        List<ProcessHandle> children = ProcessHandle.current().children().toList();
+        stop(started.entrySet().stream()
+                .filter(process -> process.getKey().isRouter())
+                .map(process -> process.getValue().toHandle())
+                .toList());
+        stop(ProcessHandle.current().children().toList());
+    }
+
+    /** Sends SIGTERM to processes, and kills those that do not exit in time. */
+    private static void stop(List<ProcessHandle> children) {
         children.forEach(ProcessHandle::destroy);
         for (ProcessHandle child : children) {
             child.onExit()

@@ -12,15 +12,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import kvstore.KeyValueStore;
-import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.operations.Backend;
 import kvstore.simple.operations.Backups;
-import kvstore.simple.operations.Peers;
-import kvstore.simple.operations.Shutdown;
 import kvstore.simple.raft.ClusterFile;
-import kvstore.simple.raft.Forwarder;
-import kvstore.simple.raft.RaftHandler;
-import kvstore.simple.raft.RaftServer;
 import kvstore.simple.server.Command;
 import kvstore.simple.server.Commands;
 import kvstore.simple.server.Handler;
@@ -40,36 +34,22 @@ public final class ServiceNode {
     /** The copies that backups are waiting for, by the ID in their mark. */
     private final Map<String, CompletableFuture<NavigableMap<byte[], byte[]>>> copies = new ConcurrentHashMap<>();
 
-    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
-    private final Peers peers;
-    private final RaftServer node;
+    private final PeerNode node;
 
-    private ServiceNode(Path directory, ClusterFile cluster, String name) throws IOException {
-        // The random ID of the cluster also authenticates its Raft messages.
-        peers = new Peers(cluster.id());
-        node = new RaftServer(directory, name, new SimpleLeveledEngine(), this::stateMachine, this::forward);
+    private ServiceNode(Path directory, String name) throws IOException {
+        node = new PeerNode(directory, name, this::stateMachine);
     }
 
     /** Runs a node of the cluster in a directory on the calling thread, until the JVM exits or the disk fails. */
     public static void run(Path directory, String name, Path backups) throws IOException, InterruptedException {
-        ClusterFile cluster = ClusterFile.read(directory);
-        new ServiceNode(directory, cluster, name)
-                .run(new ServiceProcess(name, directory.resolve(name), cluster.redisPort(name), backups));
+        int port = ClusterFile.read(directory).redisPort(name);
+        new ServiceNode(directory, name).run(new ServiceProcess(name, directory.resolve(name), port, backups));
     }
 
     private void run(ServiceProcess process) throws IOException, InterruptedException {
-        try {
-            process.start(new Backend(node.handler(), this::copy, peers, this::close));
-            node.run(line -> System.out.println(process.name() + " " + line), answer -> {});
-        } finally {
-            ended.complete(true);
-        }
-    }
-
-    /** A leader that is shutting down has not executed the command, so the follower waits for the next leader. */
-    private Reply forward(int leaderPort, Command command) throws IOException {
-        Reply reply = Forwarder.send(leaderPort, peers.wrap(command));
-        return reply.equals(Shutdown.SHUTTING_DOWN) ? RaftHandler.NOT_LEADER : reply;
+        node.run(
+                process.name(),
+                () -> process.start(new Backend(node.server().handler(), this::copy, node.peers(), node)));
     }
 
     private Handler stateMachine(KeyValueStore store) {
@@ -81,7 +61,7 @@ public final class ServiceNode {
     @SuppressWarnings("ReferenceEquality") // a full node also applies a command to a scratch copy, as a dry run
     private Reply applyMark(Command mark, KeyValueStore store) {
         CompletableFuture<NavigableMap<byte[], byte[]>> copy = copies.get(mark.text(1));
-        if (copy != null && store == node.state()) {
+        if (copy != null && store == node.server().state()) {
             try {
                 copy.complete(Backups.copyOf(new Commands(store)));
             } catch (IOException | RuntimeException e) {
@@ -96,7 +76,7 @@ public final class ServiceNode {
         CompletableFuture<NavigableMap<byte[], byte[]>> copy = new CompletableFuture<>();
         copies.put(id, copy);
         try {
-            node.handler().handle(Command.of(MARK, id)).as(Reply.Status.class);
+            node.server().handler().handle(Command.of(MARK, id)).as(Reply.Status.class);
             return copy.get(COPY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (IOException | ExecutionException e) {
             throw new IOException("nothing was changed, because the store cannot be copied: " + e.getMessage(), e);
@@ -108,11 +88,5 @@ public final class ServiceNode {
         } finally {
             copies.remove(id);
         }
-    }
-
-    private void close() throws IOException {
-        node.thread().end();
-        ended.join();
-        node.close();
     }
 }

@@ -2,6 +2,7 @@ package kvstore.course.standalone;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.Callable;
 import kvstore.io.RealDisk;
 import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.operations.Backend;
@@ -46,15 +47,21 @@ public record ServiceProcess(String name, Path directory, int port, Path backups
                 new PasswordFile(RealDisk.instance(), directory).open(System.getenv(PasswordFile.VARIABLE));
         BackupFolder folder = new BackupFolder(RealDisk.instance(), backups);
         Service service = new Service(port, port + METRICS_PORT_DISTANCE, password, backend, folder);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(service), "shutdown"));
+        stopOnExit(name, service::stop);
         System.out.println(name + " listens on port " + port + ", with metrics on port " + service.metricsPort());
     }
 
+    /** Registers a shutdown, which returns whether all commands have finished. */
+    static void stopOnExit(String name, Callable<Boolean> shutdown) {
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(name, shutdown), "shutdown"));
+    }
+
     /** Reports a failure itself, because the handler of uncaught exceptions must not exit from a shutdown hook. */
-    private void stop(Service service) {
+    private static void stop(String name, Callable<Boolean> shutdown) {
         try {
-            System.out.println(name + (service.stop() ? " has shut down cleanly" : " exits with commands in progress"));
-        } catch (IOException | InterruptedException | RuntimeException e) {
+            System.out.println(
+                    name + (shutdown.call() ? " has shut down cleanly" : " exits with commands in progress"));
+        } catch (Exception e) {
             System.out.println(name + " failed to shut down cleanly; it recovers at its next start");
             e.printStackTrace(System.out);
         }

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,6 +20,8 @@ import kvstore.cli.Run;
 import kvstore.ports.FreePorts;
 import kvstore.programs.ChildProcess;
 import kvstore.repeat.LongTest;
+import kvstore.simple.cluster.Groups;
+import kvstore.simple.operations.GroupService;
 import kvstore.simple.operations.Login;
 import kvstore.simple.operations.PasswordFile;
 import kvstore.simple.server.Client;
@@ -58,11 +62,54 @@ class ExportedServiceIT {
     }
 
     @Test
-    void threeNodesWithAPasswordSurviveTheirLeaderAndAreRestoredFromTheirBackup() throws Exception {
+    void wholeCourseIsOneProgramWithShardsReplicasAPasswordMetricsBackupsAndACleanShutdown() throws Exception {
         student.solve(Week.ofOwnStore().toArray(Week[]::new));
         export();
+        assertThat(new ExportedStore(project).verify()).contains("ProjectModelTest", "SimpleOperationsTest");
+        assertThat(project.resolve("src/main/java/kvstore/course/standalone/StartShards.java"))
+                .doesNotExist();
+        Process store = startSharded();
+        try (Client stranger = new Client(port);
+                Client bypass = new Client(port + 1)) {
+            assertThat(stranger.handle(Command.of("GET", 0))).isEqualTo(Login.NO_AUTH);
+            assertThat(bypass.handle(Command.of("RING", 9, 9, 2))).isEqualTo(GroupService.NOT_THE_ROUTER);
+        }
+        try (Client client = logIn(0)) {
+            await(client, Command.of("JOIN", 2), Reply.ok());
+            await(client, Command.of("JOIN", 3), Reply.ok());
+            for (int key = 0; key < KEYS; key++) {
+                await(client, Command.of("SET", key, "value " + key), Reply.ok());
+            }
+
+            killLeader("g2");
+
+            await(client, Command.of("BACKUP", "first"), new Reply.Int(KEYS));
+        }
+        try (InputStream page = URI.create("http://127.0.0.1:" + (port + 200) + "/metrics")
+                .toURL()
+                .openStream()) {
+            assertThat(new String(page.readAllBytes(), UTF_8)).contains("command=\"SET\"");
+        }
+        store.destroy();
+        store.waitFor();
+        assertThat(matches("(\\w+) has shut down cleanly").stream().map(line -> line.group(1)))
+                .hasSize(Groups.COUNT * NODES)
+                .startsWith("router");
+
+        Files.move(project.resolve("data"), project.resolve("lost"));
+        startSharded();
+        try (Client client = logIn(0)) {
+            await(client, Command.of("RESTORE", "first"), new Reply.Int(KEYS));
+            assertHasAllKeys(client);
+        }
+    }
+
+    @Test
+    void withoutShardsThreeNodesSurviveTheirLeaderAndAreRestoredFromTheirBackup() throws Exception {
+        student.solve(Week.WEEK8, Week.WEEK10);
+        export();
         assertThat(new ExportedStore(project).verify()).contains("SimpleOperationsTest");
-        Process cluster = start();
+        Process cluster = start(NODES);
         for (int node = 0; node < NODES; node++) {
             try (Client stranger = new Client(port + node)) {
                 assertThat(stranger.handle(Command.of("GET", 0))).isEqualTo(Login.NO_AUTH);
@@ -75,7 +122,7 @@ class ExportedServiceIT {
             }
         }
 
-        int leader = killLeader();
+        int leader = killLeader("");
 
         try (Client survivor = logIn((leader + 1) % NODES)) {
             assertHasAllKeys(survivor);
@@ -89,7 +136,7 @@ class ExportedServiceIT {
         Files.move(project.resolve("data"), project.resolve("lost"));
         byte[] backup = Files.readAllBytes(project.resolve("data-backups/first.backup"));
         Files.write(project.resolve("data-backups/cut.backup"), Arrays.copyOf(backup, backup.length / 2));
-        start();
+        start(NODES);
         try (Client client = logIn(0);
                 Client other = logIn(1)) {
             assertThat(client.handle(Command.of("RESTORE", "cut")).toString()).contains("truncated");
@@ -116,27 +163,38 @@ class ExportedServiceIT {
                 .isZero();
     }
 
-    private Process start() throws Exception {
+    private Process startSharded() throws Exception {
+        Process store = start(1);
+        for (int group = 1; group <= Groups.COUNT; group++) {
+            String leader = "g" + group + "n\\d \\S+ leader in term";
+            Eventually.isTrue(() -> !matches(leader).isEmpty());
+        }
+        return store;
+    }
+
+    /** @param services the number of processes that accept clients */
+    private Process start(int services) throws Exception {
         Files.deleteIfExists(log);
         ProcessBuilder store = new ExportedStore(project).start("data", Integer.toString(port));
         store.environment().put(PasswordFile.VARIABLE, PASSWORD);
         Process process = ChildProcess.start(store, log);
         started.add(process);
-        Eventually.isTrue(() -> matches("listens on port").size() == NODES || !process.isAlive());
+        Eventually.isTrue(() -> matches("listens on port").size() == services || !process.isAlive());
         assertThat(process.isAlive()).as(Files.readString(log)).isTrue();
         return process;
     }
 
     /** Kills the leader of the highest term, and returns its index. */
-    private int killLeader() throws Exception {
-        String number = matches("n(\\d) \\S+ leader in term (\\d+)").stream()
+    private int killLeader(String group) throws Exception {
+        String number = matches(group + "n(\\d) \\S+ leader in term (\\d+)").stream()
                 .max(Comparator.comparingLong(line -> Long.parseLong(line.group(2))))
                 .orElseThrow()
                 .group(1);
         long pid = Long.parseLong(
-                matches("n" + number + " is process (\\d+)").get(0).group(1));
+                matches(group + "n" + number + " is process (\\d+)").get(0).group(1));
         ProcessHandle.of(pid).orElseThrow().destroyForcibly();
-        Eventually.present(() -> matches("n" + number + " has exited").stream().findFirst());
+        Eventually.present(
+                () -> matches(group + "n" + number + " has exited").stream().findFirst());
         return Integer.parseInt(number) - 1;
     }
 

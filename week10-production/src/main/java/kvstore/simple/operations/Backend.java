@@ -2,32 +2,44 @@ package kvstore.simple.operations;
 
 import java.io.Closeable;
 import java.util.UUID;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import kvstore.KeyValueStore;
 import kvstore.simple.server.Commands;
 import kvstore.simple.server.Handler;
 
 /**
- * The store of a {@link Service}: the one of week 4, or a Raft node of week 8.
+ * The store of a {@link Service}: the one of week 4, a Raft node of week 8, or the router of week 9.
  *
  * @param files closes the store
  */
 public record Backend(Handler commands, Backups.Source source, Peers peers, Closeable files) {
-    /** Returns the backend of a single server. One lock keeps all commands out of a copy. */
+    /** Returns the backend of a single server. */
     public static Backend of(KeyValueStore store) {
-        Commands commands = new Commands(store);
-        Object lock = new Object();
+        return of(new Commands(store), store);
+    }
+
+    /** Returns the backend of a store that has no other writer. A lock then keeps all commands out of a copy. */
+    public static Backend of(Handler commands, Closeable files) {
+        ReadWriteLock lock = new ReentrantReadWriteLock();
         return new Backend(
                 command -> {
-                    synchronized (lock) {
+                    lock.readLock().lock();
+                    try {
                         return commands.handle(command);
+                    } finally {
+                        lock.readLock().unlock();
                     }
                 },
                 () -> {
-                    synchronized (lock) {
+                    lock.writeLock().lock();
+                    try {
                         return Backups.copyOf(commands);
+                    } finally {
+                        lock.writeLock().unlock();
                     }
                 },
                 new Peers(UUID.randomUUID().toString()), // no other process knows this secret
-                store);
+                files);
     }
 }

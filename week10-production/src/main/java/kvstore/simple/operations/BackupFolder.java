@@ -10,8 +10,8 @@ import kvstore.io.ReadFile;
 
 /** A directory of backups, which the nodes of a cluster may share. A backup appears atomically, and never changes. */
 public record BackupFolder(Disk disk, Path directory) {
-    /** A backup is held in memory. */
-    static final int MAX_BYTES = 32 << 20;
+    /** A backup is held in memory. This is enough for three full Raft groups. */
+    static final int MAX_BYTES = 64 << 20;
 
     /** Durably writes a new backup. */
     @SuppressWarnings("try") // the lock only needs to be held

@@ -8,7 +8,7 @@ import java.util.List;
 import kvstore.simple.server.Command;
 
 /**
- * Authenticates the commands that a follower forwards to its leader, as {@code FORWARD secret command…}. A follower
+ * Authenticates the commands that a follower forwards to its leader, or a router to a node, as {@code FORWARD secret command…}. A follower
  * cannot send {@code AUTH}, because it stores only the hash of the password.
  */
 public final class Peers {

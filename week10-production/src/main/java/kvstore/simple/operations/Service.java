@@ -15,7 +15,7 @@ import kvstore.simple.server.Handler;
  */
 public final class Service {
     /** Longer than a Raft node waits for a leader and for a commit. */
-    private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(20);
+    static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(20);
 
     private final Backend backend;
     private final Shutdown shutdown;

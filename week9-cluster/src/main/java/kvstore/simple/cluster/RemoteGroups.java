@@ -18,7 +18,7 @@ public final class RemoteGroups implements Groups {
     private final int routerPort;
     private final Map<Integer, Client> clients = new ConcurrentHashMap<>();
 
-    private RemoteGroups(int routerPort) {
+    public RemoteGroups(int routerPort) {
         this.routerPort = routerPort;
     }
 
