@@ -242,6 +242,15 @@ class CsvImportTest {
     }
 
     @Test
+    void ruleOfAMarkdownTableIsNotImportedAsAKey() {
+        for (String file : new String[] {"| key | value |\n|---|:-:|\n| a | 1 |\n", "key,value\n---,-----\na,1\n"}) {
+            assertThat(run.input(file).kv("import", "-")).isEqualTo(2);
+            assertThat(run.errors()).contains("line 2", "Markdown", "nothing was imported");
+        }
+        assertThat(imported("key,value\n\"---\",-\n")).isEqualTo("---\t-\n");
+    }
+
+    @Test
     void separatorIsNotGuessedAt() {
         String file = "id;a,b\n1;x\n";
 

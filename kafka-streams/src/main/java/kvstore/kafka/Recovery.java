@@ -1,10 +1,15 @@
 package kvstore.kafka;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.regex.Pattern;
 import kvstore.io.Disk;
+import kvstore.io.ReadFile;
 import org.apache.kafka.streams.processor.StateStoreContext;
 import org.apache.kafka.streams.processor.internals.InternalProcessorContext;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,12 +52,9 @@ final class Recovery {
         }
         if (isGlobal(context) && environment.kafka().usesCheckpointFile()) {
             // Kafka has already read the file. It replays the topic from there, which repeats the later writes.
-            if (unrelatedCheckpoint) {
-                LOG.warn(
-                        "a global store may be incomplete; to restore it, stop the application and delete this"
-                                + " directory: store={}, directory={}",
-                        name,
-                        task);
+            if (unrelatedCheckpoint && skipsRecords(disk, checkpoint, changelogOf(name, context))) {
+                throw new IOException("the global store " + name + " lacks the records before the offsets in "
+                        + checkpoint + "; to restore it, stop the application and delete the directory " + task);
             }
             return;
         }
@@ -64,6 +66,22 @@ final class Recovery {
         }
         disk.forceDirectory(task); // a power loss must not bring the file back beside an empty store
         metadata.clearStore();
+    }
+
+    /** Returns whether the file has an offset for a topic. It has none for a store that the application has just added. */
+    private static boolean skipsRecords(Disk disk, Path checkpoint, @Nullable String topic) throws IOException {
+        byte[] text = new byte[Math.toIntExact(disk.size(checkpoint))];
+        try (ReadFile file = disk.openRead(checkpoint)) {
+            file.read(0, text, 0, text.length);
+        }
+        return topic != null
+                && new String(text, UTF_8)
+                        .lines()
+                        .anyMatch(line -> line.matches(Pattern.quote(topic) + " \\d+ [1-9]\\d*"));
+    }
+
+    private static @Nullable String changelogOf(String name, StateStoreContext context) {
+        return context instanceof InternalProcessorContext<?, ?> internal ? internal.changelogFor(name) : null;
     }
 
     static boolean isGlobal(StateStoreContext context) {

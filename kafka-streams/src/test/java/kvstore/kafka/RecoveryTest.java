@@ -2,6 +2,7 @@ package kvstore.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -107,6 +108,19 @@ class RecoveryTest {
         crashWithAWriteAfterTheCheckpoint();
 
         assertThat(open(OLDER).get(KEY)).isEqualTo(VALUE);
+    }
+
+    @Test
+    void emptyGlobalStoreFailsOnlyIfKafkaWouldSkipRecordsOfItsTopic() throws IOException {
+        task.makeGlobal();
+        disk.createDirectories(directory);
+        write(checkpoint, "0\n1\nchangelog 3 1\n".getBytes(UTF_8));
+
+        for (int start = 0; start < 2; start++) {
+            assertThatThrownBy(() -> open(OLDER)).hasStackTraceContaining("delete the directory");
+        }
+        changelogTopic = "added";
+        assertThat(open(OLDER).get(KEY)).isNull();
     }
 
     @Test

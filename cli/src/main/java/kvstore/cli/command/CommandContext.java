@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
+import kvstore.StoreOptions;
 import kvstore.cli.store.RequiredEngine;
 import kvstore.cli.store.ScanIsolation;
 import kvstore.cli.store.StoreLocation;
@@ -14,7 +16,9 @@ import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Output;
 import kvstore.cli.terminal.StoreFiles;
 import kvstore.directory.DataDirectory;
+import kvstore.io.Closing;
 import kvstore.net.ClusterStore;
+import kvstore.net.ShardGuard;
 import kvstore.replication.Role;
 import kvstore.replication.Standbys;
 import org.jspecify.annotations.Nullable;
@@ -69,8 +73,14 @@ public final class CommandContext {
      * Opens the store, or connects to its server. Creates a store if the directory is missing or empty.
      *
      * @throws IOException if the directory contains other files and {@code --create} was not given
+     * @throws IllegalArgumentException if it holds only one shard
      */
     public KeyValueStore open() throws IOException {
+        return requireWhole(openStoreOrShard());
+    }
+
+    /** Like {@link #open}, but accepts the directory of one sharded server. */
+    public KeyValueStore openStoreOrShard() throws IOException {
         Optional<String> server = flags.server();
         if (server.isPresent()) {
             return RemoteStores.open(server.get(), flags.login(), flags.sharded, this::note);
@@ -79,8 +89,26 @@ public final class CommandContext {
         return openHere();
     }
 
+    /** A learner's engine is not read, because its get may be unfinished. */
+    private KeyValueStore requireWhole(KeyValueStore store) throws IOException {
+        try {
+            if (flags.server().isEmpty() && !flags.mine && ShardGuard.isShard(store)) {
+                throw new IllegalArgumentException(flags.directoryPath() + " holds only one shard; serve it, and use"
+                        + " --sharded --connect with all servers, or add --per-server to scan, count or export it");
+            }
+            return store;
+        } catch (IOException | RuntimeException e) {
+            Closing.after(e, store);
+            throw e;
+        }
+    }
+
     /** Opens the store in the local directory, even if it is a standby. */
     public KeyValueStore openHere() throws IOException {
+        return openHere(flags.storeOptions());
+    }
+
+    private KeyValueStore openHere(StoreOptions options) throws IOException {
         Path directory = flags.directoryPath();
         requireNoNode(directory);
         if (place() == StoreLocation.TAKEN && !flags.create) {
@@ -88,7 +116,7 @@ public final class CommandContext {
                     + " or a directory that is new or empty; --create creates one there anyway");
         }
         flags.tuning.requireSettingsOf(engine());
-        KeyValueStore store = engine().open(directory, flags.storeOptions());
+        KeyValueStore store = engine().open(directory, options);
         long cutOff = store.stats().value("torn_tail").orElse(0);
         if (cutOff > 0) {
             note("kv: the log ended in " + cutOff + " bytes of an incomplete record, which were truncated:"
@@ -125,15 +153,24 @@ public final class CommandContext {
 
     /** Opens an existing store. A missing one is an error, because an empty result would hide a mistyped path. */
     public KeyValueStore openToRead() throws IOException {
-        return openExisting("read");
+        return requireWhole(openStoreOrShardToRead());
+    }
+
+    /** Like {@link #openToRead}, but accepts the directory of one sharded server. Neither compacts the store. */
+    public KeyValueStore openStoreOrShardToRead() throws IOException {
+        return openExisting("read", StoreOptions::withoutCompaction);
     }
 
     /**
-     * Like {@link #openToRead}, for maintenance.
+     * Opens an existing store or shard for maintenance.
      *
      * @param what the operation, for the error message, such as {@code flush}
      */
     public KeyValueStore openExisting(String what) throws IOException {
+        return openExisting(what, UnaryOperator.identity());
+    }
+
+    private KeyValueStore openExisting(String what, UnaryOperator<StoreOptions> adjust) throws IOException {
         Optional<String> server = flags.server();
         if (server.isPresent()) {
             return RemoteStores.open(server.get(), flags.login(), flags.sharded, this::note);
@@ -141,22 +178,22 @@ public final class CommandContext {
         requireNoNode(flags.directoryPath());
         flags.tuning.requireSettingsOf(engine()); // a mistyped option is reported before a missing store
         requireStore(what);
-        return openCopyToRead();
+        return openCopyToRead(adjust.apply(flags.storeOptions()));
     }
 
     /** Opens a local store for reading. If it is not the primary, warns that its data may be stale. */
-    private KeyValueStore openCopyToRead() throws IOException {
+    private KeyValueStore openCopyToRead(StoreOptions options) throws IOException {
         Path directory = flags.directoryPath();
         Optional<Role> role = Standbys.roleOf(directory, flags.storeOptions().disk());
         if (role.isEmpty() || role.get() == Role.LEADER) {
-            return open();
+            return openHere(options);
         }
         if (role.get() == Role.COPYING) {
             throw new IOException(directory + " is an unfinished copy, which lacks keys; resume it with 'kv follow'");
         }
         String what = role.get() == Role.REPLACED ? "was replaced by a standby" : "is a standby";
         note("kv: " + directory + " " + what + ": reads may be stale");
-        return openHere();
+        return openHere(options);
     }
 
     /**
@@ -205,7 +242,7 @@ public final class CommandContext {
     /** Opens an existing store for {@code explain}. A newly created, empty store would have nothing to show. */
     public KeyValueStore openToExplain() throws IOException {
         requireStore("explain");
-        return open();
+        return openStoreOrShard();
     }
 
     /**

@@ -38,7 +38,7 @@ public final class CountCommand extends Subcommand {
     public Integer call() throws IOException {
         KeyRange range = keys.range(prefix);
         long count = 0;
-        try (KeyValueStore store = context.openToRead();
+        try (KeyValueStore store = isolation.open(context);
                 Cursor cursor = isolation.scan(context, store, range, false)) {
             while (cursor.next()) {
                 count++;

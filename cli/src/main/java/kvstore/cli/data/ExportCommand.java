@@ -66,7 +66,7 @@ public final class ExportCommand extends Subcommand {
             throw new IllegalArgumentException("export needs the name of a file: kv export FILE, or - for a pipe");
         }
         long exported;
-        try (KeyValueStore store = context.openToRead()) {
+        try (KeyValueStore store = isolation.open(context)) {
             if (!withoutEtcd && store instanceof ShardedBatches remote && remote.isCluster()) {
                 requireNoEtcd();
             }
@@ -88,8 +88,10 @@ public final class ExportCommand extends Subcommand {
             if (e.reason() != Reason.DENIED) {
                 throw e;
             }
-            context.note(
-                    "kv: keys of the etcd API are not exported, and this user may not check whether there are any");
+            throw new IllegalArgumentException(
+                    "an export omits the keys of the etcd API, and only an administrator can check that there are none;"
+                            + " export as one, or add --without-etcd",
+                    e);
         }
     }
 

@@ -12,8 +12,13 @@ import picocli.CommandLine.Option;
 final class IsolationFlags {
     @Option(
             names = "--per-server",
-            description = "With --sharded: read each server at its own instant, instead of failing if keys change.")
+            description = "With --sharded: read each server at its own instant, instead of failing if keys change."
+                    + " With --data: read one shard.")
     boolean perServer;
+
+    KeyValueStore open(CommandContext context) throws IOException {
+        return perServer ? context.openStoreOrShardToRead() : context.openToRead();
+    }
 
     Cursor scan(CommandContext context, KeyValueStore store, KeyRange range, boolean reverse) throws IOException {
         ScanIsolation isolation = context.scanIsolation();

@@ -43,7 +43,7 @@ public final class ScanCommand extends Subcommand {
         KeyRange range = flags.range();
         boolean forTerminal = context.environment().terminals().out();
         long shown = 0;
-        try (KeyValueStore store = context.openToRead();
+        try (KeyValueStore store = isolation.open(context);
                 Cursor cursor = isolation.scan(context, store, range, flags.reverse)) {
             for (; shown < flags.limit && cursor.next(); shown++) {
                 context.out().write(TabLine.encode(cursor.key(), cursor.value(), forTerminal));

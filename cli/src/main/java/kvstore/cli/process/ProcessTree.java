@@ -50,14 +50,14 @@ public final class ProcessTree {
     }
 
     /**
-     * Starts a watchdog that terminates the tree if this JVM is killed. Works only on Linux.
+     * Starts a watchdog that terminates the tree if this JVM is killed.
      *
      * @param timeout the grace period before SIGKILL
      * @return a handle that dismisses the watchdog when closed
      * @throws IOException if this machine has no shell
      */
     public Closeable guard(Duration timeout) throws IOException {
-        return ProcessWatchdog.begin(mark, timeout);
+        return ProcessWatchdog.begin(Files.exists(Path.of("/proc/self/environ")) ? mark : "", root, timeout);
     }
 
     String mark() {

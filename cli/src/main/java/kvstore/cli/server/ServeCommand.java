@@ -127,7 +127,7 @@ public final class ServeCommand extends Subcommand {
                 .withConfirmations(syncStandbys);
         try (HangupHandler hangup = serverFlags.reloadOnHangup(context, protection.encryption());
                 LeadingStore store = LeadingStore.open(
-                        tls.record(context.open(), flags, protection.encryption()),
+                        tls.record(context.openStoreOrShard(), flags, protection.encryption()),
                         flags.directoryPath(),
                         flags.storeOptions(),
                         leading);

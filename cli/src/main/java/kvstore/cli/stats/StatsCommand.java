@@ -47,7 +47,7 @@ public final class StatsCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         StoreStats stats;
-        try (KeyValueStore store = context.openToRead()) {
+        try (KeyValueStore store = context.openStoreOrShardToRead()) {
             stats = store.stats();
         }
         if (form != null && form.levels) {

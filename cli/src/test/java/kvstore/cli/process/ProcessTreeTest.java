@@ -49,16 +49,29 @@ class ProcessTreeTest {
         ProcessTree tree = start("sh -c \"trap '' TERM; echo \\$\\$ >worker; while :; do sleep 1; done\" & exit 0");
         ProcessHandle worker = worker();
 
-        ProcessWatchdog.begin(tree.mark(), Duration.ofSeconds(1)).vanish();
+        ProcessWatchdog.begin(tree.mark(), tree.root(), Duration.ofSeconds(1)).vanish();
 
         Eventually.isTrue(() -> ProcessState.hasEnded(worker));
+    }
+
+    @Test
+    void withoutProcTheGuardEndsOnlyTheDescendants() throws Exception {
+        ProcessTree other = start("exec sleep 60");
+        ProcessTree tree = start("sh -c \"trap '' TERM; echo \\$\\$ >worker; while :; do sleep 1; done\" & wait");
+        ProcessHandle worker = worker();
+
+        ProcessWatchdog.begin("", tree.root(), Duration.ofSeconds(1)).vanish();
+
+        Eventually.isTrue(() -> ProcessState.hasEnded(worker));
+        assertThat(other.root().isAlive()).isTrue();
+        other.end(LONG);
     }
 
     @Test
     void unguardedProcessKeepsRunning() throws Exception {
         ProcessTree tree = start("echo $$ >worker; exec sleep 60");
         ProcessHandle worker = worker();
-        ProcessWatchdog guard = ProcessWatchdog.begin(tree.mark(), Duration.ZERO);
+        ProcessWatchdog guard = ProcessWatchdog.begin(tree.mark(), tree.root(), Duration.ZERO);
 
         guard.close();
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p><b>Threads.</b> Any.
  */
-final class ShardGuard {
+public final class ShardGuard {
     /** The key of the server list, and the prefix of the other reserved keys. */
     private static final ByteString LIST = ByteString.copyFromUtf8("\0kv-shards");
 
@@ -45,6 +45,11 @@ final class ShardGuard {
     ShardGuard(KeyValueStore store, boolean isReplica) {
         this.store = store;
         this.isReplica = isReplica;
+    }
+
+    /** Returns whether a store is that of one sharded server. */
+    public static boolean isShard(KeyValueStore store) throws IOException {
+        return store.get(LIST.toByteArray()) != null;
     }
 
     /** Returns the failure for a request that expects the whole store, or {@code null} if this is not a shard. */

@@ -34,6 +34,7 @@ public final class CsvEntries implements EntrySource {
     private @Nullable Iterator<Row> rows;
     private @Nullable ColumnMapping columns;
     private long linesAbove;
+    private long dataRows;
 
     public CsvEntries(TextFile file, CsvOptions options) {
         this.file = file;
@@ -52,6 +53,10 @@ public final class CsvEntries implements EntrySource {
         if (row != null && columns == null) {
             columns = new ColumnMapping(row, options);
             row = options.hasHeader() ? nextRow(rows) : row;
+        }
+        if (row != null && ++dataRows == (options.hasHeader() ? 1 : 2) && row.isRule()) {
+            throw new IllegalArgumentException("this row of dashes underlines a header, as in Markdown; delete it and"
+                    + " the padding of the cells, or quote one of its cells if it is data");
         }
         return row == null || columns == null ? null : columns.entry(row);
     }

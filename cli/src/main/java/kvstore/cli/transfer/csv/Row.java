@@ -9,11 +9,14 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import kvstore.Limits;
 
 /** The cells of a row. Spaces within quotes are always data, so the row records which cells were quoted. */
 record Row(List<String> cells, BitSet quoted) {
+    private static final Pattern RULE = Pattern.compile("(:?-+:?)?");
+
     Row() {
         this(new ArrayList<>(), new BitSet());
     }
@@ -29,6 +32,11 @@ record Row(List<String> cells, BitSet quoted) {
             filled += trimmed(column).isEmpty() ? 0 : 1;
         }
         return filled;
+    }
+
+    /** Returns whether this is a rule, like the one under the header of a Markdown table. */
+    boolean isRule() {
+        return quoted.isEmpty() && trimmed().stream().allMatch(RULE.asMatchPredicate());
     }
 
     boolean beginsWithSpace(int column) {
