@@ -181,6 +181,19 @@ class PrivacyIT {
     }
 
     @Test
+    void userWhoCannotCheckForTheEtcdApiMustChooseToExportWithoutIt() throws Exception {
+        startNode("--data @/node --new" + CERTS);
+        succeeds("certs user sam --dir @/certs");
+        succeeds(admin + "users add sam --read-all --yes");
+        String export = "export - --connect " + address + " --certs @/certs/sam";
+
+        Run user = run();
+        assertThat(user.kv(words(export))).isEqualTo(2);
+        assertThat(user.errors()).contains("--without-etcd");
+        succeeds(export + " --without-etcd");
+    }
+
+    @Test
     void noPortLogsAPasswordThatIsSentAsTheNameOrWithoutTls() throws Exception {
         String secret = "hunter2hunter2";
         String basic = Base64.getEncoder().encodeToString((secret + ":shop").getBytes(UTF_8));

@@ -96,6 +96,33 @@ class RootGuardTest {
     }
 
     @Test
+    void exportIsNeitherRedirectedNorInterceptedByAnotherUser() throws IOException {
+        Run run = new Run(roots);
+        run.kv("put", "a", "1");
+        Path target = directory.resolve("target");
+        Path link = giveAway(Files.createSymbolicLink(users.resolve("link"), target));
+        Path shared = Files.setAttribute(Files.createDirectory(directory.resolve("shared")), "unix:mode", 01777);
+        Path planted = giveAway(Files.createFile(shared.resolve("export")));
+
+        assertThat(run.kv("export", link.toString())).isEqualTo(ExitStatus.IO_ERROR);
+        assertThat(run.kv("export", planted.toString())).isEqualTo(ExitStatus.IO_ERROR);
+
+        assertThat(target).doesNotExist();
+        assertThat(planted).isEmptyFile();
+        assertThat(run.kv("export", users.resolve("new").toString())).isZero();
+    }
+
+    @Test
+    void shellDoesNotWriteACheckpointIntoAnotherUsersDirectory() {
+        Run run = new Run(roots).input("CHECKPOINT " + users + "\n");
+
+        assertThat(run.kv()).isNotZero();
+
+        assertThat(run.output() + run.errors()).contains(ADVICE);
+        assertThat(users).isEmptyDirectory();
+    }
+
+    @Test
     void helpNeedsNoAccess() {
         assertThat(new Run(users).kv("put", "--help")).isZero();
     }

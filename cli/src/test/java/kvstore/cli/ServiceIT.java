@@ -267,6 +267,17 @@ class ServiceIT {
     }
 
     @Test
+    void settingOfTheNodeIsNotReadThroughALink() throws Exception {
+        InstalledMachine machine = machine();
+        Path outside = Files.writeString(directory.resolve("outside"), "secret");
+        Files.createSymbolicLink(machine.file("var/lib/kvstore/NODE"), outside);
+
+        assertThat(machine.setUp("new")).isEqualTo(ExitStatus.IO_ERROR);
+
+        assertThat(machine.run().errors()).contains("NODE is a link").doesNotContain("secret");
+    }
+
+    @Test
     void certificateOfAUserIsRefusedBeforeAnythingIsChanged() throws Exception {
         InstalledMachine machine = machine();
         assertThat(machine.run()

@@ -79,11 +79,24 @@ record Installation(Path root) {
         Files.setOwner(Files.createDirectories(data()), Files.getOwner(configuration()));
         Files.setPosixFilePermissions(data(), PosixFilePermissions.fromString("rwx------"));
         for (String name : RealDisk.instance().list(data())) {
-            Path entry = data().resolve(name);
-            if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
-                    && (Files.isSymbolicLink(entry) || (Integer) Files.getAttribute(entry, "unix:nlink") > 1)) {
-                throw new IOException(entry + " is a link, which root does not follow; remove it");
+            requireNoLink(data().resolve(name));
+        }
+    }
+
+    /** Returns the data directory, in which the service user has not redirected the files that root reads. */
+    Path dataToRead() throws IOException {
+        for (String name : List.of("NODE", "LISTEN", "CERTS")) {
+            if (Files.exists(data().resolve(name), LinkOption.NOFOLLOW_LINKS)) {
+                requireNoLink(data().resolve(name));
             }
+        }
+        return data();
+    }
+
+    private static void requireNoLink(Path entry) throws IOException {
+        if (!Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)
+                && (Files.isSymbolicLink(entry) || (Integer) Files.getAttribute(entry, "unix:nlink") > 1)) {
+            throw new IOException(entry + " is a link, which root does not follow; remove it");
         }
     }
 }

@@ -98,7 +98,7 @@ public final class NodeService {
         String cluster =
                 ConnectedNodes.at(others, login).ask(NodeClient::members).getCluster();
         if (hasNode()
-                && !ClusterNode.clusterOf(installation.data(), RealDisk.instance())
+                && !ClusterNode.clusterOf(installation.dataToRead(), RealDisk.instance())
                         .toString()
                         .equals(cluster)) {
             throw new IOException("the node in " + installation.data()
@@ -163,7 +163,7 @@ public final class NodeService {
     private List<String> optionsOf(NodePlan plan) throws IOException {
         if (plan.certificates().isEmpty()
                 && !plan.noCerts()
-                && PersistentOption.CERTS.read(installation.data()).isPresent()) {
+                && PersistentOption.CERTS.read(installation.dataToRead()).isPresent()) {
             throw new IllegalArgumentException("the node in " + installation.data()
                     + " is protected by TLS; add --certs DIR, or --no-certs to allow unauthenticated access");
         }
@@ -203,12 +203,12 @@ public final class NodeService {
     }
 
     private boolean hasNode() throws IOException {
-        return ClusterNode.isNode(installation.data(), RealDisk.instance());
+        return ClusterNode.isNode(installation.dataToRead(), RealDisk.instance());
     }
 
     /** Returns the checks for the running node. TLS verifies its advertised name, whichever address reaches it. */
     private RestartChecks node(Login login) throws IOException {
-        Member self = ClusterNode.selfOf(installation.data(), RealDisk.instance());
+        Member self = ClusterNode.selfOf(installation.dataToRead(), RealDisk.instance());
         Address advertised = Address.parse(self.getAddress());
         Address reachable =
                 advertised.takesConnections() ? advertised : boundAddress(self).orElse(advertised);
@@ -233,7 +233,7 @@ public final class NodeService {
 
     /** Returns the configured and the remembered {@code --listen}, which differ until the next start completes. */
     private List<BindAddress> listenOptions() throws IOException {
-        return Stream.of(settings.value("--listen"), PersistentOption.LISTEN.read(installation.data()))
+        return Stream.of(settings.value("--listen"), PersistentOption.LISTEN.read(installation.dataToRead()))
                 .flatMap(Optional::stream)
                 .map(BindAddress::parse)
                 .toList();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import kvstore.CheckpointMode;
+import kvstore.cli.terminal.RootAccess;
 import kvstore.cli.terminal.Suggestion;
 
 /** {@code CHECKPOINT [--link] <directory>}. */
@@ -52,6 +53,7 @@ final class CheckpointVerb implements Verb {
         if (directory.isEmpty()) {
             throw new IllegalArgumentException("CHECKPOINT needs a new or empty directory: " + usage());
         }
+        RootAccess.checkData(Path.of(directory));
         session.store(this).checkpoint(Path.of(directory), link ? CheckpointMode.HARD_LINK : CheckpointMode.COPY);
         session.answers().say(session.answers().style().ok());
         return Then.CONTINUE;

@@ -30,6 +30,7 @@ record Destination(Path path, boolean isStream) {
             }
             at = at.resolveSibling(Files.readSymbolicLink(at));
         }
+        RootAccess.checkOutput(target, at);
         return new Destination(at, isOpenFile(at) || (Files.exists(at) && !Files.isRegularFile(at)));
     }
 
