@@ -62,7 +62,7 @@ public final class Run {
     }
 
     /** Returns when a command that runs in another thread has printed this. */
-    void awaitOutput(String text) throws Exception {
+    public void awaitOutput(String text) throws Exception {
         Eventually.isTrue(() -> outputSoFar().contains(text));
     }
 

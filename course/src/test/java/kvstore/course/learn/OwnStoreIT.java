@@ -149,7 +149,7 @@ class OwnStoreIT {
 
         CompletableFuture<Integer> watching =
                 CompletableFuture.supplyAsync(() -> watcher.kv("learn", "watch", "week7", "--data=" + data));
-        Eventually.isTrue(() -> watcher.output().contains("leader"));
+        watcher.awaitOutput("leader");
         assertThat(kv("learn", "stop", "week7")).isZero();
 
         assertThat(watching.get()).isZero();
