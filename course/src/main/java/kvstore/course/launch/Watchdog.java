@@ -2,24 +2,33 @@ package kvstore.course.launch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.io.FilterOutputStream;
-import java.io.IOException;
+import java.io.File;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.management.ThreadMXBean;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.ExitStatus;
-import org.jspecify.annotations.Nullable;
+import kvstore.cli.terminal.Failures;
 
-/** Runs a main class, and terminates the process with a stack trace on an uncaught exception or an endless loop. */
+/**
+ * Guards a process against the student's code. It limits that code's output, and terminates the process with a failure
+ * and the location if the code calls {@code System.exit} or loops endlessly.
+ */
 public final class Watchdog {
     /** Begins the report in the log of a terminated process. */
     static final String FATAL = "FATAL: ";
@@ -28,33 +37,87 @@ public final class Watchdog {
     static final String LOOP_SECONDS = "kv.loop.seconds";
 
     private static final long SAMPLE_MILLIS = 20;
-    private static final int MAX_OUTPUT_BYTES = 4 << 20;
+    private static final int MAX_LOG_BYTES = 4 << 20;
+    private static final int MAX_TERMINAL_BYTES = 16 << 10;
 
-    /** A thread's counters when it was last seen to block or do I/O. */
-    private record Sample(long waits, long cpuNanos) {}
+    /** Reading a stack pauses all threads, so it waits until a thread has computed for this long. */
+    private static final long SUSPICIOUS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private static final AtomicBoolean GUARDS_COMMAND = new AtomicBoolean();
+
+    /**
+     * A thread's counters when it was last seen to block, do I/O or leave the student's code.
+     *
+     * @param call the outermost frame of the student's code, once the stack has been read
+     */
+    private record Sample(long waits, long cpuNanos, Optional<StackTraceElement> call) {}
 
     private final PrintStream err = System.err;
+    private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private final long loopSeconds = Long.getLong(LOOP_SECONDS, 10);
+    private final Predicate<StackTraceElement> isStudents;
+    private final boolean hasLog;
+    private final AtomicLong remainingBytes;
 
-    private Watchdog() {}
+    /** @param hasLog whether standard error is a server's log, which has space for stack traces and much output */
+    private Watchdog(Predicate<StackTraceElement> isStudents, boolean hasLog) {
+        this.isStudents = isStudents;
+        this.hasLog = hasLog;
+        this.remainingBytes = new AtomicLong(hasLog ? MAX_LOG_BYTES : MAX_TERMINAL_BYTES);
+    }
 
-    /** Takes the name of the main class, followed by its arguments. */
+    /** Runs a server, which an uncaught exception also terminates. Takes the name of the main class, and its arguments. */
     public static void main(String[] args) throws ReflectiveOperationException {
-        Watchdog watchdog = new Watchdog();
-        // Standard output is redirected too, because a node of the gym reserves it for messages.
-        PrintStream output = new PrintStream(new BoundedOutput(System.err), true, UTF_8);
-        System.setOut(output);
-        System.setErr(output);
+        Watchdog watchdog = new Watchdog(frame -> !frame.getClassName().startsWith("kvstore.course."), true);
+        watchdog.start();
         Thread.setDefaultUncaughtExceptionHandler(watchdog::crashed);
-        Thread sampler = new Thread(watchdog::watch, "watchdog");
-        sampler.setDaemon(true);
-        sampler.start();
         try {
-            Class.forName(args[0]).getMethod("main", String[].class).invoke(null, (Object)
-                    Arrays.copyOfRange(args, 1, args.length));
+            runMain(args);
         } catch (InvocationTargetException e) {
             watchdog.crashed(Thread.currentThread(), e.getTargetException());
         }
+    }
+
+    /** Guards the current command against the classes that the student's class loader defines. Idempotent. */
+    public static void guardCommand() {
+        if (!GUARDS_COMMAND.getAndSet(true)) {
+            new Watchdog(frame -> Failures.STUDENT_LOADER.equals(frame.getClassLoaderName()), false).start();
+        }
+    }
+
+    /** Runs a child process of a command. The first entry of its class path has the student's classes. */
+    public static final class Child {
+        private Child() {}
+
+        /** Takes the name of the main class, followed by its arguments. */
+        public static void main(String[] args) throws Throwable {
+            Path classes = Path.of(System.getProperty("java.class.path").split(File.pathSeparator, 2)[0]);
+            new Watchdog(
+                            frame -> Files.exists(
+                                    classes.resolve(frame.getClassName().replace('.', '/') + ".class")),
+                            false)
+                    .start();
+            try {
+                runMain(args);
+            } catch (InvocationTargetException e) {
+                throw e.getTargetException();
+            }
+        }
+    }
+
+    private static void runMain(String[] args) throws ReflectiveOperationException {
+        Class.forName(args[0]).getMethod("main", String[].class).invoke(null, (Object)
+                Arrays.copyOfRange(args, 1, args.length));
+    }
+
+    private void start() {
+        // Standard output is reserved for a command's result, and for the messages of a node in the gym.
+        System.setOut(new PrintStream(new BoundedOutput(System.out), true, UTF_8));
+        System.setErr(new PrintStream(new BoundedOutput(err), true, UTF_8));
+        Runtime.getRuntime().addShutdownHook(new Thread(this::reportExit, "watchdog-exit"));
+        Thread sampler = new Thread(this::watch, "watchdog");
+        sampler.setDaemon(true);
+        sampler.start();
     }
 
     private synchronized void crashed(Thread thread, Throwable failure) {
@@ -66,22 +129,29 @@ public final class Watchdog {
         }
     }
 
+    /** The thread that called {@code exit} is blocked while the shutdown hooks run, so its stack shows the caller. */
+    private void reportExit() {
+        Thread.getAllStackTraces().forEach((thread, stack) -> {
+            List<StackTraceElement> callers = Stream.of(stack)
+                    .dropWhile(frame -> !frame.getClassName().equals(Runtime.class.getName())
+                            || !frame.getMethodName().equals("exit"))
+                    .dropWhile(frame -> frame.getClassName().startsWith("java.lang."))
+                    .toList();
+            if (!callers.isEmpty() && isStudents.test(callers.get(0))) {
+                terminate(thread.getName(), "called System.exit", callers);
+            }
+        });
+    }
+
     private void watch() {
-        ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         Map<Long, Sample> previous = Map.of();
         while (true) {
             Map<Long, Sample> current = new HashMap<>();
             for (ThreadInfo thread : threads.getThreadInfo(threads.getAllThreadIds())) {
-                if (thread == null || thread.isInNative()) {
-                    continue; // it has exited, or is doing I/O
-                }
-                long id = thread.getThreadId();
-                Sample now = new Sample(thread.getWaitedCount(), threads.getThreadCpuTime(id));
-                Sample last = previous.getOrDefault(id, now);
-                Sample since = last.waits() == now.waits() ? last : now;
-                current.put(id, since);
-                if (now.cpuNanos() - since.cpuNanos() > TimeUnit.SECONDS.toNanos(loopSeconds)) {
-                    looped(threads.getThreadInfo(id, Integer.MAX_VALUE));
+                if (thread != null && !thread.isInNative()) { // otherwise it has exited, or is doing I/O
+                    long id = thread.getThreadId();
+                    Sample now = new Sample(thread.getWaitedCount(), threads.getThreadCpuTime(id), Optional.empty());
+                    current.put(id, follow(id, previous.getOrDefault(id, now), now));
                 }
             }
             previous = current;
@@ -89,37 +159,75 @@ public final class Watchdog {
         }
     }
 
-    /** Terminates the process, unless the thread has exited meanwhile. */
-    private synchronized void looped(@Nullable ThreadInfo thread) {
-        if (thread != null) {
-            err.println("\n" + FATAL + "thread " + thread.getThreadName() + " computed for " + loopSeconds
-                    + " s without I/O, probably in an endless loop");
-            Stream.of(thread.getStackTrace()).forEach(frame -> err.println("\tat " + frame));
-            Runtime.getRuntime().halt(ExitStatus.INTERNAL);
+    /** Returns the sample since which a thread has computed in one call of the student's code. */
+    private Sample follow(long id, Sample since, Sample now) {
+        long computed = now.cpuNanos() - since.cpuNanos();
+        if (since.waits() != now.waits()) {
+            return now;
         }
+        ThreadInfo thread = computed < SUSPICIOUS_NANOS ? null : threads.getThreadInfo(id, Integer.MAX_VALUE);
+        if (thread == null) {
+            return since;
+        }
+        List<StackTraceElement> stack = List.of(thread.getStackTrace());
+        Optional<StackTraceElement> call = stack.stream().filter(isStudents).reduce((inner, outer) -> outer);
+        if (call.isEmpty() || !isSameMethod(call.get(), since.call().orElse(call.get()))) {
+            return now;
+        }
+        if (computed > TimeUnit.SECONDS.toNanos(loopSeconds)) {
+            terminate(
+                    thread.getThreadName(),
+                    "computed for " + loopSeconds + " s without I/O, probably in an endless loop",
+                    stack);
+        }
+        return new Sample(since.waits(), since.cpuNanos(), call);
     }
 
-    /** Discards output beyond a limit, so that a loop that prints neither fills the disk nor escapes detection. */
-    private static final class BoundedOutput extends FilterOutputStream {
-        /** Guarded by the lock of the enclosing {@link PrintStream}. */
-        private long remaining = MAX_OUTPUT_BYTES;
+    private static boolean isSameMethod(StackTraceElement one, StackTraceElement other) {
+        return one.getClassName().equals(other.getClassName())
+                && one.getMethodName().equals(other.getMethodName());
+    }
 
-        BoundedOutput(OutputStream out) {
-            super(out);
+    private synchronized void terminate(String thread, String what, List<StackTraceElement> stack) {
+        if (hasLog) {
+            err.println("\n" + FATAL + "thread " + thread + " " + what);
+            stack.forEach(frame -> err.println("\tat " + frame));
+        } else {
+            StackTraceElement place =
+                    stack.stream().filter(isStudents).findFirst().orElseThrow();
+            err.println("\nkv: your code " + what + ", at " + place.getFileName() + ":" + place.getLineNumber());
+        }
+        Runtime.getRuntime().halt(ExitStatus.INTERNAL);
+    }
+
+    /**
+     * Sends what the student's code prints to standard error, up to a limit, so that a loop that prints neither fills
+     * the disk nor escapes detection.
+     */
+    private final class BoundedOutput extends OutputStream {
+        private final PrintStream original;
+
+        /** @param original receives the output of other code */
+        BoundedOutput(PrintStream original) {
+            this.original = original;
         }
 
         @Override
-        public void write(int value) throws IOException {
+        public void write(int value) {
             write(new byte[] {(byte) value}, 0, 1);
         }
 
         @Override
-        public void write(byte[] bytes, int offset, int length) throws IOException {
+        public void write(byte[] bytes, int offset, int length) {
+            if (!hasLog && Stream.of(Thread.currentThread().getStackTrace()).noneMatch(isStudents)) {
+                original.write(bytes, offset, length);
+                return;
+            }
+            long remaining = remainingBytes.getAndAdd(-length);
             if (remaining > 0) {
-                out.write(bytes, offset, length);
-                remaining -= length;
-                if (remaining <= 0) {
-                    out.write("\nFurther output is discarded.\n".getBytes(UTF_8));
+                err.write(bytes, offset, length);
+                if (remaining <= length) {
+                    err.println("\nFurther output is discarded.");
                 }
             }
         }
