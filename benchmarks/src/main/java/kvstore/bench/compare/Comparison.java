@@ -132,7 +132,12 @@ public record Comparison(
         List<String> flags = new ArrayList<>(javaOptions);
         flags.addAll(LiveHeap.JVM_FLAGS);
         flags.addAll(List.of(TMPDIR_FLAG + libraries, "-cp", contender.classPath()));
-        return new ChildJvm(flags, MeasuredProcess.class, arguments);
+        Class<?> launcher = contender.launcher();
+        if (launcher == null) {
+            return new ChildJvm(flags, MeasuredProcess.class, arguments);
+        }
+        arguments.add(0, MeasuredProcess.class.getName());
+        return new ChildJvm(flags, launcher, arguments);
     }
 
     private static <T> T read(Path file, Class<T> type) throws IOException {

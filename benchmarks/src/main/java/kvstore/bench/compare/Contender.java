@@ -8,17 +8,24 @@ import kvstore.Durability;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TableOptions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An engine and the options that it is benchmarked with.
  *
  * @param name the label in result tables
  * @param classPath the class path of the process that measures it
+ * @param launcher a main class for that process, which gets the name of the real one as its first argument
  */
-public record Contender(String name, StorageEngine engine, StoreOptions options, String classPath) {
+public record Contender(
+        String name,
+        StorageEngine engine,
+        StoreOptions options,
+        String classPath,
+        @Nullable Class<?> launcher) {
     /** Creates a contender whose engine is on the class path of this process. */
     public Contender(String name, StorageEngine engine, StoreOptions options) {
-        this(name, engine, options, System.getProperty("java.class.path"));
+        this(name, engine, options, System.getProperty("java.class.path"), null);
     }
 
     /** Returns whether a child process can create the engine from the name of its class. */

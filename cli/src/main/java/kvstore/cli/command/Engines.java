@@ -25,12 +25,17 @@ public final class Engines {
     }
 
     public static boolean isSimple(StorageEngine engine) {
-        return engine.name().startsWith("simple-");
+        return engine.name().startsWith("simple-") || isOwnDesign(engine.name());
+    }
+
+    /** Returns whether a name is that of an engine that the student designs, which only {@code --mine} can select. */
+    public static boolean isOwnDesign(String name) {
+        return name.startsWith("own-");
     }
 
     /** Returns the tuned engine of the same week. */
     public static StorageEngine tunedOf(StorageEngine simple) {
-        return named(simple.name().replace("simple-", ""));
+        return named(simple.name().replaceFirst("simple-|own-", ""));
     }
 
     static List<StorageEngine> all() {
@@ -52,7 +57,7 @@ public final class Engines {
         String known = byWeek.entrySet().stream()
                 .map(week -> week.getValue() + " (week " + week.getKey() + ")")
                 .collect(Collectors.joining(", "));
-        String advice = name.equals("mine") || name.startsWith("my-")
+        String advice = name.equals("mine") || name.startsWith("my-") || isOwnDesign(name)
                 ? "; --mine runs your own code"
                 : Suggestion.phrase(
                         name, all().stream().map(StorageEngine::name).toList());

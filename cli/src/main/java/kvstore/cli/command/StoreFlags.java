@@ -40,7 +40,7 @@ public final class StoreFlags {
                     "Engine of a new store: ${COMPLETION-CANDIDATES}. Default leveled, or KV_ENGINE. An existing store "
                             + "is opened with its own engine, and refused if another one is given here.")
     @Nullable
-    String engine;
+    public String engine;
 
     @Option(
             names = "--mine",

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import kvstore.StorageEngine;
@@ -15,6 +16,7 @@ import kvstore.cli.command.Engines;
 import kvstore.cli.command.TuningFlags;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Suggestion;
+import kvstore.course.launch.Watchdog;
 import kvstore.course.learn.StudentCode;
 
 /** Parses the engine specifications of {@code kv compare}: an engine name, plus overrides of the store options. */
@@ -58,27 +60,35 @@ final class Contenders {
     }
 
     /**
-     * Inserts the student's version before each engine that the student has finished. If there is none, the exception
+     * Inserts the student's versions before each engine that the student has finished. If there is none, the exception
      * explains what the first engine lacks.
      */
     static List<Contender> withOwn(List<Contender> ours, StudentCode code, Consumer<String> notes) throws IOException {
         List<Contender> all = new ArrayList<>();
         List<String> omitted = new ArrayList<>();
         for (Contender contender : ours) {
+            Optional<StudentCode.Choice> design = code.ownDesignFor(contender.engine());
+            if (design.isPresent()) {
+                all.add(inPlaceOf(contender, code.compile(design.get())));
+            }
             if (code.isFinished(contender.engine())) {
-                StudentCode.Compiled own = code.compile(contender.engine());
-                all.add(new Contender(
-                        StudentCode.label(contender.name()), own.engine(), contender.options(), own.classPath()));
+                all.add(inPlaceOf(contender, code.compile(StudentCode.versionOf(contender.engine()))));
             } else if (Engines.isSimple(contender.engine())) {
                 omitted.add(StudentCode.label(contender.name()));
             }
             all.add(contender);
         }
         if (all.size() == ours.size()) {
-            code.requireFinished(ours.get(0).engine());
+            code.requireFinished(StudentCode.versionOf(ours.get(0).engine()));
         }
         omitted.forEach(name -> notes.accept("kv: " + name + " is left out, because it is not finished"));
         return all;
+    }
+
+    private static Contender inPlaceOf(Contender ours, StudentCode.Compiled own) {
+        String name = ours.name().replace(ours.engine().name(), own.engine().name());
+        return new Contender(
+                StudentCode.label(name), own.engine(), ours.options(), own.classPath(), Watchdog.Child.class);
     }
 
     private static StoreOptions with(StoreOptions options, StorageEngine engine, String setting) {

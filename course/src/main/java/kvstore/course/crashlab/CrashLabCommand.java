@@ -175,9 +175,9 @@ public final class CrashLabCommand extends Subcommand {
             return bugs.name == null ? context.flags().engineOfNewStore() : bugs.engine(context);
         }
         StudentCode code = new StudentCode(context.environment());
-        StorageEngine ours = context.flags().requiredEngine().orElse(code.latest());
-        code.requireFinished(ours);
-        return code.compile(ours).engine();
+        StudentCode.Choice choice = code.choose(context.flags().engine);
+        code.requireFinished(choice);
+        return code.compile(choice).engine();
     }
 
     private static ReportFile page(Path file) {
@@ -225,11 +225,16 @@ public final class CrashLabCommand extends Subcommand {
         }
         if (context.flags().mine) {
             String name = first.engine().name();
-            List<Results> ours = explore(Experiment.on(Engines.named(name), first.scenario(), seed));
+            StorageEngine reference =
+                    new StudentCode(context.environment()).choose(name).ours();
+            List<Results> ours = explore(Experiment.on(reference, first.scenario(), seed));
             context.out()
                     .println("")
                     .print(text().of(
-                                    "engine", List.of(summary(StudentCode.label(name), results), summary(name, ours))));
+                                    "engine",
+                                    List.of(
+                                            summary(StudentCode.label(name), results),
+                                            summary(reference.name(), ours))));
         }
         return totals.violations() > 0 ? ExitStatus.DAMAGED : ExitStatus.DONE;
     }

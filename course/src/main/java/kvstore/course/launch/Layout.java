@@ -9,9 +9,9 @@ import java.util.stream.IntStream;
 import kvstore.course.learn.Week;
 import kvstore.course.raft.node.RaftCluster;
 import kvstore.course.raft.node.RaftNodeMain;
+import kvstore.course.standalone.ServerEngine;
 import kvstore.course.standalone.ServiceProcess;
 import kvstore.simple.cluster.Groups;
-import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.raft.NodeFiles;
 import kvstore.simple.replication.ReplicaMain;
@@ -135,9 +135,7 @@ final class Layout {
     private LocalProcess process(String name, String main, boolean isOptional, List<Integer> ports, int... peers) {
         Path store = directory.resolve(name).resolve("store");
         List<String> arguments = new ArrayList<>(List.of(
-                main,
-                SimpleLeveledEngine.class.getName(),
-                store.toAbsolutePath().toString()));
+                main, ServerEngine.class.getName(), store.toAbsolutePath().toString()));
         ports.forEach(port -> arguments.add(port.toString()));
         IntStream.of(peers).forEach(port -> arguments.add(Integer.toString(port)));
         return new LocalProcess(name, store, ports, arguments, isOptional);

@@ -144,17 +144,21 @@ final class Check {
     }
 
     /**
-     * Looks for the cause of the first failure. A timeout has no reliable cause, because it depends on the machine's load.
+     * Saves the first failure, and looks for its cause. A timeout has no reliable cause, because it depends on the machine's load.
      *
      * @param run runs tests on the reference code of the earlier weeks
      * @param base the student's classes of the earlier weeks
      */
     private Result diagnose(TestRun run, List<Path> base, Progress progress, Optional<FinalResult> finalResult)
             throws IOException, InterruptedException {
-        Optional<String> failed = finalResult
+        Optional<Verdict> first = finalResult
                 .flatMap(FinalResult::failure)
-                .or(() -> progress.next().flatMap(progress::firstBroken).flatMap(progress::verdict))
-                .filter(verdict -> !verdict.isInconclusive() && !verdict.text().contains(Task.NOT_DONE))
+                .or(() -> progress.next().flatMap(progress::firstBroken).flatMap(progress::verdict));
+        if (first.isPresent()) {
+            LastFailure.write(exercises.week(), copy, first.get().test(), run.properties());
+        }
+        Optional<String> failed = first.filter(
+                        verdict -> !verdict.isInconclusive() && !verdict.text().contains(Task.NOT_DONE))
                 .map(Verdict::test);
         Optional<Task> culprit = Optional.empty();
         if (failed.isPresent() && track != Track.OWN) {

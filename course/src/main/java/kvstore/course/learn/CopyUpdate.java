@@ -93,6 +93,10 @@ final class CopyUpdate {
             files.write(Baseline.FILE, new String(first.toBytes(), ISO_8859_1));
         }
         Authorship.recordStubs(exercises, copy);
+        if (!files.isPreview()) { // both depend on the updated files
+            MavenFiles.writeProject(week, copy.file(""), exercises.root());
+            SupportJar.update(week, copy);
+        }
         Conflicts.requireNone(
                 copy,
                 Stream.concat(given.keySet().stream(), copy.sources().stream().filter(BaseStamp::fits))
@@ -104,7 +108,6 @@ final class CopyUpdate {
     private void repairProject(Set<String> given) throws IOException {
         if (!files.isPreview()) {
             MavenFiles.updateParent(week.module(), copy.file(""), exercises.root());
-            MavenFiles.writeProject(week, copy.file(""), exercises.root());
             GitFiles.writeTo(files);
         }
         for (String name : given) {

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 
 /** The report of {@code kv learn status}: the progress of each week, and the next step. Nothing is compiled or written. */
 public final class CourseStatus {
+    /** What follows the last week of the main path. */
+    static final String ENDING =
+            "The main path ends here: export your store (docs/week10/finish.md). Weeks 11 and 12 are electives.";
+
     private static final int COLUMNS = 80;
 
     private final Path root;
@@ -53,8 +57,9 @@ public final class CourseStatus {
                     problems.add("Next: " + Failures.message(e));
                 }
             } else {
-                addRow(week, "not started");
-                next = next.isEmpty() ? List.of("Next: " + command("start", week, "")) : next;
+                boolean isElective = !Week.ofOwnStore().contains(week);
+                addRow(week, isElective ? "elective, not started" : "not started");
+                next = next.isEmpty() && !isElective ? List.of("Next: " + command("start", week, "")) : next;
             }
         }
         List<String> lines = new ArrayList<>(notes);
@@ -62,7 +67,7 @@ public final class CourseStatus {
         lines.add("");
         lines.addAll(problems);
         if (problems.isEmpty()) {
-            lines.addAll(next.isEmpty() ? List.of("You have finished the last week.") : next);
+            lines.addAll(next.isEmpty() ? List.of(ENDING) : next);
         }
         return lines;
     }

@@ -2,18 +2,36 @@ package kvstore.course.learn;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The choice between the student's code and the reference code for an earlier week.
  *
  * @param own the student's copy; empty if the reference code is used
- * @param note describes the choice to the student
+ * @param choice whose code is used, with the reason if the student has a copy that is not used
+ * @param detail continues {@code choice}
  */
-record EarlierWeek(Optional<WorkingCopy> own, String note) {
-    private static final String REFERENCE = ": our code";
+record EarlierWeek(Week week, Optional<WorkingCopy> own, String choice, String detail) {
+    private static final String REFERENCE = "our code";
+
+    /** Describes the choice in full. */
+    String note() {
+        return week + ": " + choice + detail;
+    }
+
+    /** Describes the choices for several weeks in one line. */
+    static String summary(List<EarlierWeek> weeks) {
+        Map<String, String> byChoice = new LinkedHashMap<>();
+        weeks.forEach(each -> byChoice.merge(each.choice, each.week.toString(), (first, next) -> first + ", " + next));
+        return byChoice.entrySet().stream()
+                .map(entry -> entry.getValue() + ": " + entry.getKey())
+                .collect(Collectors.joining("; "));
+    }
 
     /**
      * Selects the copy next to {@code later}, if it exists and has no stub left in the track.
@@ -23,7 +41,7 @@ record EarlierWeek(Optional<WorkingCopy> own, String note) {
     static EarlierWeek of(Week week, Track track, WorkingCopy later, Consumer<String> updates) throws IOException {
         Path directory = later.sibling(week);
         if (!WorkingCopy.exists(directory, week)) {
-            return reference(week, "there is no copy in " + directory);
+            return new EarlierWeek(week, Optional.empty(), REFERENCE, ", because there is no copy in " + directory);
         }
         Exercises exercises = Exercises.of(week, later.root());
         WorkingCopy own = later.files().isPreview()
@@ -31,7 +49,7 @@ record EarlierWeek(Optional<WorkingCopy> own, String note) {
                 : CopyUpdate.open(exercises, directory, updates);
         List<String> unwritten = own.unwritten(exercises, track);
         return unwritten.isEmpty()
-                ? new EarlierWeek(Optional.of(own), week + ": your code, from " + own.named())
+                ? new EarlierWeek(week, Optional.of(own), "your code", ", from " + own.named())
                 : reference(week, "your " + unwritten.get(0) + " is not written yet");
     }
 
@@ -39,7 +57,11 @@ record EarlierWeek(Optional<WorkingCopy> own, String note) {
     static EarlierWeek beforeWeek8(Exercises week8, WorkingCopy copy, Consumer<String> updates) throws IOException {
         EarlierWeek week7 = mergeable(week8, copy, updates);
         return week7.own.isEmpty() && !Inheritance.namesIn(copy).isEmpty()
-                ? new EarlierWeek(Optional.empty(), week7.note.replace(REFERENCE, ": your code as last merged"))
+                ? new EarlierWeek(
+                        week7.week,
+                        Optional.empty(),
+                        week7.choice.replace(REFERENCE, "your code as last merged"),
+                        week7.detail)
                 : week7;
     }
 
@@ -61,6 +83,6 @@ record EarlierWeek(Optional<WorkingCopy> own, String note) {
     }
 
     private static EarlierWeek reference(Week week, String reason) {
-        return new EarlierWeek(Optional.empty(), week + REFERENCE + ", because " + reason);
+        return new EarlierWeek(week, Optional.empty(), REFERENCE + ", because " + reason, "");
     }
 }

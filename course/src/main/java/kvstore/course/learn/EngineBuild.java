@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -31,7 +32,12 @@ final class EngineBuild {
     private final Map<String, Path> sources = new LinkedHashMap<>();
 
     private final List<Week> ownWeeks = new ArrayList<>();
+    private final List<EarlierWeek> earlier = new ArrayList<>();
+    private final List<String> updates = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+
+    /** Text files to put beside the classes, by their path. */
+    private final Map<String, String> resources = new TreeMap<>();
 
     /** Selects the sources of the weeks before that of {@code copy}. */
     EngineBuild(Exercises exercises, WorkingCopy copy, Track track) throws IOException {
@@ -42,7 +48,10 @@ final class EngineBuild {
             addEarlier(week);
         }
         if (exercises.week() == Week.WEEK8) { // CopyUpdate has merged week 7 into the copy
-            notes.add(EarlierWeek.beforeWeek8(exercises, copy, notes::add).note());
+            earlier.add(EarlierWeek.beforeWeek8(exercises, copy, updates::add));
+        }
+        if (track == Track.OWN) {
+            addFoundation(exercises.week(), copy);
         }
     }
 
@@ -55,6 +64,27 @@ final class EngineBuild {
         notes.add(exercises.week() + ": your code, from " + copy.named());
         addSources(exercises.week(), Optional.of(copy));
         return this;
+    }
+
+    /** Replaces the guided components of a week's processes with the designs that the student has for them. */
+    void useOwnDesigns() throws IOException {
+        Week week = exercises.week();
+        List<OwnDesign> designs = new ArrayList<>();
+        if (week != Week.WEEK12) { // its versions are built into the guided engine
+            OwnDesign.engineBeside(copy, ownWeeks.contains(Week.WEEK2) || ownWeeks.contains(Week.WEEK3))
+                    .ifPresent(designs::add);
+        }
+        if (week == Week.WEEK7) {
+            OwnDesign.writtenIn(exercises, copy).ifPresent(designs::add);
+        } else if (week == Week.WEEK8 || week.prerequisites(track).contains(Week.WEEK8)) {
+            OwnDesign.passedBeside(copy, Week.WEEK7).ifPresent(designs::add);
+        }
+        for (OwnDesign design : designs) {
+            addFoundation(design.week(), design.copy());
+            addSources(design);
+            resources.putAll(design.services());
+            notes.add(design.note());
+        }
     }
 
     /** Leaves out the files of the current week's unwritten exercises, so that the reference classes run instead. */
@@ -71,20 +101,30 @@ final class EngineBuild {
         return List.copyOf(ownWeeks);
     }
 
-    /** Describes whose code each week contributes. */
+    /** Describes any updates of the earlier copies, and whose code each week contributes. */
     List<String> notes() {
-        return List.copyOf(notes);
+        return Stream.of(updates.stream(), earlier.stream().map(EarlierWeek::note), notes.stream())
+                .flatMap(lines -> lines)
+                .toList();
+    }
+
+    /** Like {@link #notes}, with one line for all earlier weeks, because a student sees it on every check. */
+    List<String> briefNotes() {
+        return earlier.isEmpty()
+                ? List.copyOf(updates)
+                : Stream.concat(updates.stream(), Stream.of(EarlierWeek.summary(earlier)))
+                        .toList();
     }
 
     private void addEarlier(Week week) throws IOException {
-        EarlierWeek earlier = EarlierWeek.of(week, track == Track.TUNED ? track : Track.MAIN, copy, notes::add);
-        notes.add(earlier.note());
-        if (week == Week.WEEK8 && earlier.own().isEmpty()) {
+        EarlierWeek choice = EarlierWeek.of(week, track == Track.TUNED ? track : Track.MAIN, copy, updates::add);
+        earlier.add(choice);
+        if (week == Week.WEEK8 && choice.own().isEmpty()) {
             addEarlier(Week.WEEK7); // its copy has the reference code of week 8
             return;
         }
-        earlier.own().ifPresent(own -> ownWeeks.add(week));
-        addSources(week, earlier.own());
+        choice.own().ifPresent(own -> ownWeeks.add(week));
+        addSources(week, choice.own());
     }
 
     /** Adds the track's packages and those that the student has created, from a copy or else from the repository. */
@@ -107,6 +147,33 @@ final class EngineBuild {
                     addSource(name, own.get().file(name));
                 }
             }
+        }
+    }
+
+    private void addFoundation(Week week, WorkingCopy own) throws IOException {
+        Optional<OwnDesign> foundation = OwnDesign.foundationOf(week, own);
+        if (foundation.isPresent()) {
+            addSources(foundation.get());
+        }
+    }
+
+    /** Adds a design with its adapters, and the packages that the student has created in its week. */
+    private void addSources(OwnDesign design) throws IOException {
+        Origins origins = design.copy().origins();
+        List<String> given = origins.names();
+        Set<String> packages = given.stream().map(EngineBuild::packageOf).collect(Collectors.toSet());
+        for (String name : origins.names(Origins.Kind.SUPPORT)) {
+            if (isMain(name) && Track.isOwn(name)) {
+                addSource(name, origins.path(name));
+            }
+        }
+        for (String name : design.copy().sources()) {
+            if (isMain(name) && (Track.isOwn(name) || !packages.contains(packageOf(name)))) {
+                addSource(name, design.copy().file(name));
+            }
+        }
+        if (!ownWeeks.contains(design.week())) {
+            ownWeeks.add(design.week());
         }
     }
 
@@ -139,6 +206,11 @@ final class EngineBuild {
                 if (!errors.isEmpty()) {
                     return new Result(List.of(), errors);
                 }
+                for (Map.Entry<String, String> resource : resources.entrySet()) {
+                    Path file = compiled.resolve(resource.getKey());
+                    Files.createDirectories(file.getParent());
+                    Files.writeString(file, resource.getValue());
+                }
                 publish(compiled, classes);
             }
         }
@@ -164,7 +236,7 @@ final class EngineBuild {
     }
 
     private String cacheKey(List<Path> libraries) throws IOException {
-        StringBuilder inputs = new StringBuilder();
+        StringBuilder inputs = new StringBuilder(resources.toString());
         for (Path source : sources.values()) {
             inputs.append(source).append(Files.readString(source, ISO_8859_1));
         }

@@ -67,7 +67,7 @@ final class Exercises {
         return new Exercises(week, root, tasks, regions);
     }
 
-    /** Lists the files under a subdirectory, as sorted paths relative to the module. Skips the lock files of editors. */
+    /** Lists the files under a subdirectory, as sorted paths relative to the module. Skips editors' lock files and {@link LastFailure}. */
     static List<String> sources(Path module, String below) throws IOException {
         Path directory = module.resolve(below);
         if (!Files.isDirectory(directory)) {
@@ -79,6 +79,7 @@ final class Exercises {
                             .matcher(file.getFileName().toString())
                             .matches())
                     .map(file -> module.relativize(file).toString().replace(File.separatorChar, '/'))
+                    .filter(LastFailure.FILES.asMatchPredicate().negate())
                     .sorted()
                     .toList();
         }

@@ -11,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -119,19 +120,30 @@ public final class Export {
         };
         Week storage = latest.engine().isPresent() ? latest : Week.WEEK3;
         List<String> entryPoints = new ArrayList<>(List.of(main.getName()));
-        Map<Class<?>, Class<?>> services = new HashMap<>();
+        Optional<OwnDesign> engine = ownEngine();
+        Map<String, String> services = new HashMap<>();
         if (main == StartShell.class) {
-            services.put(StoreFactory.class, entryPointOf(storage));
+            services.put(
+                    StoreFactory.class.getName(),
+                    engine.map(OwnDesign::provider).orElse(entryPointOf(storage).getName()));
         }
         // Only servers need the full storage API, which is several times the size of a simple engine.
         if (weeks.stream().anyMatch(week -> week.week().engine().isEmpty())) {
-            services.put(StorageEngine.class, engineOf(storage));
+            services.put(
+                    StorageEngine.class.getName(),
+                    engine.map(OwnDesign::provider).orElse(engineOf(storage).getName()));
             weeks.stream()
                     .map(ExportedWeek::week)
                     .filter(Week.withEngines()::contains)
                     .forEach(week -> entryPoints.add(engineOf(week).getName()));
         }
-        services.values().forEach(provider -> entryPoints.add(provider.getName()));
+        List<OwnDesign> designs = designs();
+        engine.map(OwnDesign::note).ifPresent(notes);
+        designs.stream().filter(design -> design.week().hasNodes()).forEach(node -> {
+            services.putAll(node.task().provides());
+            notes.accept(node.note());
+        });
+        entryPoints.addAll(services.values());
         weeks.forEach(week -> entryPoints.add(entryPointOf(week.week()).getName()));
         if (main == StartShardedService.class) {
             entryPoints.remove(StartShards.class.getName()); // it would serve the same directory without the password
@@ -140,7 +152,7 @@ public final class Export {
             ExportSources sources = new ExportSources(root, scratch.path(), notes);
             Map<String, byte[]> files = new TreeMap<>();
             for (Map.Entry<String, Path> file :
-                    sources.select(weeks, entryPoints).entrySet()) {
+                    sources.select(weeks, designs, entryPoints).entrySet()) {
                 files.put(file.getKey(), Files.readAllBytes(file.getValue()));
             }
             String code = files.values().stream()
@@ -156,12 +168,17 @@ public final class Export {
                         Files.readAllBytes(root.resolve(Origins.PROTOCOL).resolve(ExportProject.PROTO)));
             }
             files.put("pom.xml", pom.getBytes(UTF_8));
-            String readme = ExportProject.readme(weeks, sources, main, storage, !blocked.isEmpty());
+            String readme = ExportProject.readme(
+                    weeks,
+                    designs,
+                    sources,
+                    main,
+                    engine.map(ExportProject::describe).orElse(WeekFile.text("export/" + storage + ".template")),
+                    !blocked.isEmpty());
             files.put("README.md", readme.getBytes(UTF_8));
             files.put(".gitignore", "/target/\n/data/\n/data-backups/\n".getBytes(UTF_8));
-            services.forEach((service, provider) -> files.put(
-                    "src/main/resources/META-INF/services/" + service.getName(),
-                    (provider.getName() + "\n").getBytes(UTF_8)));
+            services.forEach((service, provider) ->
+                    files.put("src/main/resources/META-INF/services/" + service, (provider + "\n").getBytes(UTF_8)));
             return files;
         }
     }
@@ -176,6 +193,21 @@ public final class Export {
             return StartShardedService.class;
         }
         return finished.stream().anyMatch(Week::hasNodes) ? StartServiceCluster.class : StartService.class;
+    }
+
+    /** Returns the components that the student has written from an empty file, and that have passed. */
+    private List<OwnDesign> designs() throws IOException {
+        List<OwnDesign> designs = new ArrayList<>();
+        for (ExportedWeek week : weeks) {
+            OwnDesign.passedBeside(week.copy(), week.week()).ifPresent(designs::add);
+        }
+        return designs;
+    }
+
+    private Optional<OwnDesign> ownEngine() throws IOException {
+        boolean hasLaterEngine = weeks.stream()
+                .anyMatch(week -> (week.week() == Week.WEEK2 || week.week() == Week.WEEK3) && week.works(weeks));
+        return OwnDesign.engineBeside(weeks.get(0).copy(), hasLaterEngine);
     }
 
     private static Class<?> engineOf(Week week) {

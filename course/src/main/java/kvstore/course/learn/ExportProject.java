@@ -56,8 +56,14 @@ final class ExportProject {
         return fill(template, values);
     }
 
-    /** Returns the README, which explains the program {@code main} and the engine of the week {@code storage}. */
-    static String readme(List<ExportedWeek> weeks, ExportSources sources, Class<?> main, Week storage, boolean hasStubs)
+    /** Returns the README, which explains the program {@code main}, and has {@code engine} as the section on storage. */
+    static String readme(
+            List<ExportedWeek> weeks,
+            List<OwnDesign> designs,
+            ExportSources sources,
+            Class<?> main,
+            String engine,
+            boolean hasStubs)
             throws IOException {
         StringBuilder authors = new StringBuilder();
         for (ExportedWeek week : weeks) {
@@ -74,6 +80,10 @@ final class ExportProject {
                         + files + " |\n");
             });
         }
+        for (OwnDesign design : designs) {
+            authors.append("| `" + design.week() + "/" + design.task().name() + "` | "
+                    + design.task().title() + " | **me** | " + linkToPackage(design) + " |\n");
+        }
         authors.append(list("I added these files:", sources.added()))
                 .append(list("I also changed these given files:", sources.edited()));
         if (hasStubs) {
@@ -82,13 +92,17 @@ final class ExportProject {
         }
         return fill(
                 WeekFile.text("export/README.template"),
-                Map.of(
-                        "authors",
-                        authors.toString(),
-                        "design",
-                        WeekFile.text("export/" + storage + ".template"),
-                        "usage",
-                        usage(main)));
+                Map.of("authors", authors.toString(), "design", engine, "usage", usage(main)));
+    }
+
+    /** Returns the section on storage for an engine whose design only the student knows. */
+    static String describe(OwnDesign engine) {
+        return "The storage engine is my own design, in " + linkToPackage(engine) + ".\n";
+    }
+
+    private static String linkToPackage(OwnDesign design) {
+        String name = design.provider().substring(0, design.provider().lastIndexOf('.'));
+        return "[" + name + "](" + ExportSources.MAIN + name.replace('.', '/') + ")";
     }
 
     private static String usage(Class<?> main) throws IOException {

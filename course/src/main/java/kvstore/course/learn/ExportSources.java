@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -46,7 +47,8 @@ final class ExportSources {
      *
      * @param entryPoints the classes that start the store
      */
-    Map<String, Path> select(List<ExportedWeek> weeks, List<String> entryPoints) throws IOException {
+    Map<String, Path> select(List<ExportedWeek> weeks, List<OwnDesign> designs, List<String> entryPoints)
+            throws IOException {
         addReference();
         Set<String> main = new TreeSet<>();
         Set<String> tests = new TreeSet<>();
@@ -59,6 +61,15 @@ final class ExportSources {
                 }
             }
             week.tests().forEach(test -> tests.add(fileOf(test)));
+        }
+        for (OwnDesign design : designs) {
+            Optional<OwnDesign> foundation = OwnDesign.foundationOf(design.week(), design.copy());
+            if (foundation.isPresent()) {
+                addDesign(foundation.get());
+            }
+            addDesign(design);
+            main.add(fileOf(design.provider()));
+            design.task().tests().forEach(test -> tests.add(fileOf(test)));
         }
         require(main, MAIN);
         addIfCompiles(ownMain, MAIN);
@@ -135,8 +146,8 @@ final class ExportSources {
             Path source = module.resolve(file);
             Path reference = week.copy().origins().path(week.week().module() + "/" + file);
             boolean isOwn = !Files.exists(reference);
-            if (file.contains("/.")) {
-                continue; // the files of editors and file managers
+            if (file.contains("/.") || Track.isOwn(file)) {
+                continue; // the files of editors and file managers, and a design that may be unfinished
             }
             if (isOwn && file.matches("src/(main|test)/resources/.*")) {
                 requireSame(source, selected.put(file, source));
@@ -154,6 +165,18 @@ final class ExportSources {
                 }
             }
         }
+    }
+
+    private void addDesign(OwnDesign design) throws IOException {
+        Predicate<String> isSource = name -> Track.isOwn(name) && name.endsWith(".java");
+        add(design.copy().origins().support(), isSource);
+        add(design.copy().module().resolve(MAIN), isSource);
+        Path tests = design.copy().module().resolve(TEST);
+        add(tests, isSource);
+        Exercises.sources(tests, "").stream()
+                .filter(isSource)
+                .filter(name -> !design.copy().origins().has(design.week().module() + "/" + TEST + name))
+                .forEach(ownTests::add);
     }
 
     private static boolean isEdited(Path file, Path reference) throws IOException {

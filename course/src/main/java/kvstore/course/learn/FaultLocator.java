@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ final class FaultLocator {
     }
 
     /**
-     * Returns the exercise whose code alone makes the test fail. The result is empty if the fault is in {@code owner},
+     * Returns the exercise or stage whose code alone makes the test fail. The result is empty if the fault is in {@code owner},
      * is outside the exercises, needs several exercises, or cannot be reproduced.
      *
      * @param owner the exercise that lists the test; empty for the final test
@@ -61,7 +62,17 @@ final class FaultLocator {
             List<Task> earlier = suspects.subList(0, middle);
             suspects = probe(earlier) == Verdict.Outcome.RED ? earlier : suspects.subList(middle, suspects.size());
         }
-        return probe(suspects) == Verdict.Outcome.RED ? Optional.of(suspects.get(0)) : Optional.empty();
+        return probe(suspects) == Verdict.Outcome.RED ? Optional.of(stageOf(suspects.get(0))) : Optional.empty();
+    }
+
+    /** Returns the stage whose methods alone make the test fail, or else the whole exercise. */
+    private Task stageOf(Task exercise) throws IOException, InterruptedException {
+        for (Task stage : exercise.stages()) {
+            if (!stage.methods().isEmpty() && probe(List.of(stage)) == Verdict.Outcome.RED) {
+                return stage;
+            }
+        }
+        return exercise;
     }
 
     /**
@@ -99,10 +110,28 @@ final class FaultLocator {
             if (!kept.contains(task)) {
                 for (String file : exercises.files(task)) {
                     String text = sources.containsKey(file) ? sources.get(file) : Files.readString(copy.file(file));
-                    sources.put(file, insertion.solved(file, text, task));
+                    sources.put(file, withMethodsOf(kept, text, insertion.solved(file, text, task)));
                 }
             }
         }
         return sources;
+    }
+
+    /** Returns {@code solved} with the student's code from {@code own} in the methods of the kept stages. */
+    private String withMethodsOf(List<Task> kept, String own, String solved) throws IOException {
+        if (kept.stream().allMatch(task -> task.methods().isEmpty())) {
+            return solved;
+        }
+        String source = Layout.normalize(solved);
+        List<Part> mine = Part.in(exercises.week(), Layout.normalize(own));
+        List<Part> ours = Part.in(exercises.week(), source);
+        Map<Part, List<String>> bodies = new HashMap<>();
+        for (int i = 0; i < ours.size(); i++) {
+            Part part = ours.get(i);
+            if (kept.stream().anyMatch(stage -> stage.writes(part))) {
+                bodies.put(part, mine.get(i).body());
+            }
+        }
+        return Part.replace(source, bodies);
     }
 }

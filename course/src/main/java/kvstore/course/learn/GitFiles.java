@@ -45,7 +45,7 @@ final class GitFiles {
         try (Stream<Path> files = Files.walk(real)) {
             return files.filter(file -> !Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS))
                     .map(file -> real.relativize(file).toString().replace(File.separatorChar, '/'))
-                    .allMatch(LEFTOVER.asMatchPredicate());
+                    .allMatch(LEFTOVER.asMatchPredicate().or(LastFailure.FILES.asMatchPredicate()));
         }
     }
 }

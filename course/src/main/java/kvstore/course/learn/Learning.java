@@ -64,7 +64,7 @@ public final class Learning {
         } else {
             lines.add(main.size() + " exercises of " + week + " are in " + directory + ", where README.md lists them.");
         }
-        lines.addAll(List.of(keepWithGit(directory), ""));
+        lines.addAll(List.of(openInEditor(directory), keepWithGit(directory), ""));
         if (week == Week.WEEK8) {
             CopyUpdate.open(exercises, directory, lines::add);
             lines.add(1, EarlierWeek.beforeWeek8(exercises, copy, lines::add).note());
@@ -81,9 +81,14 @@ public final class Learning {
         lines.add(copy.unwrittenMethods(exercises.coreFiles(Track.MAIN)).size() + " methods of " + week
                 + " are left to write, in these files:");
         exercises.coreFiles(Track.MAIN).forEach(file -> lines.add("  " + copy.shown(file)));
+        lines.add(openInEditor(directory));
         lines.add(keepWithGit(directory));
         lines.add("");
         return lines;
+    }
+
+    private static String openInEditor(Path directory) {
+        return "In your editor, open " + directory + ", not the repository, which has our solutions.";
     }
 
     private static String keepWithGit(Path directory) {
@@ -148,6 +153,9 @@ public final class Learning {
         }
         if (track == week.storeTrack()) {
             lines.addAll(waysToRun());
+            if (week == Week.WEEK10) {
+                lines.add(CourseStatus.ENDING);
+            }
         }
         if (track == Track.MAIN && !copy.hasStarted(exercises, Track.OWN)) {
             exercises
@@ -226,7 +234,7 @@ public final class Learning {
             WorkingCopy copy, Track track, @Nullable Task asked, List<String> lines, ProgressListener doing)
             throws IOException, InterruptedException {
         EngineBuild earlier = new EngineBuild(exercises, copy, track);
-        lines.addAll(earlier.notes());
+        lines.addAll(earlier.briefNotes());
         Check check = new Check(exercises, copy, track, earlier, doing);
         Check.Result result = asked == null ? check.all() : check.one(asked);
         if (!result.errors().isEmpty()) {

@@ -7,7 +7,9 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -62,7 +64,13 @@ final class MavenFiles {
         return (module.equals(Week.WEEK7.module()) ? withReferenceJar(module, "simulator", pom) : pom)
                 .replace(SIBLING, "${project.basedir}/" + relative(copy, root) + "/")
                 .replace(PARENT_ENDS, parent)
-                .replace(PLUGINS_BEGIN, PLUGINS_BEGIN + plugins);
+                .replace(PLUGINS_BEGIN, PLUGINS_BEGIN + plugins)
+                .transform(MavenFiles::withSupportJar);
+    }
+
+    /** The merge bases name the module's whole jar, as all copies did before they had a {@link SupportJar}. */
+    private static String withSupportJar(String pom) {
+        return pom.replaceFirst("(?<=<reference\\.jar>)[^<]*", Matcher.quoteReplacement(SIBLING + SupportJar.FILE));
     }
 
     /** Puts the module's classes that a new copy leaves out on Maven's class path, after the student's own. */
@@ -101,6 +109,7 @@ final class MavenFiles {
                 updated = updated.replace(prefix + location.group(1), prefix + path);
             }
         }
+        updated = withSupportJar(updated);
         if (!updated.equals(pom)) {
             AtomicFile.install(copy, updated.getBytes(ISO_8859_1));
         }
@@ -117,11 +126,12 @@ final class MavenFiles {
         String current = aggregator(week, directory, root);
         if (!Files.exists(pom)) {
             AtomicFile.install(pom, current.getBytes(UTF_8));
-        } else if (!modulesOf(directory).containsAll(modulesIn(current))) {
-            AtomicFile.install(
-                    pom,
-                    withModules(Baseline.read(pom), Baseline.encode(current), directory, root)
-                            .getBytes(ISO_8859_1));
+        } else {
+            String old = Baseline.read(pom);
+            String repaired = withModules(old, Baseline.encode(current), directory, root);
+            if (!Set.copyOf(modulesIn(repaired)).equals(Set.copyOf(modulesIn(old)))) {
+                AtomicFile.install(pom, repaired.getBytes(ISO_8859_1));
+            }
         }
         // The parent POM skips the tests of modules that are built only as dependencies.
         List<String> options = new ArrayList<>(
@@ -174,10 +184,8 @@ final class MavenFiles {
 
     static String aggregator(Week week, Path directory, Path root) throws IOException {
         List<String> modules = new ArrayList<>();
-        for (String module : modulesOf(root)) {
-            if (USABLE.matcher(module).lookingAt() && !module.equals(week.module())) {
-                modules.add("    <module>" + relative(directory, root.resolve(module)) + "</module>\n");
-            }
+        for (String module : dependencies(week, directory, root)) {
+            modules.add("    <module>" + relative(directory, root.resolve(module)) + "</module>\n");
         }
         // Version 0.7 looks for this entry without "./". After a rollback, it therefore rewrites the list.
         modules.add("    <module>./" + week.module() + "</module>\n");
@@ -195,6 +203,25 @@ final class MavenFiles {
                 %s  </modules>
                 </project>
                 """, week, String.join("", modules));
+    }
+
+    /** Returns the modules that a copy needs, transitively. An editor would show the solutions in any others. */
+    private static List<String> dependencies(Week week, Path directory, Path root) throws IOException {
+        List<String> usable = modulesOf(root).stream()
+                .filter(module -> USABLE.matcher(module).lookingAt() && !module.equals(week.module()))
+                .toList();
+        Set<String> needed = new HashSet<>();
+        Deque<Path> poms = new ArrayDeque<>(List.of(directory.resolve(week.pom())));
+        while (!poms.isEmpty()) {
+            Path file = poms.remove();
+            String pom = Files.exists(file) ? Baseline.read(file) : "";
+            for (String module : usable) {
+                if (pom.contains("<artifactId>" + Week.artifactOf(module) + "<") && needed.add(module)) {
+                    poms.add(root.resolve(module).resolve(Checksums.POM));
+                }
+            }
+        }
+        return usable.stream().filter(needed::contains).toList();
     }
 
     /** Returns whether a directory has the {@link #aggregator} of a week. */

@@ -79,7 +79,7 @@ final class ProgressText {
         if (culprit.or(progress::next)
                 .filter(next -> next.parts().contains(task))
                 .isPresent()) {
-            return "next";
+            return progress.isDone(task) ? "fix " : "next";
         }
         return progress.isDone(task) ? "done" : "open";
     }
@@ -167,12 +167,12 @@ final class ProgressText {
         }
         Task faulty = culprit.orElse(task);
         lines.addAll(attribution());
-        // In weeks with processes, an exercise's whole hint is its solution in prose, so it is shown only on request.
-        Optional<String> hint = faulty.equals(task) || !exercises.week().hasProcesses()
-                ? Optional.of(faulty.hintFor(test))
-                : Optional.of(task.hintFor(test)).filter(text -> text.contains("exercise " + faulty.name()));
-        hint.ifPresent(text -> lines.addAll(item("hint", text)));
-        if (!hint.equals(Optional.of(faulty.hint()))) {
+        // The student has written the faulty exercise, so its whole hint reveals only what is missing there.
+        String hint = task.hintFor(test).contains("exercise " + faulty.exercise())
+                ? task.hintFor(test)
+                : faulty.hintFor(test);
+        lines.addAll(item("hint", hint));
+        if (!hint.equals(faulty.hint())) {
             lines.add("  more   ./kv learn hint " + exercises.week() + " " + faulty.name());
         }
         raftRule(test).ifPresent(rule -> lines.addAll(item("rule", rule)));
@@ -185,7 +185,8 @@ final class ProgressText {
         return culprit.map(task -> item(
                         "cause",
                         "The mistake is in " + task.name()
-                                + ": the test also fails with your code for only that exercise."))
+                                + ": the test also fails with your code for only that exercise."
+                                + (progress.isDone(task) ? " Its own tests miss this case." : "")))
                 .orElse(List.of());
     }
 
@@ -206,6 +207,9 @@ final class ProgressText {
             lines.addAll(FailureText.output(verdict.output()));
         }
         lines.add("");
+        if (verdict.isRed()) {
+            lines.add("  debug  " + copy.shown(LastFailure.file(exercises.week())));
+        }
         return lines;
     }
 
@@ -226,6 +230,8 @@ final class ProgressText {
             lines.addAll(faultyWeeks.isEmpty() ? attribution() : earlierWeeks());
             lines.addAll(item("hint", result.test().hint()));
             if (culprit.isPresent()) {
+                lines.add("  more   ./kv learn hint " + exercises.week() + " "
+                        + culprit.get().name());
                 lines.add("");
                 lines.addAll(NextStep.lines(exercises, culprit.get(), copy));
             }

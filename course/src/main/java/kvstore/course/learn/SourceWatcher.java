@@ -47,6 +47,11 @@ public final class SourceWatcher {
 
     /** Uses {@link File}, which tolerates files that an editor removes during the scan. */
     private static void collect(File file, Map<File, Stamp> stamps) {
+        if (LastFailure.FILES
+                .matcher(file.getPath().replace(File.separatorChar, '/'))
+                .matches()) {
+            return; // the check itself writes it
+        }
         if (file.getName().endsWith(".java") && !file.getName().startsWith(".")) {
             stamps.put(file, new Stamp(file.lastModified(), file.length()));
             return;

@@ -64,7 +64,9 @@ final class Starter {
         Files.write(real.resolve(Baseline.FILE), baseline.toBytes());
         Files.write(real.resolve(Checksums.FILE), Checksums.of(baseline).toBytes());
         GitFiles.writeTo(new CopyFiles(real, false, () -> {}));
-        Authorship.recordStubs(exercises, WorkingCopy.in(real, exercises.week(), root));
+        WorkingCopy copy = WorkingCopy.in(real, exercises.week(), root);
+        Authorship.recordStubs(exercises, copy);
+        SupportJar.update(exercises.week(), copy);
         Files.writeString(real.resolve("README.md"), Readme.of(exercises, real, signaturesOnly));
         if (signaturesOnly) {
             Files.createFile(real.resolve(WorkingCopy.SIGNATURES_ONLY));

@@ -24,18 +24,16 @@ final class StudentClassLoader extends URLClassLoader {
         }
     }
 
-    /** Creates the student's version of a reference engine. */
-    StorageEngine engineLike(StorageEngine ours) throws IOException {
+    /** Creates the student's version of an engine, given the name of its class. */
+    StorageEngine engine(String type) throws IOException {
         try {
-            return loadClass(ours.getClass().getName())
+            return loadClass(type)
                     .asSubclass(StorageEngine.class)
                     .getConstructor()
                     .newInstance();
         } catch (ReflectiveOperationException e) {
             throw new IOException(
-                    "cannot create your " + ours.getClass().getSimpleName()
-                            + "; delete its file, and the next command restores it",
-                    e);
+                    "cannot create your " + type + "; delete its file, and the next command restores it", e);
         }
     }
 

@@ -5,11 +5,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import kvstore.StorageEngine;
 import kvstore.cli.command.Engines;
 import kvstore.cli.command.StudentEngine;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
+import kvstore.course.launch.Watchdog;
 import kvstore.lab.bugs.SourceTree;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +33,9 @@ public final class StudentCode {
         @Override
         public StudentEngine load(@Nullable String name, Environment environment) throws IOException {
             StudentCode code = new StudentCode(environment);
-            StorageEngine ours = name == null ? code.latest() : Engines.named(name);
-            Path data = code.directory(weekOf(ours)).resolve("data").resolve(ours.name());
-            return new StudentEngine(code.compile(ours).engine(), data);
+            Choice choice = code.choose(name);
+            Path data = code.directory(weekOf(choice.ours)).resolve("data").resolve(choice.name());
+            return new StudentEngine(code.compile(choice).engine(), data);
         }
     }
 
@@ -44,9 +46,57 @@ public final class StudentCode {
      */
     public record Compiled(StorageEngine engine, String classPath) {}
 
+    /** One of the student's engines: their version of {@link #ours}, or else their own design for the same week. */
+    public static final class Choice {
+        private final StorageEngine ours;
+        private final Optional<OwnDesign> design;
+
+        private Choice(StorageEngine ours, Optional<OwnDesign> design) {
+            this.ours = ours;
+            this.design = design;
+        }
+
+        /** Our engine to compare it with. */
+        public StorageEngine ours() {
+            return ours;
+        }
+
+        private String name() {
+            return design.map(own -> own.task().name()).orElse(ours.name());
+        }
+    }
+
     /** Returns the name of the student's version of an engine in a table. */
     public static String label(String engine) {
-        return "my-" + engine;
+        return Engines.isOwnDesign(engine) ? engine : "my-" + engine;
+    }
+
+    /** @param name the value of {@code --engine}; {@code null} for the latest week's own design, or else its simple engine */
+    public Choice choose(@Nullable String name) throws IOException {
+        if (name == null) {
+            return ownDesignFor(latest()).orElse(versionOf(latest()));
+        }
+        for (StorageEngine ours : Engines.simple()) {
+            if (name.equals(ours.name().replace("simple-", "own-"))
+                    && Exercises.of(weekOf(ours), root).ownTask().isPresent()) {
+                return ownDesignFor(ours)
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "your " + name + " is not written yet; begin with 'kv learn start " + weekOf(ours) + " "
+                                        + name + "'"));
+            }
+        }
+        return versionOf(Engines.named(name));
+    }
+
+    /** Chooses the student's solutions of an engine's guided exercises. */
+    public static Choice versionOf(StorageEngine ours) {
+        return new Choice(ours, Optional.empty());
+    }
+
+    /** Chooses the design that the student has written from an empty file in place of a simple engine, if there is one. */
+    public Optional<Choice> ownDesignFor(StorageEngine ours) throws IOException {
+        Optional<OwnDesign> design = OwnDesign.writtenIn(weekOf(ours), directory(weekOf(ours)), root);
+        return design.filter(own -> Engines.isSimple(ours)).map(own -> new Choice(ours, design));
     }
 
     /** Returns our simple engine of the latest week that has a working copy, or else that of week 1. */
@@ -64,25 +114,33 @@ public final class StudentCode {
     }
 
     /** Rejects an unfinished engine, whose stubs would distort a benchmark or a crash test. */
-    public void requireFinished(StorageEngine ours) throws IOException {
-        List<String> unwritten = unwritten(ours);
+    public void requireFinished(Choice choice) throws IOException {
+        StorageEngine ours = choice.ours;
+        List<String> unwritten = choice.design.isPresent() ? List.of() : unwritten(ours);
         if (!unwritten.isEmpty()) {
             throw new IllegalArgumentException("your " + ours.name() + " is not finished; write "
                     + String.join(", ", unwritten) + " first (see 'kv learn check " + weekOf(ours) + "')");
         }
     }
 
-    /** Compiles and loads the student's version of an engine. */
-    public Compiled compile(StorageEngine ours) throws IOException {
+    /** Compiles and loads one of the student's engines. From then on, a {@link Watchdog} guards this process. */
+    public Compiled compile(Choice choice) throws IOException {
+        StorageEngine ours = choice.ours;
+        Track track = choice.design.isPresent() ? Track.OWN : trackOf(ours);
         Exercises exercises = Exercises.of(weekOf(ours), root);
-        WorkingCopy copy = CopyUpdate.open(exercises, directory(exercises.week()), trackOf(ours), this::note);
-        EngineBuild build = new EngineBuild(exercises, copy, trackOf(ours)).withCurrentWeek();
-        Path classes = compile(build, ours.name());
+        WorkingCopy copy = CopyUpdate.open(exercises, directory(exercises.week()), track, this::note);
+        EngineBuild build = new EngineBuild(exercises, copy, track).withCurrentWeek();
+        Path classes = compile(build, choice.name());
+        choice.design.ifPresent(own -> note(own.note() + "; for that one, add -e " + ours.name()));
+        Watchdog.guardCommand();
         List<Path> libraries = build.libraries();
         List<String> classPath = new ArrayList<>(List.of(classes.toString(), System.getProperty("java.class.path")));
         libraries.forEach(library -> classPath.add(library.toString()));
         return new Compiled(
-                new StudentClassLoader(classes, libraries).engineLike(ours),
+                new StudentClassLoader(classes, libraries)
+                        .engine(choice.design
+                                .map(OwnDesign::provider)
+                                .orElse(ours.getClass().getName())),
                 String.join(File.pathSeparator, classPath));
     }
 
@@ -117,6 +175,7 @@ public final class StudentCode {
         if (usesOurs) {
             build.omitUnwritten();
         }
+        build.useOwnDesigns();
         List<String> classPath =
                 new ArrayList<>(List.of(compile(build, week.toString()).toString()));
         List<String> unwritten = copy.unwritten(exercises, week.storeTrack());

@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import kvstore.KeyValueStore;
-import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.raft.ClusterFile;
 import kvstore.simple.raft.RaftServer;
 import kvstore.simple.server.Handler;
@@ -49,7 +48,7 @@ final class LocalNodes {
     void addGroup(String group, int firstPort, Function<KeyValueStore, Handler> commands) throws IOException {
         Path directory = invocation.directory().resolve(group);
         addNodes(group, firstPort, name -> unused -> {
-            try (RaftServer node = new RaftServer(directory, name, new SimpleLeveledEngine(), commands)) {
+            try (RaftServer node = new RaftServer(directory, name, new ServerEngine(), commands)) {
                 node.listen();
                 node.run(line -> System.out.println(group + name + " " + line), answer -> {});
             }
@@ -62,7 +61,7 @@ final class LocalNodes {
         int basePort = firstPort - ClusterFile.REDIS_PORT_DISTANCE;
         ClusterFile cluster = ClusterFile.isIn(directory)
                 ? ClusterFile.read(directory)
-                : ClusterFile.create(directory, GROUP_SIZE, basePort, new SimpleLeveledEngine());
+                : ClusterFile.create(directory, GROUP_SIZE, basePort, new ServerEngine());
         if (cluster.firstPort() != basePort) {
             throw new IllegalArgumentException(invocation.directory() + " was created with port "
                     + (invocation.port() + cluster.firstPort() - basePort) + "; pass that port, or another directory");

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import kvstore.KeyValueStore;
-import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.operations.Peers;
 import kvstore.simple.operations.Shutdown;
 import kvstore.simple.raft.ClusterFile;
@@ -31,7 +30,7 @@ final class PeerNode implements Closeable {
 
     PeerNode(Path directory, String name, Function<KeyValueStore, Handler> stateMachine) throws IOException {
         peers = peersOf(directory);
-        server = new RaftServer(directory, name, new SimpleLeveledEngine(), stateMachine, this::forward);
+        server = new RaftServer(directory, name, new ServerEngine(), stateMachine, this::forward);
     }
 
     /** The random ID of a cluster is its secret. It also authenticates the Raft messages. */

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
 import kvstore.io.RealDisk;
-import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.operations.Backend;
 import kvstore.simple.operations.BackupFolder;
 import kvstore.simple.operations.PasswordFile;
@@ -38,7 +37,7 @@ public record ServiceProcess(String name, Path directory, int port, Path backups
     public void startServer() throws IOException {
         checkPassword(directory);
         start(Backend.of(ServerMain.openStore(
-                SimpleLeveledEngine.class.getName(), directory.resolve(STORE).toString())));
+                ServerEngine.class.getName(), directory.resolve(STORE).toString())));
     }
 
     /** Starts the service of an open backend, and stops it when the JVM exits. */

@@ -2,7 +2,6 @@ package kvstore.course.standalone;
 
 import kvstore.KeyValueStore;
 import kvstore.StoreOptions;
-import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.server.Commands;
 import kvstore.simple.server.Server;
 
@@ -12,7 +11,7 @@ public final class StartServer {
 
     public static void main(String[] args) throws InterruptedException {
         Invocation.run(args, 2, invocation -> {
-            KeyValueStore store = new SimpleLeveledEngine().open(invocation.directory(), StoreOptions.defaults());
+            KeyValueStore store = new ServerEngine().open(invocation.directory(), StoreOptions.defaults());
             Server.start(invocation.port(), new Commands(store));
             System.out.println("Listening on port " + invocation.port());
         });

@@ -19,7 +19,7 @@ class CourseStatusTest {
 
     @Test
     void withoutCopiesTheNextStepIsWeek1() throws IOException {
-        assertThat(status()).contains("week12  not started", "Next: ./kv learn start week1 ");
+        assertThat(status()).contains("week12  elective, not started", "Next: ./kv learn start week1 ");
     }
 
     @Test

@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.IntStream;
+import kvstore.repeat.Budget;
 import kvstore.repeat.LongTest;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -56,6 +58,19 @@ class TestRunTest {
         @ValueSource(ints = {1, 2, 3})
         void greenForAll(int number) {
             assertThat(number).isPositive();
+        }
+    }
+
+    static class Measuring {
+        @Test
+        void withinBudget(TestReporter reporter) {
+            reporter.publishEntry(Budget.REPORT_KEY, "yours 1");
+        }
+
+        @Test
+        void overBudget(TestReporter reporter) {
+            reporter.publishEntry(Budget.REPORT_KEY, "yours 9");
+            assertThat(9).isEqualTo(1);
         }
     }
 
@@ -310,6 +325,13 @@ class TestRunTest {
     }
 
     /** Runs a test class and caches the verdicts, because each run starts at least one JVM. */
+    @Test
+    void budgetsAreReportedWhetherTheyAreMetOrNot() throws Exception {
+        assertThat(run(Measuring.class.getName()))
+                .map(verdict -> verdict.outcome() + " " + verdict.budgets())
+                .containsExactlyInAnyOrder("GREEN [yours 1]", "RED [yours 9]");
+    }
+
     private static List<Verdict> run(String tests) throws Exception {
         List<Verdict> verdicts = RUNS.get(tests);
         if (verdicts == null) {

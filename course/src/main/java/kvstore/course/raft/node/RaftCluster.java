@@ -13,8 +13,10 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import kvstore.KeyValueStore;
+import kvstore.StorageEngine;
 import kvstore.cli.cluster.NodePorts;
 import kvstore.cli.command.Engines;
+import kvstore.course.standalone.ServerEngine;
 import kvstore.directory.DataDirectory;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
@@ -196,7 +198,8 @@ public final class RaftCluster {
     @SuppressWarnings("try") // the servers are never referenced in the try body
     public void run(String name, Function<KeyValueStore, Handler> commands) throws IOException, InterruptedException {
         String engine = engineOf(known(name));
-        try (RaftServer node = new RaftServer(directory, name, Engines.named(engine), commands)) {
+        StorageEngine storage = engine.equals(NodeFiles.SIMPLE_ENGINE) ? new ServerEngine() : Engines.named(engine);
+        try (RaftServer node = new RaftServer(directory, name, storage, commands)) {
             RaftService service = new RaftService(file, node.state(), node.thread());
             try (KvServer grpc = KvServer.start(service, HOST, file.clientPort(name));
                     Server redis = engine.equals(NodeFiles.SIMPLE_ENGINE) ? node.listen() : null) {

@@ -321,7 +321,7 @@ class LearnCommandTest {
         assertThat(learn("check", "week6")).isEqualTo(1);
 
         assertThat(run.output())
-                .contains("next  confirmed", "done  promotion", "Final test failed: ", "The mistake is in confirmed")
+                .contains("fix   confirmed", "done  promotion", "Final test failed: ", "The mistake is in confirmed")
                 .doesNotContain("All exercises of the production code");
     }
 

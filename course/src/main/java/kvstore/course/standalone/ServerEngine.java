@@ -1,0 +1,61 @@
+package kvstore.course.standalone;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import kvstore.KeyValueStore;
+import kvstore.StorageEngine;
+import kvstore.StoreOptions;
+import kvstore.VerifyReport;
+import kvstore.directory.DataDirectory;
+import kvstore.simple.leveled.SimpleLeveledEngine;
+
+/**
+ * The engine of the servers: the student's own design if one is registered as a service, and otherwise the leveled
+ * engine. An existing store stays with the engine that created it, because their formats differ.
+ */
+public final class ServerEngine implements StorageEngine {
+    private final StorageEngine leveled = new SimpleLeveledEngine();
+    private final Optional<StorageEngine> own = ServiceLoader.load(StorageEngine.class).stream()
+            .filter(provider -> provider.type().getName().startsWith("kvstore.own."))
+            .map(ServiceLoader.Provider::get)
+            .findFirst();
+
+    public ServerEngine() {}
+
+    @Override
+    public String name() {
+        return leveled.name();
+    }
+
+    @Override
+    public String description() {
+        return own.orElse(leveled).description();
+    }
+
+    @Override
+    public int week() {
+        return leveled.week();
+    }
+
+    @Override
+    public KeyValueStore open(Path directory, StoreOptions options) throws IOException {
+        return engineOf(directory, options).open(directory, options);
+    }
+
+    @Override
+    public KeyValueStore openReadOnly(Path directory, StoreOptions options) throws IOException {
+        return engineOf(directory, options).openReadOnly(directory, options);
+    }
+
+    @Override
+    public VerifyReport verify(Path directory, StoreOptions options) throws IOException {
+        return engineOf(directory, options).verify(directory, options);
+    }
+
+    private StorageEngine engineOf(Path directory, StoreOptions options) throws IOException {
+        boolean isLeveled = DataDirectory.engineOf(directory, options.disk()).equals(Optional.of(leveled.name()));
+        return isLeveled ? leveled : own.orElse(leveled);
+    }
+}

@@ -1,0 +1,171 @@
+package kvstore.course.learn;
+
+import static kvstore.course.learn.Week.WEEK1;
+import static kvstore.course.learn.Week.WEEK2;
+import static kvstore.course.learn.Week.WEEK4;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import kvstore.StoreOptions;
+import kvstore.cli.Run;
+import kvstore.course.standalone.ServerEngine;
+import kvstore.directory.DataDirectory;
+import kvstore.io.RealDisk;
+import kvstore.repeat.LongTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Tests how a component that is written from an empty file reaches a copy, the commands, later weeks and the export. */
+class OwnDesignTest {
+    private final Student student;
+    private final Path root;
+    private final Run run;
+
+    OwnDesignTest(@TempDir Path directory) throws IOException {
+        student = new Student(directory);
+        root = StarterHarness.root();
+        run = new Run(directory.resolve("unused"))
+                .variable("KV_WORKING_COPY", student.copy(WEEK1).toString());
+    }
+
+    @Test
+    void filesArriveOnRequestWithoutOurDesign() throws IOException {
+        student.solve(WEEK1);
+        assertThat(student.source(WEEK1, "own/map/OwnMap")).doesNotExist();
+
+        assertThat(learn(WEEK1, "start", "own-map")).isZero();
+
+        assertThat(student.source(WEEK1, "own/map/OwnMap"))
+                .content()
+                .contains(Task.NOT_DONE)
+                .doesNotContain("SimpleMap");
+        assertThat(learn(WEEK1, "solution", "own-map")).isEqualTo(2);
+        assertThat(run.errors()).contains("you design it");
+    }
+
+    @Test
+    @LongTest
+    void checkStopsAtTheFirstStageThatFails() throws IOException {
+        student.solve(WEEK1);
+        write(WEEK1, "own/map/OwnMap");
+        student.prepend(
+                WEEK1, "own/map/OwnMap", "own-map", "if (disk != null) throw new IllegalStateException(\"marker\");");
+
+        assertThat(learn(WEEK1, "check", "own-map")).isEqualTo(1);
+
+        assertThat(run.output()).containsOnlyOnce("next  own-map/").contains("open  own-map/", "marker");
+        assertThat(OwnDesign.passedBeside(copy(WEEK1), WEEK1)).isEmpty();
+    }
+
+    @Test
+    @LongTest
+    void designThatDoesNotCompileLeavesTheGuidedCodeUsable() throws IOException {
+        student.solve(WEEK1);
+        write(WEEK1, "own/map/OwnMap");
+        Files.createDirectory(student.source(WEEK1, "own/map/OwnMap").resolveSibling("log"));
+        Files.writeString(student.source(WEEK1, "own/map/log/Draft"), "not Java yet");
+
+        assertThat(learn(WEEK1, "check", "simple-append")).as(run::output).isZero();
+        assertThat(run.kv("--mine", "-e", "simple-map", "put", "a", "1"))
+                .as(run::errors)
+                .isZero();
+    }
+
+    @Test
+    @LongTest
+    void commandsRunAWrittenDesignAndSaySo() throws IOException {
+        student.solve(WEEK1);
+        write(WEEK1, "own/map/OwnMap");
+
+        assertThat(run.kv("--mine", "put", "a", "1")).as(run::errors).isZero();
+        assertThat(run.errors()).contains("own-map: your own design");
+        assertThat(engineIn(student.copy(WEEK1).resolve("data/own-map"))).isEqualTo("own-map");
+
+        assertThat(run.kv("crash-lab", "--mine", "-e", "own-map", "--plain", "--scenario", "reopen"))
+                .as(run::errors)
+                .isZero();
+        assertThat(run.output()).contains("\nown-map", "\nsimple-map");
+
+        run.kv("compare", "--mine", "--engines=simple-map", "--runs=1", "--num=100", "--workloads=fillrandom");
+        assertThat(run.output())
+                .as(run::errors)
+                .contains("own-map", "my-simple-map")
+                .doesNotContain(" in run 1");
+    }
+
+    @Test
+    @LongTest
+    void serversUseADesignOnlyOnceItHasPassedAndKeepTheirExistingStores() throws Exception {
+        student.solve(WEEK2, WEEK4);
+        write(WEEK2, "own/lsm/OwnLsm");
+        assertThat(engineOfServer("old")).isEqualTo("simple-leveled");
+
+        assertThat(learn(WEEK2, "check", "own-lsm")).as(run::output).isZero();
+
+        assertThat(engineOfServer("new")).isEqualTo("own-lsm");
+        assertThat(engineOfServer("old")).isEqualTo("simple-leveled");
+    }
+
+    @Test
+    @LongTest
+    void exportRunsAPassedDesignAndHasItsTests() throws IOException {
+        student.solve(WEEK1);
+        write(WEEK1, "own/map/OwnMap");
+        Authorship.record(copy(WEEK1), Exercises.of(WEEK1, root).named("own-map"), Authorship.Event.PASSED);
+        Path export = student.directory().resolve("export");
+
+        Export.write(root, student.directory(), export, note -> {});
+
+        assertThat(export.resolve("src/main/resources/META-INF/services/kvstore.simple.adapter.StoreFactory"))
+                .hasContent("kvstore.own.map.OwnMapEngine");
+        assertThat(export.resolve("src/main/java/kvstore/own/map/Helper.java")).exists();
+        assertThat(export.resolve("src/test/java/kvstore/own/map/OwnMapTest.java"))
+                .exists();
+        assertThat(export.resolve("README.md")).content().contains("my own design", "`week1/own-map`");
+    }
+
+    /** Writes a design that delegates to the guided code, and has a class of its own. */
+    private void write(Week week, String entry) throws IOException {
+        Exercises exercises = Exercises.of(week, root);
+        Task task = exercises.ownTask().orElseThrow();
+        new SolutionInserter(exercises, CopyUpdate.open(exercises, student.copy(week), Track.OWN, note -> {})).of(task);
+        String folder = entry.substring(0, entry.lastIndexOf('/'));
+        Files.writeString(
+                student.source(week, folder + "/Helper"),
+                "package kvstore." + folder.replace('/', '.') + "; class Helper {}");
+        student.prepend(week, entry, task.name(), "new Helper();");
+    }
+
+    /** Opens a store as week 4's server would, and returns the engine that owns it. */
+    private String engineOfServer(String name) throws Exception {
+        Path store = student.directory().resolve(name);
+        Exercises exercises = Exercises.of(WEEK4, root);
+        EngineBuild build = new EngineBuild(exercises, copy(WEEK4), Track.MAIN);
+        build.useOwnDesigns();
+        URL classes = build.compile().classes().get(0).toUri().toURL();
+        ClassLoader previous = Thread.currentThread().getContextClassLoader();
+        try (URLClassLoader loader = new URLClassLoader(new URL[] {classes}, previous)) {
+            Thread.currentThread().setContextClassLoader(loader);
+            new ServerEngine().open(store, StoreOptions.defaults()).close();
+        } finally {
+            Thread.currentThread().setContextClassLoader(previous);
+        }
+        return engineIn(store);
+    }
+
+    private static String engineIn(Path store) throws IOException {
+        return DataDirectory.engineOf(store, RealDisk.instance()).orElseThrow();
+    }
+
+    private WorkingCopy copy(Week week) throws IOException {
+        return WorkingCopy.in(student.copy(week), week, root);
+    }
+
+    private int learn(Week week, String command, String task) {
+        return run.kv("learn", command, week.toString(), task, "--into=" + student.copy(week));
+    }
+}
