@@ -23,6 +23,9 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
+import kvstore.lab.bugs.Mutation;
+import kvstore.lab.bugs.SourceChange;
+import kvstore.lab.bugs.SourceTree;
 import kvstore.programs.ShortLivedJvm;
 import kvstore.repeat.Ungraded;
 
@@ -128,6 +131,14 @@ final class WrongBodyHarness implements Closeable {
         }
         Path classes = compiled(task.name() + ": " + wrong.what(), place, sources);
         return Stream.concat(Stream.of(classes), stage.classes().stream()).toList();
+    }
+
+    /** Compiles the files that the changes name, also outside an exercise. Returns the class directories. */
+    List<Path> with(List<SourceChange> changes) throws IOException {
+        record Changes(String name, List<SourceChange> changes) implements Mutation {}
+        Mutation mutation = new Changes("version" + versions++, changes);
+        return BuggyClasses.before(List.of(), mutation, SourceTree.find(), directory)
+                .subList(0, 1);
     }
 
     private static Path written(Path place, String file, byte[] text) throws IOException {
