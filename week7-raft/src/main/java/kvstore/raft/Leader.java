@@ -23,6 +23,7 @@ final class Leader {
         long round;
         long heardTick = tick;
         long installAgainTick;
+        final Batching batching = new Batching();
     }
 
     /** A ReadIndex read, which waits until a majority acknowledges {@code round} and {@code index} is applied. */
@@ -118,6 +119,9 @@ final class Leader {
     /** Sends the next batch of entries, if there is one, or the snapshot if those entries are compacted. */
     private void replicate(String node) {
         Progress progress = progress(node);
+        if (waitsForBatch(progress)) {
+            return;
+        }
         if (progress.next > log.snapshot().index()) {
             // exercise week7/replicate
             if (!progress.awaitsResponse && progress.next <= log.lastIndex()) {
@@ -128,6 +132,14 @@ final class Leader {
             progress.installAgainTick = tick + state.settings.electionTicks(); // large snapshots take time to send
             state.send(node, new Install(state.self, state.term, round, log.snapshot()));
         }
+    }
+
+    /** Returns whether unsent entries are delayed (week 8). A search for the match index, or a snapshot, never is. */
+    private boolean waitsForBatch(Progress progress) {
+        return progress.match >= firstIndex
+                && progress.next > log.snapshot().index()
+                && progress.next <= log.lastIndex()
+                && progress.batching.delays(progress.match, progress.next, log.lastIndex());
     }
 
     /** Sends AppendEntries with entries that begin at the next index, or with none as a heartbeat. */
