@@ -36,22 +36,35 @@ final class ClusterText {
             Optional<Verdict> failure =
                     result.finalResult().get().failure().filter(verdict -> !verdict.isInconclusive());
             boolean isMistake = failure.isPresent() && !failure.get().text().contains(Task.NOT_DONE);
-            return isMistake ? simulated(nodes -> failure(nodes, nodes.randomFailure())) : List.of();
+            return isMistake
+                    ? simulated(StudentNodes.of(exercises, copy), nodes -> failure(nodes, nodes.randomFailure()))
+                    : List.of();
         }
         Progress progress = result.progress();
         Optional<Task> next = progress.next();
+        if (next.filter(task -> task.isDebugging() && !progress.isUndecided(task))
+                .isPresent()) {
+            return simulated(
+                    StudentNodes.ofBrokenNode(exercises, copy), nodes -> failure(nodes, nodes.brokenNodeFailure()));
+        }
         if (next.isPresent()) {
             String test = progress.firstBroken(next.get()).orElseThrow();
             Optional<Rule> rule = copy.ruleOfTest(test);
             boolean begun = !progress.failure(test).contains(Task.NOT_DONE) && !copy.isUnchanged(exercises, next.get());
             return begun && !progress.isUndecided(next.get()) && rule.isPresent()
-                    ? simulated(nodes -> failure(nodes, nodes.shortestFailure(rule.get())))
+                    ? simulated(
+                            StudentNodes.of(exercises, copy),
+                            nodes -> failure(nodes, nodes.shortestFailure(rule.get())))
                     : List.of();
         }
         boolean elects = progress.tasks().stream()
                         .allMatch(task -> task.exercise().equals(ELECTION))
                 && progress.tasks().stream().anyMatch(task -> task.name().equals(ELECTION + "/count"));
-        return elects ? simulated(nodes -> drawn("Your nodes elect a leader:", nodes.election())) : List.of();
+        return elects
+                ? simulated(
+                        StudentNodes.of(exercises, copy),
+                        nodes -> drawn("Your nodes elect a leader:", nodes.election()))
+                : List.of();
     }
 
     private interface Simulation {
@@ -59,8 +72,8 @@ final class ClusterText {
     }
 
     /** The tests have given the verdict, so nodes that end their JVM only lose their diagram. */
-    private List<String> simulated(Simulation simulation) throws IOException {
-        try (StudentNodes nodes = StudentNodes.of(exercises, copy)) {
+    private static List<String> simulated(StudentNodes nodes, Simulation simulation) throws IOException {
+        try (nodes) {
             return simulation.describe(nodes);
         } catch (NodesFailedException e) {
             return FailureText.lines("No cluster is drawn: " + e.getMessage(), "", Integer.MAX_VALUE);

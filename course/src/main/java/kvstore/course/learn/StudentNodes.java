@@ -17,8 +17,11 @@ import java.util.function.Predicate;
 import kvstore.bench.process.ScratchDirectory;
 import kvstore.cli.terminal.AtomicFile;
 import kvstore.course.raft.ForkedSimulator;
+import kvstore.debug.raft.BrokenNode;
 import kvstore.lab.bugs.RaftBug;
 import kvstore.raft.Rule;
+import kvstore.raft.sim.BrokenNodeRuns;
+import kvstore.raft.store.NodeFactory;
 import kvstore.raft.trace.Findings;
 import kvstore.raft.trace.RunTrace;
 import kvstore.raft.trace.SequenceDiagram;
@@ -58,11 +61,22 @@ public final class StudentNodes implements Closeable {
      * except for the improvements, which would add messages that the student does not know yet.
      */
     static StudentNodes of(Exercises exercises, WorkingCopy copy) throws IOException {
-        return of(exercises, copy, BasicNodes::omits);
+        return of(exercises, copy, BasicNodes::omits, Optional.empty());
     }
 
-    /** @param kept the tasks whose placeholders stay; other unsolved tasks get the reference solution */
-    private static StudentNodes of(Exercises exercises, WorkingCopy copy, Predicate<Task> kept) throws IOException {
+    /** Compiles the node of the debugging exercise. */
+    static StudentNodes ofBrokenNode(Exercises exercises, WorkingCopy copy) throws IOException {
+        return of(exercises, copy, BasicNodes::omits, Optional.of(BrokenNode.Factory.class.getName()));
+    }
+
+    /**
+     * Compiles a copy's nodes, and starts their JVM.
+     *
+     * @param kept the tasks whose placeholders stay; other unsolved tasks of the guided node get the reference solution
+     * @param factory the {@link NodeFactory} class that replaces the guided node
+     */
+    private static StudentNodes of(
+            Exercises exercises, WorkingCopy copy, Predicate<Task> kept, Optional<String> factory) throws IOException {
         ScratchDirectory scratch = Compilation.scratch();
         try {
             Week week = exercises.week();
@@ -75,15 +89,25 @@ public final class StudentNodes implements Closeable {
                     copy.module().resolve(Checksums.POM),
                     scratch.path().resolve(week.module()).resolve(Checksums.POM));
             WorkingCopy complete = WorkingCopy.in(scratch.path(), week, exercises.root());
+            List<String> tests = new ArrayList<>(exercises.finalTests());
             for (Task task : exercises.tasks()) {
-                if (task.track() == Track.MAIN && !kept.test(task) && complete.isOpen(task, exercises.solution(task))) {
+                if (task.track() == Track.OWN) {
+                    tests.addAll(factory.filter(Track::isOwn).isPresent() ? task.tests() : List.of());
+                    continue;
+                }
+                tests.addAll(task.tests());
+                if (!task.isDebugging() && !kept.test(task) && complete.isOpen(task, exercises.solution(task))) {
                     new SolutionInserter(exercises, complete).of(task);
                 }
             }
             Path classes = scratch.path().resolve("classes");
-            if (!complete.compile(classes).isEmpty()) {
+            if (!complete.compile(tests, List.of(), classes).isEmpty()) {
                 throw new IOException("the nodes in " + copy.shown(week.module()) + " do not compile; 'kv learn check "
                         + week + "' says why");
+            }
+            if (factory.isPresent()) {
+                Path services = Files.createDirectories(classes.resolve("META-INF/services"));
+                Files.writeString(services.resolve(NodeFactory.class.getName()), factory.get());
             }
             return new StudentNodes(exercises, copy, scratch, classes);
         } catch (IOException | RuntimeException e) {
@@ -100,14 +124,16 @@ public final class StudentNodes implements Closeable {
     }
 
     /**
-     * Compiles the nodes of the working copy of week 7 or 8 in a directory. Its placeholders stay.
+     * Compiles the nodes of the working copy of week 7 or 8 in a directory. Its placeholders stay. A node from an empty file replaces the guided one.
      *
      * @param root the repository root
      */
     public static StudentNodes in(Path directory, Path root, Consumer<String> notes) throws IOException {
         Exercises exercises = Exercises.of(weekOf(directory), root);
         WorkingCopy copy = CopyUpdate.open(exercises, directory, notes);
-        return of(exercises, copy, task -> !task.placeholders().isEmpty());
+        Optional<OwnDesign> own = OwnDesign.writtenIn(exercises, copy);
+        own.map(OwnDesign::note).ifPresent(notes);
+        return of(exercises, copy, task -> !task.placeholders().isEmpty(), own.map(OwnDesign::provider));
     }
 
     /** Returns whether a copy is of week 7 or of week 8. */
@@ -147,7 +173,7 @@ public final class StudentNodes implements Closeable {
                 "",
                 "The run is saved in " + copy.shown(SAVED_RUN) + ".",
                 "  view   ./" + ClusterText.command(copy) + " '" + copy.shown(SAVED_RUN) + "' --html failure.html"));
-        if (!hasThrowingStub()) {
+        if (trace.run().contains("\nclass ") || !hasThrowingStub()) { // another class does not use the guided node
             copy.placeOfTest(REPLAY_TEST).ifPresent(place -> lines.add("  debug  " + place));
         }
         return lines;
@@ -203,6 +229,13 @@ public final class StudentNodes implements Closeable {
                 .findFirst()
                 .or(() -> search(known.get(0).profile()))
                 .or(() -> failures.stream().findFirst());
+    }
+
+    /** Returns the run in which the node of the debugging exercise fails: the reported one, or else a random one. */
+    Optional<Findings> brokenNodeFailure() {
+        return Optional.of(simulator.replay(BrokenNodeRuns.REPORTED))
+                .filter(findings -> findings.found().isPresent())
+                .or(() -> search(BrokenNodeRuns.PROFILE));
     }
 
     /** Searches the random runs of all profiles for one in which these nodes fail. */

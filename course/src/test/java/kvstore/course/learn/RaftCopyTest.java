@@ -13,7 +13,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Tests the contents of a new copy of week 7 or 8, and the placeholders in it. */
 class RaftCopyTest {
-    private static final int MAX_JAVA_LINES = 3_750;
+    /** 3,800 for the guided node and its tests, and 300 for the node that is debugged. */
+    private static final int MAX_JAVA_LINES = 4_100;
 
     private final Student student;
 

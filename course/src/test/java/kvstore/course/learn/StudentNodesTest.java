@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,21 @@ class StudentNodesTest {
         Path root = StarterHarness.root();
         started = StudentNodes.of(Exercises.of(Week.WEEK7, root), WorkingCopy.in(copy, Week.WEEK7, root));
         return started;
+    }
+
+    private static ProgressListener collecting(List<String> early) {
+        return new ProgressListener() {
+            @Override
+            public void now(String text) {}
+
+            @Override
+            public void takesLong(String text) {}
+
+            @Override
+            public void report(List<String> lines) {
+                early.addAll(lines);
+            }
+        };
     }
 
     @AfterEach
@@ -113,24 +129,35 @@ class StudentNodesTest {
         Student student = new Student(directory);
         student.solve(Week.WEEK7);
         List<String> early = new ArrayList<>();
-        ProgressListener listener = new ProgressListener() {
-            @Override
-            public void now(String text) {}
-
-            @Override
-            public void takesLong(String text) {}
-
-            @Override
-            public void report(List<String> lines) {
-                early.addAll(lines);
-            }
-        };
+        ProgressListener listener = collecting(early);
 
         Learning.Report rest =
                 Learning.of(Week.WEEK7, StarterHarness.root()).check(student.copy(Week.WEEK7), "lead", listener);
 
         assertThat(early).last().asString().startsWith("done  lead");
         assertThat(rest.lines()).contains("Your nodes elect a leader:").doesNotContainAnyElementsOf(early);
+    }
+
+    @Test
+    void failingCheckOfTheBrokenNodeSavesARunThatTheCopysTestReplays() throws IOException, InterruptedException {
+        Path root = StarterHarness.root();
+        Learning learning = Learning.of(Week.WEEK7, root);
+        learning.start(directory.resolve("week7"));
+        WorkingCopy copy = WorkingCopy.in(directory.resolve("week7"), Week.WEEK7, root);
+
+        Learning.Report report = learning.check(copy.named(), "debug-node", collecting(new ArrayList<>()));
+
+        assertThat(report.lines()).anyMatch(line -> line.matches("  debug  .*ReplayTest.java:\\d+"));
+        List<String> replay = List.of("kvstore.raft.sim.ReplayTest");
+        Path classes = directory.resolve("classes");
+        assertThat(copy.compile(List.of(replay.get(0), "kvstore.debug.raft.BrokenNodeTest"), List.of(), classes))
+                .isEmpty();
+        TestRun inTheCopy = new TestRun(copy.testRun(classes).classPath(), copy.module(), Duration.ofMinutes(1));
+        assertThat(inTheCopy.of(replay, verdict -> {}))
+                .singleElement()
+                .extracting(Verdict::text)
+                .asString()
+                .contains("check=LC");
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.raft.sim.Step.Fate;
 import kvstore.raft.sim.Step.Kind;
+import kvstore.raft.store.NodeFactory;
 
 /**
  * The text format of a run, with one step per line:
@@ -17,6 +18,7 @@ import kvstore.raft.sim.Step.Kind;
  * members n1 n2 n3        the initial voters; the default is all nodes
  * entries 1               the maximum per message; the default is 8
  * timeouts 17             the seed for election timeouts; by default all timeouts are equal
+ * class a.b.Factory       the {@link NodeFactory} of the nodes; the default is the installed implementation
  * # a comment
  * n1 timeout              time passes until a timer fires at n1
  * n1 tick 3               three ticks pass at n1
@@ -38,7 +40,7 @@ import kvstore.raft.sim.Step.Kind;
 public final class RunText {
     private static final int ENTRIES = 8;
 
-    private static final Pattern HEADER = Pattern.compile("(nodes|members|entries|timeouts) (.+)");
+    private static final Pattern HEADER = Pattern.compile("(nodes|members|entries|timeouts|class) (.+)");
     private static final Pattern DELIVER = Pattern.compile("(n\\d) > (n\\d)(?: #(\\d{1,6}))?(?: (lost|twice))?");
     private static final Pattern NODE = Pattern.compile("(n\\d) (timeout|start|repair|snapshot|disk full|crash)");
     private static final Pattern NUMBERED = Pattern.compile("(n\\d) (tick|crash after)(?: (\\d{1,6}))?");
@@ -60,6 +62,7 @@ public final class RunText {
         List<String> members = List.of();
         int entries = ENTRIES;
         long timeouts = 0;
+        NodeFactory factory = Setup.INSTALLED;
         List<Step> steps = new ArrayList<>();
         int number = 0;
         for (String raw : text.lines().toList()) {
@@ -78,6 +81,8 @@ public final class RunText {
                     members = names(header.group(2));
                 } else if (header.group(1).equals("entries")) {
                     entries = Math.max(1, Integer.parseInt(header.group(2)));
+                } else if (header.group(1).equals("class")) {
+                    factory = factory(header.group(2));
                 } else {
                     timeouts = Long.parseLong(header.group(2));
                 }
@@ -88,7 +93,18 @@ public final class RunText {
                         e);
             }
         }
-        return new Run(new Setup(nodes, members.isEmpty() ? nodes : members, entries, timeouts), steps);
+        return new Run(new Setup(nodes, members.isEmpty() ? nodes : members, entries, timeouts, factory), steps);
+    }
+
+    private static NodeFactory factory(String name) {
+        try {
+            return Class.forName(name, false, RunText.class.getClassLoader())
+                    .asSubclass(NodeFactory.class)
+                    .getConstructor()
+                    .newInstance();
+        } catch (ReflectiveOperationException | ClassCastException e) {
+            throw new IllegalArgumentException("no node factory: class=" + name, e);
+        }
     }
 
     private static Step step(String line) {
@@ -180,6 +196,10 @@ public final class RunText {
         }
         if (setup.timeouts() != 0) {
             text.append("timeouts ").append(setup.timeouts()).append('\n');
+        }
+        NodeFactory factory = setup.factory();
+        if (factory != null && !factory.getClass().isSynthetic()) { // a lambda cannot be loaded by name
+            text.append("class ").append(factory.getClass().getName()).append('\n');
         }
         run.steps().forEach(step -> text.append(of(step)).append('\n'));
         return text.toString();

@@ -240,7 +240,8 @@ final class SafetyChecker {
             fail(
                     Check.LC,
                     describe(entry) + " is committed, and of " + String.join(", ", voters)
-                            + (count == 0 ? " none" : " only " + having) + " has it on disk");
+                            + (count == 0 ? " none" : " only " + having) + (count > 1 ? " have" : " has")
+                            + " it on disk");
         }
     }
 

@@ -3,6 +3,7 @@ package kvstore.raft.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import kvstore.debug.raft.BrokenNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,14 @@ class RunTextTest {
             heal
             calm without n3
             """;
+
+    @Test
+    void runNamesTheClassOfItsNodes() {
+        String text = "nodes n1\nclass " + BrokenNode.Factory.class.getName() + "\nn1 repair\n";
+
+        assertThat(RunText.of(RunText.parse(text))).isEqualTo(text);
+        assertThatThrownBy(() -> RunText.parse("class java.lang.String")).hasMessageStartingWith("line 1 ");
+    }
 
     @Test
     void everyStepIsReadAsItIsWritten() {
