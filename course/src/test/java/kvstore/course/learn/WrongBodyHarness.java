@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -139,6 +140,17 @@ final class WrongBodyHarness implements Closeable {
         Mutation mutation = new Changes("version" + versions++, changes);
         return BuggyClasses.before(List.of(), mutation, SourceTree.find(), directory)
                 .subList(0, 1);
+    }
+
+    /** Compiles whole source files, by name, that replace or add to the module's. Returns their class directory. */
+    List<Path> withFiles(String what, Map<String, List<String>> texts) throws IOException {
+        Path place = directory.resolve("version" + versions++);
+        List<Path> sources = new ArrayList<>();
+        for (Map.Entry<String, List<String>> file : texts.entrySet()) {
+            sources.add(written(
+                    place, file.getKey(), String.join("\n", file.getValue()).getBytes(UTF_8)));
+        }
+        return List.of(compiled(what, place, sources));
     }
 
     private static Path written(Path place, String file, byte[] text) throws IOException {

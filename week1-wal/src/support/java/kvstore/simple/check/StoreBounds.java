@@ -167,6 +167,25 @@ public final class StoreBounds {
         }
     }
 
+    /** Checks that the stack depth of a scan does not grow with the number of tombstones that it skips. */
+    public void checkScanOverDeletes() throws IOException {
+        try (SimpleStore store = open()) {
+            List<KeyValue> batch = new ArrayList<>();
+            for (int i = 0; i < 50_000; i++) {
+                batch.add(Fixtures.tombstone("key" + i));
+            }
+            KeyValue last = new KeyValue(Fixtures.bytes("last"), Step.value(1, 10, random));
+            batch.add(last);
+            store.write(batch, false);
+            history.add("write(50000 deletes, and a put of a greater key)");
+            try {
+                requireEntry("a full scan", last, store.scan(Bytes.EMPTY).next());
+            } catch (StackOverflowError e) {
+                throw failure("a full scan threw " + e);
+            }
+        }
+    }
+
     private SimpleStore open() throws IOException {
         SimpleStore store = creator.create(meter, Fixtures.DATA, MEMTABLE_BYTES);
         store.recover();

@@ -37,7 +37,7 @@ public final class StoreContract {
     private static final String LONG_SCRIPT =
             "a b!, a c, a -b, d!, flush, a e, -c a b, flush, a -d!, b, c e, !, reopen, a -e, b d!, a c, b, d a, -a c";
 
-    private static final String SHORT_SCRIPT = "a b!, a c, a -b, flush, -a d!, b c, c, reopen, a!";
+    private static final String SHORT_SCRIPT = "a b e!, a c, a -b, flush, -a d!, b c, c, reopen, a!";
 
     /** The kinds of crash state that are never sampled away: none, all, names and bytes. */
     private static final int BASIC_STATES = 4;
@@ -96,7 +96,7 @@ public final class StoreContract {
 
     /** Checks that a store that has recovered from a power cut keeps later writes, through a flush too. */
     public void checkWritesAfterRecovery() throws IOException {
-        List<Step> later = Step.parse("e a!, flush", 100, 40, new Random(seed));
+        List<Step> later = Step.parse("f a!, flush", 100, 40, new Random(seed));
         shrinking(
                 script(SHORT_SCRIPT, 200),
                 script -> forEachPowerCut(completed(script), 0, 500, next -> {
@@ -137,7 +137,8 @@ public final class StoreContract {
 
     /** Flips single bits in the files of a killed store. Only its last batch may pass for a torn write. */
     public void checkCorruptionAfterCrash() throws IOException {
-        shrinking(script("a b!, c!, -b d!, a!", 40), script -> flipBits(running(script), script.isEmpty() ? 0 : 1));
+        shrinking(script("a b!, c!, -b d!, a!", 40), script -> flipBits(running(script), 1));
+        shrinking(script("a b!, c!, flush", 40), script -> flipBits(running(script), 1));
     }
 
     private void flipBits(Trial trial, int mayBeLost) throws IOException {

@@ -327,7 +327,7 @@ final class Trial {
 
     /** Returns the next process on an altered copy of the disk, which may lack the last {@code lost} batches. */
     Trial on(SimulatedDisk altered, int lost, Supplier<String> alteration) {
-        return next(altered, states.size() - 1 - lost, states.size() - 1, () -> {
+        return next(altered, Math.max(0, states.size() - 1 - lost), states.size() - 1, () -> {
             List<String> lines = timeline.lines();
             lines.add("  " + alteration.get());
             return lines;

@@ -39,6 +39,11 @@ class OwnLsmTest {
     }
 
     @Test
+    void scanSkipsALongRunOfDeletes() throws IOException {
+        bounds().checkScanOverDeletes();
+    }
+
+    @Test
     void powerCutLeavesAPrefixWithAllDurableBatches() throws IOException {
         contract.checkPowerCuts();
     }
