@@ -27,9 +27,11 @@ import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.codec.ExpiringValue;
 import kvstore.codec.OperationCursor;
+import kvstore.simple.BatchWriter;
 import kvstore.simple.Bytes;
 import kvstore.simple.EntryIterator;
 import kvstore.simple.KeyValue;
+import kvstore.simple.log.GroupCommit;
 import kvstore.watch.StorePicture;
 import kvstore.watch.StorePicture.MemtablePart;
 import kvstore.watch.StorePicture.TablePart;
@@ -37,8 +39,12 @@ import org.jspecify.annotations.Nullable;
 
 /** Adapts a {@link ManagedStore} to {@link KeyValueStore}. It holds the one lock, and validates and copies arguments. */
 final class StoreAdapter implements KeyValueStore {
+    /** Larger batches are written alone, so that a group stays far below the size limit of a log record. */
+    private static final int MAX_GROUPED_BYTES = 16 << 10;
+
     private final String engine;
     private final ManagedStore store;
+    private final BatchWriter groupCommit = GroupCommit.around(this::commitAlone);
 
     /** The cursors that still read from the store itself. */
     private final Set<RangeCursor> attached = new HashSet<>();
@@ -91,6 +97,19 @@ final class StoreAdapter implements KeyValueStore {
     }
 
     private void commit(List<KeyValue> batch) throws IOException {
+        long bytes = 0;
+        for (KeyValue entry : batch) {
+            bytes += entry.size();
+        }
+        // A caller that has synchronized on this store would wait for a group whose leader waits for that lock.
+        if (bytes > MAX_GROUPED_BYTES || Thread.holdsLock(this)) {
+            commitAlone(batch);
+        } else {
+            groupCommit.write(batch);
+        }
+    }
+
+    private void commitAlone(List<KeyValue> batch) throws IOException {
         change(() -> store.write(batch));
     }
 

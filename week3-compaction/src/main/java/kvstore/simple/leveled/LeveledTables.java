@@ -20,7 +20,7 @@ import kvstore.watch.StorePicture.TablePart;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tables with leveled compaction, which runs in the writer's thread after each flush.
+ * Tables in levels. Compaction runs in the writer's thread after each flush.
  *
  * <p>Every change has three steps: write the new tables, replace the manifest, and delete the tables that it no longer
  * lists. The second step is the commit point. A crash before or after it leaves only unlisted files behind.
@@ -42,10 +42,11 @@ final class LeveledTables implements Tables {
         this.tableBytes = tableBytes;
     }
 
+    /** Adds a table to level 0, and calls {@link CompactionPolicy#afterFlush}. */
     @Override
     public void add(EntryIterator entries) throws IOException {
         addToLevel0(entries);
-        compactWhileNeeded();
+        CompactionPolicy.afterFlush(this, tableBytes);
     }
 
     /** Writes a table on level 0, and commits it. */
@@ -83,7 +84,7 @@ final class LeveledTables implements Tables {
     }
 
     /** Compacts until no level is too large. One compaction may overfill the next level. */
-    private void compactWhileNeeded() throws IOException {
+    void compactWhileNeeded() throws IOException {
         // exercise week3/simple-compact
         CompactionPlan plan = CompactionPlan.pick(version, tableBytes);
         while (plan != null) {

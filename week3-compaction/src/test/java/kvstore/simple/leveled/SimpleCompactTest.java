@@ -70,7 +70,8 @@ class SimpleCompactTest {
     @Test
     void noLevelIsTooLargeAfterAFlush() throws IOException {
         for (int flush = 0; flush < 20; flush++) {
-            tables.add(EntryIterator.of(entriesOf100Bytes(flush * 25, 30)));
+            tables.addToLevel0(EntryIterator.of(entriesOf100Bytes(flush * 25, 30)));
+            tables.compactWhileNeeded();
 
             assertThat(CompactionPlan.pick(tables.version(), TABLE_BYTES))
                     .as("pending compaction")

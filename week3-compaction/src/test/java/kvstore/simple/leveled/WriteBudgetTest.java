@@ -1,0 +1,87 @@
+package kvstore.simple.leveled;
+
+import static kvstore.simple.check.Fixtures.DATA;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import kvstore.Durability;
+import kvstore.io.sim.SimulatedDisk;
+import kvstore.repeat.Budget;
+import kvstore.repeat.Setting;
+import kvstore.repeat.TestData;
+import kvstore.simple.Bytes;
+import kvstore.simple.KeyValue;
+import kvstore.simple.adapter.ManagedStore;
+import kvstore.simple.check.ModelCheck;
+import kvstore.simple.check.WriteWorkload;
+import kvstore.watch.StorePicture.TablePart;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestReporter;
+
+class WriteBudgetTest {
+    private static final Budget BUDGET =
+            new Budget(WriteWorkload.UNIT, WriteWorkload.LIMIT, WriteWorkload.TUNED, "tuned store (tiered)");
+
+    /** The most tables that a get may have to search. Without this limit, the best policy would never compact. */
+    private static final int MAX_SEARCHED_TABLES = 10;
+
+    private final SimulatedDisk disk = new SimulatedDisk();
+    private final ModelCheck check = new ModelCheck(new SimpleLeveledFactory(), TestData.keys(), Setting.seed());
+
+    /** The last write of each key, which may be a tombstone. */
+    private final NavigableMap<byte[], KeyValue> model = new TreeMap<>(Bytes::compare);
+
+    @Test
+    void readsMatchTheModel() throws IOException {
+        check.checkReads();
+    }
+
+    @Test
+    void powerCutLosesNoAcknowledgedWrite() throws IOException {
+        check.checkPowerCuts(Durability.SYNC);
+    }
+
+    @Test
+    void bytesWrittenAreWithinTheBudgetAndReadsStayCheap(TestReporter reporter) throws IOException {
+        try (ManagedStore store = ManagedStore.open(
+                new SimpleLeveledFactory(), DATA, disk, WriteWorkload.MEMTABLE_BYTES, Durability.OS)) {
+            double measured = WriteWorkload.run(disk, batch -> {
+                boolean flushes = store.picture().memtables().get(0).bytes() >= WriteWorkload.MEMTABLE_BYTES;
+                store.write(batch);
+                batch.forEach(entry -> model.put(entry.key(), entry));
+                if (flushes) {
+                    checkShape(store.picture().tables());
+                }
+            });
+
+            for (KeyValue latest : model.values()) {
+                assertThat(new KeyValue(latest.key(), store.get(latest.key())))
+                        .as("get after the last write")
+                        .isEqualTo(latest);
+            }
+            BUDGET.check(reporter, measured);
+        }
+    }
+
+    /** @param tables level by level, and from level 1 on in key order */
+    private static void checkShape(List<TablePart> tables) {
+        int searched = 0;
+        for (int i = 0; i < tables.size(); i++) {
+            TablePart table = tables.get(i);
+            if (i == 0
+                    || table.level() == 0
+                    || table.level() != tables.get(i - 1).level()) {
+                searched++;
+            } else if (tables.get(i - 1).lastKey().compareTo(table.firstKey()) >= 0) {
+                throw new AssertionError(
+                        "tables overlap on level " + table.level() + ": " + tables.subList(i - 1, i + 1));
+            }
+        }
+        assertThat(searched)
+                .as("tables that a get may search: those of level 0, and one for each other level in use")
+                .isLessThanOrEqualTo(MAX_SEARCHED_TABLES);
+    }
+}
