@@ -77,6 +77,14 @@ class ReleasedCopyTest {
                 .doesNotHaveDuplicates()
                 .allSatisfy(
                         module -> assertThat(student.copy(week).resolve(module)).isDirectory());
+        Exercises exercises = Exercises.of(week, StarterHarness.root());
+        WorkingCopy copy = WorkingCopy.in(student.copy(week), week, exercises.root());
+        assertThat(copy.unwritten(exercises, Track.MAIN)).isEmpty();
+        for (Task task : exercises.tasks(Track.MAIN)) {
+            if (task.startsWithProgram()) { // added since
+                new SolutionInserter(exercises, copy).of(task);
+            }
+        }
         assertPasses(week);
     }
 
