@@ -2,22 +2,20 @@ package kvstore.directory;
 
 import java.time.Instant;
 import kvstore.KeyValueStore;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The result of a read, with the {@linkplain KeyValueStore#clockLag lag} that its instants include. Code that keeps
  * deadlines across calls subtracts the lag, and so works in <em>steady time</em>, which no clock step moves.
  */
-public record Lagged<T extends @Nullable Object>(T value, long lagMillis) {
+public record Lagged<T>(T value, long lagMillis) {
     /** A read that may be repeated. */
     @FunctionalInterface
-    public interface Read<T extends @Nullable Object, E extends Exception> {
+    public interface Read<T, E extends Exception> {
         T run() throws E;
     }
 
     /** Runs a read, and repeats it if the clock was stepped meanwhile. */
-    public static <T extends @Nullable Object, E extends Exception> Lagged<T> read(KeyValueStore store, Read<T, E> read)
-            throws E {
+    public static <T, E extends Exception> Lagged<T> read(KeyValueStore store, Read<T, E> read) throws E {
         while (true) {
             long lag = store.clockLag().toMillis();
             T value = read.run();

@@ -30,8 +30,8 @@ class ClockStepTest {
     private final LeadingStore primary;
 
     private static final class Time implements TimeSource {
-        volatile long wall = 1_766_000_000_000L;
-        volatile long steady;
+        long wall = 1_766_000_000_000L;
+        long steady;
 
         @Override
         public long wallMillis() {

@@ -244,6 +244,24 @@ class WriteFieldsIT {
         assertThat(client.write(write).getRefusedCondition()).isEqualTo(1);
     }
 
+    /** In a sharded cluster, some of these keys belong to a participant of the two-phase commit. */
+    @OnWritableServers("Condition.stamp")
+    void stampIsCheckedInEveryShardOfAWrite(ServerKind kind) {
+        TextClient client = servers.client(kind);
+        for (String key : List.of("'$b'", "'$c'", "'$d'", "'$e'")) {
+            long stamp = client.accepted("get {key: " + key + " with_stamp: true}")
+                    .getFound()
+                    .getStamp();
+            String write = "conditions {key: '$none' absent: true} conditions {key: " + key + " absent: true stamp: "
+                    + stamp + "}" + PUT;
+            assertThat(client.write(write).getRefusedCondition()).isZero();
+
+            client.write("changes {kind: DELETE key: " + key + "}");
+
+            assertThat(client.write(write).getRefusedCondition()).isEqualTo(2);
+        }
+    }
+
     @OnWritableServers({
         "Condition.unchanged",
         "Unchanged.to",

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
@@ -137,10 +138,12 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
     }
 
     private @Nullable Value read(ByteString key) throws IOException {
-        Lagged<@Nullable Entry> found = Lagged.<@Nullable Entry, IOException>read(
-                store,
-                () -> key.isEmpty() ? null : Objects.requireNonNull(snapshot).find(key.toByteArray()));
-        Entry entry = found.value();
+        if (key.isEmpty()) {
+            return null;
+        }
+        Snapshot view = Objects.requireNonNull(snapshot);
+        Lagged<Optional<Entry>> found = Lagged.read(store, () -> Optional.ofNullable(view.find(key.toByteArray())));
+        Entry entry = found.value().orElse(null);
         if (entry == null) {
             return null;
         }
