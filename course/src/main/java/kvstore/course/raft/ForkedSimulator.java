@@ -83,6 +83,7 @@ public final class ForkedSimulator implements Simulator, AutoCloseable {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xmx768m",
                         "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1", // most searches end before C2 compilation pays off
                         "-Xlog:disable", // the JVM's own warnings would go to standard output
                         "-cp",
                         classes + File.pathSeparator + System.getProperty("java.class.path"),

@@ -10,6 +10,8 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -51,10 +53,6 @@ public final class SimulatorProcess {
         System.setErr(System.out);
         Thread.setDefaultUncaughtExceptionHandler((thread, error) -> halt("threw " + error, error.getStackTrace()));
         Runtime.getRuntime().addShutdownHook(new Thread(() -> halt("called System.exit", worker.getStackTrace())));
-        ProcessHandle.current()
-                .parent()
-                .ifPresent(parent ->
-                        parent.onExit().thenRun(() -> Runtime.getRuntime().halt(0)));
         Thread watchdog = new Thread(() -> watch(loopSeconds), "watchdog");
         watchdog.setDaemon(true);
         watchdog.start();
@@ -98,7 +96,7 @@ public final class SimulatorProcess {
                 Runtime.getRuntime().halt(0);
             }
             linesRead.incrementAndGet();
-            return line;
+            return Objects.requireNonNull(line);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -112,9 +110,13 @@ public final class SimulatorProcess {
 
     /** Counts samples instead of time, so that a suspended computer causes no false alarm. */
     private void watch(long loopSeconds) {
+        Optional<ProcessHandle> parent = ProcessHandle.current().parent();
         long seen = -1;
         for (long idle = 0; idle * SAMPLE_MILLIS < TimeUnit.SECONDS.toMillis(loopSeconds); idle++) {
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(SAMPLE_MILLIS));
+            if (parent.isPresent() && !parent.get().isAlive()) {
+                Runtime.getRuntime().halt(0);
+            }
             long progress = simulator.runCount() + linesRead.get();
             if (isReading || progress != seen) {
                 seen = progress;

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -149,11 +148,10 @@ class StudentNodesTest {
 
         assertThat(report.lines()).anyMatch(line -> line.matches("  debug  .*ReplayTest.java:\\d+"));
         List<String> replay = List.of("kvstore.raft.sim.ReplayTest");
-        Path classes = directory.resolve("classes");
+        Path classes = copy.module().resolve("target/test-classes");
         assertThat(copy.compile(List.of(replay.get(0), "kvstore.debug.raft.BrokenNodeTest"), List.of(), classes))
                 .isEmpty();
-        TestRun inTheCopy = new TestRun(copy.testRun(classes).classPath(), copy.module(), Duration.ofMinutes(1));
-        assertThat(inTheCopy.of(replay, verdict -> {}))
+        assertThat(copy.testRun(classes).of(replay, verdict -> {}))
                 .singleElement()
                 .extracting(Verdict::text)
                 .asString()

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,15 +17,14 @@ import org.junit.jupiter.api.Test;
  */
 class ReplayTest {
     @Test
-    void savedRunBreaksNoCheck() throws IOException {
-        // An editor starts a test in the module's directory, or in the copy's.
-        Optional<Path> saved = Stream.of("failure.run", "../failure.run")
-                .map(Path::of)
-                .filter(Files::exists)
-                .findFirst();
-        assumeTrue(saved.isPresent(), "no run has failed yet");
+    void savedRunBreaksNoCheck() throws IOException, URISyntaxException {
+        // The working directory depends on who starts the test, but the classes are in MODULE/target/test-classes.
+        Path classes = Path.of(
+                getClass().getProtectionDomain().getCodeSource().getLocation().toURI());
+        Path saved = classes.resolve("../../../failure.run").normalize();
+        assumeTrue(Files.exists(saved), "no failing run is saved in " + saved);
 
-        Optional<Failure> failure = Replayer.debug(RunText.parse(Files.readString(saved.orElseThrow())));
+        Optional<Failure> failure = Replayer.debug(RunText.parse(Files.readString(saved)));
 
         assertThat(failure).as("the failed check").isEmpty();
     }

@@ -67,7 +67,7 @@ class RaftBugTest {
 
         assertThat(findings.found()).hasValueSatisfying(found -> {
             assertThat(found.stepsBefore()).isGreaterThan(190);
-            assertThat(found.stepsAfter()).isLessThan(20);
+            assertThat(found.stepsAfter()).isLessThanOrEqualTo(20); // including the steps after the faults end
         });
         assertThat(again.found().map(FoundViolation::check)).contains(bug.check());
     }
