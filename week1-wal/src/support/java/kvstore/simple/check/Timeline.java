@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import kvstore.io.sim.DiskOperation;
 import kvstore.io.sim.OperationText;
@@ -20,9 +19,15 @@ final class Timeline {
     private static final int SHOWN_FILES = 8;
 
     private final SimulatedDisk disk;
-    private final Supplier<List<String>> earlier;
+    private final Earlier earlier;
     private final int initialNewest;
     private final List<Call> calls = new ArrayList<>();
+
+    /** The history of the earlier processes. A power cut may still affect the operations of a killed one. */
+    @FunctionalInterface
+    interface Earlier {
+        List<String> lines(IntFunction<Optional<String>> fateOf);
+    }
 
     /**
      * A call that has returned or thrown.
@@ -39,7 +44,7 @@ final class Timeline {
      * @param earlier the history up to the event that left the disk in its present state
      * @param initialNewest the index of the newest state that this event may have left
      */
-    Timeline(SimulatedDisk disk, Supplier<List<String>> earlier, int initialNewest) {
+    Timeline(SimulatedDisk disk, Earlier earlier, int initialNewest) {
         this.initialNewest = initialNewest;
         this.disk = disk;
         this.earlier = earlier;
@@ -82,7 +87,7 @@ final class Timeline {
     /** Returns the history of the first {@code count} disk operations, and what a crash has left of each. */
     List<String> lines(int count, IntFunction<Optional<String>> fateOf) {
         List<DiskOperation> operations = disk.history().operations();
-        List<String> lines = new ArrayList<>(earlier.get());
+        List<String> lines = new ArrayList<>(earlier.lines(fateOf));
         int affected = 0;
         for (Call call : begunAt(count)) {
             lines.add("  " + call.text() + (call.end() > count ? ", interrupted" : ""));

@@ -8,7 +8,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -31,8 +30,6 @@ import org.jspecify.annotations.Nullable;
  * has thrown one that {@link #tolerate} allows.
  */
 final class Trial {
-    private static final int SHOWN_FRAMES = 2;
-
     private final Function<Disk, SimpleStore> stores;
     private final SimulatedDisk disk;
     private final Timeline timeline;
@@ -71,14 +68,14 @@ final class Trial {
 
     /** Begins with an empty directory. */
     Trial(Function<Disk, SimpleStore> stores) throws IOException {
-        this(stores, emptyDisk(), List.of(new TreeMap<>(Bytes::compare)), List::of);
+        this(stores, emptyDisk(), List.of(new TreeMap<>(Bytes::compare)), fateOf -> List.of());
     }
 
     private Trial(
             Function<Disk, SimpleStore> stores,
             SimulatedDisk disk,
             List<NavigableMap<byte[], KeyValue>> possible,
-            Supplier<List<String>> earlier) {
+            Timeline.Earlier earlier) {
         this.stores = stores;
         this.disk = disk;
         this.states = new ArrayList<>(possible);
@@ -285,18 +282,8 @@ final class Trial {
                 throw failure;
             }
             record(text.get() + " throws", start);
-            throw violation(text.get() + " threw " + e + framesOf(e), e);
+            throw violation(text.get() + " threw " + e, e);
         }
-    }
-
-    /** Returns the innermost stack frames of the store's own code. */
-    private static String framesOf(Throwable failure) {
-        return Arrays.stream(failure.getStackTrace())
-                .filter(frame -> !frame.getClassName().matches("(java|jdk|kvstore\\.(io|simple\\.check))\\..*"))
-                .limit(SHOWN_FRAMES)
-                .map(frame -> "\n    at " + frame.getClassName() + "." + frame.getMethodName() + "("
-                        + frame.getFileName() + ":" + frame.getLineNumber() + ")")
-                .reduce("", String::concat);
     }
 
     private Violation violation(String verdict, @Nullable Throwable cause) {
@@ -306,7 +293,7 @@ final class Trial {
     /** Returns the next process after a power cut. */
     Trial after(CrashState crash) {
         int count = crash.operationCount();
-        return next(crash.disk(), timeline.durableAt(count), timeline.newestAt(count), () -> {
+        return next(crash.disk(), timeline.durableAt(count), timeline.newestAt(count), fateOf -> {
             List<String> lines = timeline.lines(count, crash::fateOf);
             lines.add("  POWER CUT. Files left: " + Timeline.files(crash.disk()));
             return lines;
@@ -316,8 +303,8 @@ final class Trial {
     /** Returns the next process after {@code kill -9}. What this process has not fsynced is still not durable. */
     Trial killedAfter(int count) {
         int oldest = timeline.durableAt(count);
-        Trial next = next(disk.history().killedAfter(count), oldest, timeline.newestAt(count), () -> {
-            List<String> lines = timeline.lines(count, operation -> Optional.empty());
+        Trial next = next(disk.history().killedAfter(count), oldest, timeline.newestAt(count), fateOf -> {
+            List<String> lines = timeline.lines(count, fateOf);
             lines.add("  PROCESS KILLED. What it has not fsynced stays readable, but is still not durable.");
             return lines;
         });
@@ -327,14 +314,14 @@ final class Trial {
 
     /** Returns the next process on an altered copy of the disk, which may lack the last {@code lost} batches. */
     Trial on(SimulatedDisk altered, int lost, Supplier<String> alteration) {
-        return next(altered, Math.max(0, states.size() - 1 - lost), states.size() - 1, () -> {
+        return next(altered, Math.max(0, states.size() - 1 - lost), states.size() - 1, fateOf -> {
             List<String> lines = timeline.lines();
             lines.add("  " + alteration.get());
             return lines;
         });
     }
 
-    private Trial next(SimulatedDisk left, int oldest, int newest, Supplier<List<String>> history) {
+    private Trial next(SimulatedDisk left, int oldest, int newest, Timeline.Earlier history) {
         Trial next = new Trial(stores, left, states.subList(oldest, newest + 1), history);
         next.keys.addAll(keys);
         return next;
