@@ -116,6 +116,9 @@ class TidyTest {
         Set<String> packages = new TreeSet<>();
         Set<String> described = new TreeSet<>();
         for (Path source : SOURCES) {
+            if (Project.relative(source).contains("/src/test/resources/")) {
+                continue; // input of a test, such as a learner's solution
+            }
             String name = source.toString().replaceAll(".*/java/|/[^/]*$", "");
             packages.add(name);
             if (source.endsWith("package-info.java") && Files.readString(source).contains("@NullMarked")) {
