@@ -164,7 +164,7 @@ public final class GroupMember implements Closeable {
         return machine.store().restore();
     }
 
-    /** Returns whether the group serves no clients, because a restore has begun and not finished. */
+    /** Returns whether the group serves no clients, because it waits for a restore or is being restored. */
     public boolean isRestoring() {
         return machine.store().progress().getRestoring();
     }
@@ -385,6 +385,11 @@ public final class GroupMember implements Closeable {
     /** Returns whether corruption has been found in the local store, and whether it keeps entries from being applied. */
     public ReplicaHealth health() {
         return machine.health();
+    }
+
+    /** Returns why this member could not apply an entry, with a suggested action, unless the cause was the disk. */
+    public Optional<String> defect() {
+        return machine.defect();
     }
 
     public boolean isAlive() {

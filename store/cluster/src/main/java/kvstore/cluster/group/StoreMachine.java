@@ -1,15 +1,18 @@
 package kvstore.cluster.group;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import kvstore.StoreOptions;
 import kvstore.cluster.state.GroupStore;
+import kvstore.cluster.state.NewerLogError;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.LogEntry;
@@ -57,6 +60,7 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     private boolean hasPlaced;
 
     private volatile boolean hasDiskFailed;
+    private volatile @Nullable String defect;
 
     /** Keeps a repair from replacing the store while an entry is being applied. Acquired before this object's lock. */
     private final Object applying = new Object();
@@ -240,10 +244,26 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
                 GroupStore.Applied result = applyTo(store(), term, index, entry);
                 hasPlaced = entry.hasPlacement();
                 return result;
+            } catch (NewerLogError e) {
+                defect = "it cannot apply entry " + index + ": " + e.getMessage();
+                throw stopApplying(e);
             } catch (IOException e) {
                 throw stopApplying(e);
+            } catch (RuntimeException | Error e) {
+                if (!(e instanceof UncheckedIOException)) {
+                    defect = "applying entry " + index + " of its log failed with " + e
+                            + (e instanceof OutOfMemoryError
+                                    ? "; give it a larger heap"
+                                    : "; keep its directory, and report this error");
+                }
+                throw e;
             }
         }
+    }
+
+    /** Returns why an entry could not be applied, with a suggested action, unless the cause was the disk. */
+    Optional<String> defect() {
+        return Optional.ofNullable(defect);
     }
 
     /** Applies an entry for the first time since the start, with its effects outside the store. */

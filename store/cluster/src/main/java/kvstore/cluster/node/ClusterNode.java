@@ -375,11 +375,14 @@ public final class ClusterNode implements Closeable {
         if (departed.isPresent()) {
             ended.completeExceptionally(new IOException(name + " " + departed.get()));
         } else if (groups.haveFailed() && !departure.hasStoppedMetadata()) {
-            ended.completeExceptionally(new IOException(name + " has stopped, because "
-                    + (OpenFiles.hasRunOut()
-                            ? "it ran out of file descriptors; raise the limit (ulimit -n, or LimitNOFILE of a service)"
-                            : "its disk failed or is full; check the disk and its free space")
-                    + ", and start it again"));
+            String cause = groups.all().stream()
+                    .flatMap(group -> group.member().defect().stream())
+                    .findFirst()
+                    .orElse(
+                            OpenFiles.hasRunOut()
+                                    ? "it ran out of file descriptors; raise the limit (ulimit -n, or LimitNOFILE of a service), and start it again"
+                                    : "its disk failed or is full; check the disk and its free space, and start it again");
+            ended.completeExceptionally(new IOException(name + " has stopped, because " + cause));
         }
     }
 

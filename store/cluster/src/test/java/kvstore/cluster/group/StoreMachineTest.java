@@ -1,11 +1,13 @@
 package kvstore.cluster.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import kvstore.StoreOptions;
+import kvstore.cluster.state.Settings;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.consensus.LogPosition;
@@ -60,5 +62,18 @@ class StoreMachineTest {
         machine.flush();
 
         assertThat(machine.durable().index()).isEqualTo(1);
+    }
+
+    @Test
+    void exceptionInApplyIsRecordedAsADefectAndNotAsADiskFailure() {
+        LogEntry invalid = LogEntry.newBuilder()
+                .addWrites(Settings.change(Settings.FORMAT, ByteString.EMPTY, ByteString.copyFromUtf8("no number")))
+                .build();
+
+        assertThatThrownBy(() -> machine.apply(1, 2, invalid)).isInstanceOf(NumberFormatException.class);
+
+        assertThat(machine.defect().orElseThrow())
+                .contains("entry 2", "NumberFormatException")
+                .doesNotContain("disk");
     }
 }
