@@ -100,7 +100,7 @@ class BackupCommandsIT {
         assertThat(run.kv("restore", backups(), "--connect", production.reachedAt()))
                 .isEqualTo(ExitStatus.USAGE);
 
-        assertThat(run.errors()).contains("has no backup of cluster", "name the manifest");
+        assertThat(run.errors()).contains("has no backup of cluster", "--into-empty", "name its manifest");
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.logging.Logger;
 import java.util.regex.Pattern;
 import kvstore.StoreOptions;
 import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
@@ -98,8 +99,8 @@ class BackupPageIT {
         Path data = directory.resolve(name);
         Member self = member(name);
         StoreOptions options = StoreOptions.defaults().withMemtableBytes(1 << 20);
-        if (line.contains("--new")) {
-            ClusterNode.create(data, UUID.randomUUID(), UUID.randomUUID(), self, List.of(self), RealDisk.instance());
+        if (line.contains("--new --for-restore")) {
+            ContinuedCluster.awaitingRestore(data, self, options);
             newNodes.add(ClusterNode.start(data, options));
         } else {
             newNodes.add(ClusterNode.join(data, self, newNodes.get(0).address(), "", options));

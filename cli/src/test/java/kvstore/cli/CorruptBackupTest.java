@@ -13,7 +13,9 @@ import kvstore.StoreOptions;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.v1.LogEntry;
+import kvstore.cluster.v1.PlacedGroup;
 import kvstore.io.RealDisk;
+import kvstore.net.Slots;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import kvstore.production.backup.BackupDirectory;
@@ -22,15 +24,22 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How {@code kv backup check} and {@code kv restore} report a backup with a corrupt table. */
+/** How {@code kv backup check} and {@code kv restore} report a backup with a corrupt table, or without a shard. */
 class CorruptBackupTest {
     private static final String VALUE = "q7Xk2-vR9mZ4";
+
+    private static final UUID CLUSTER = UUID.randomUUID();
 
     @TempDir
     private Path directory;
 
     @BeforeEach
     void backUpOneKey() throws IOException {
+        backUp(Optional.empty());
+    }
+
+    /** Returns the path of the manifest. */
+    private String backUp(Optional<PlacedGroup> onlyShard) throws IOException {
         Change.Builder put =
                 Change.newBuilder().setKey(ByteString.copyFromUtf8("key")).setValue(ByteString.copyFromUtf8(VALUE));
         LogEntry entry = LogEntry.newBuilder()
@@ -38,13 +47,13 @@ class CorruptBackupTest {
                 .build();
         String group = UUID.randomUUID().toString();
         StoreOptions options = StoreOptions.defaults();
-        try (GroupStore store = GroupStore.open(directory.resolve("store"), options);
+        try (GroupStore store = GroupStore.open(directory.resolve(group), options);
                 OfflineBackup backup =
                         new OfflineBackup(new BackupDirectory(backups(), RealDisk.instance()), directory, options)) {
             var unused = store.apply(1, 1, entry);
             store.flush();
-            backup.add(group, store, Optional.empty());
-            backup.finish(UUID.randomUUID(), group, false);
+            backup.add(group, store, onlyShard);
+            return backup.finish(CLUSTER, group, false);
         }
     }
 
@@ -73,6 +82,27 @@ class CorruptBackupTest {
                 backups().toString(),
                 "--data",
                 directory.resolve("restored").toString());
+    }
+
+    @Test
+    void partialBackupNeverPassesAsComplete() throws IOException {
+        String partial = backUp(
+                Optional.of(PlacedGroup.newBuilder().setSlots(Slots.COUNT / 2).build()));
+        String data = directory.resolve("restored").toString();
+        Path named = Files.move(Path.of(partial), backups().resolve("29990101T000000Z.backup")); // as 0.7.0 named it
+        Run run = new Run(directory.resolve("unused"));
+
+        assertThat(partial).endsWith("-partial.backup");
+        assertThat(run.kv("backup", "list", backups().toString())).isZero();
+        assertThat(run.output()).contains("complete", "partial: it lacks about 50 % of all keys");
+        assertThat(run.kv("backup", "check", backups().toString())).isZero();
+        assertThat(run.errors()).contains(named + " is partial");
+        assertThat(run.output()).doesNotContain("29990101T000000Z.backup is intact");
+        assertThat(run.kv("backup", "check", named.toString())).isNotZero();
+        assertThat(run.kv("restore", named.toString(), "--data", data)).isEqualTo(ExitStatus.USAGE);
+        assertThat(run.kv("restore", named.toString(), "--data", data, "--accept-loss"))
+                .as(run::errors)
+                .isZero();
     }
 
     private void assertCorrupt(String message, String... arguments) {

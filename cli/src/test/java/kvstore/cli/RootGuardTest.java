@@ -64,6 +64,17 @@ class RootGuardTest {
         assertRefused(new Run(roots), line);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "backup @ --data none",
+                "backup @/new/shop --data none",
+                "cluster recover --from none --backup @/new"
+            })
+    void backupThatAnotherUserCouldRedirectIsRefused(String line) {
+        assertRefused(new Run(roots), line);
+    }
+
     @Test
     void anotherUsersStoreInRootsDirectoryIsRefused() throws IOException {
         Run run = new Run(roots);

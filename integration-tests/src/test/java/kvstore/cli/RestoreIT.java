@@ -76,7 +76,9 @@ class RestoreIT {
                 .as("the audit log has neither batches nor keys")
                 .doesNotContain(": load", "k" + KEYS);
         succeed("cluster", "check", "--data", "new");
-        assertThat(new KvProcess(directory).kv(restore).err()).contains("already complete");
+        assertThat(new KvProcess(directory).kv(restore).status())
+                .as("a repeated restore")
+                .isZero();
     }
 
     /** Starts a sharded cluster, and returns the address of a node. */

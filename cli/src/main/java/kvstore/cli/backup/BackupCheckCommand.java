@@ -3,6 +3,7 @@ package kvstore.cli.backup;
 import static kvstore.cli.command.FlagGroup.TUNING;
 
 import java.io.IOException;
+import java.util.Optional;
 import kvstore.cli.command.BackupLocations;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.ScratchDirectory;
@@ -11,6 +12,7 @@ import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.production.backup.BackupSelector;
 import kvstore.production.backup.StoredBackup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -35,10 +37,16 @@ final class BackupCheckCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         try (ScratchDirectory scratch = ScratchDirectory.create(context)) {
-            for (StoredBackup backup :
-                    BackupLocations.select(directory, scratch, context).newestOfEachCluster()) {
+            BackupSelector backups = BackupLocations.select(directory, scratch, context);
+            PartialBackups.warnOfSkipped(backups, context);
+            for (StoredBackup backup : backups.newestOfEachCluster()) {
                 StoredBackup.Checked checked =
                         backup.check(scratch.path(), context.flags().storeOptions());
+                Optional<String> loss = PartialBackups.loss(backup);
+                if (loss.isPresent()) {
+                    throw new IOException(backup.name() + " is " + loss.get()
+                            + "; 'kv restore --accept-loss' restores its " + EntryCount.format(checked.entries()));
+                }
                 context.printDone(backup.name() + " is intact: " + EntryCount.format(checked.entries()) + " in "
                         + ByteSize.rounded(checked.bytes()));
             }

@@ -16,9 +16,7 @@ import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.EntryCount;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.NodeClient;
-import kvstore.io.RealDisk;
 import kvstore.net.Login;
-import kvstore.production.backup.BackupDirectory;
 import kvstore.production.backup.BackupRun;
 import kvstore.production.backup.BackupTarget;
 import kvstore.production.s3.S3Address;
@@ -41,7 +39,8 @@ import picocli.CommandLine.Parameters;
             "An object store needs AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Optional:",
             "AWS_ENDPOINT_URL, AWS_REGION and AWS_SESSION_TOKEN.",
             "",
-            "'kv backup check DIR' verifies a backup, and 'kv restore DIR' restores it.",
+            "'kv backup list DIR' lists the backups, and 'kv backup check DIR' verifies one.",
+            "'kv restore DIR --into-empty' restores one into a new cluster.",
             "",
             "Example: kv backup /backups/shop --keep 14 --connect 10.0.0.1:7401"
         })
@@ -60,12 +59,20 @@ public final class BackupCommand extends Subcommand {
     @Nullable
     Integer keep;
 
+    @Option(
+            names = "--no-reread",
+            description =
+                    "Reuse the files of earlier backups without verifying them, if reading them is too expensive.")
+    boolean noReread;
+
     private BackupCommand(CommandContext context) {
         super(context);
     }
 
     public static CommandLine with(CommandContext context) {
-        return new CommandLine(new BackupCommand(context)).addSubcommand("check", new BackupCheckCommand(context));
+        return new CommandLine(new BackupCommand(context))
+                .addSubcommand("check", new BackupCheckCommand(context))
+                .addSubcommand("list", new BackupListCommand(context));
     }
 
     @Override
@@ -78,7 +85,7 @@ public final class BackupCommand extends Subcommand {
         }
         if (!S3Address.isMeant(directory)) {
             // Needs no temporary directory, so it also works on a read-only root file system.
-            return backUp(new BackupDirectory(BackupLocations.directory(directory), RealDisk.instance()));
+            return backUp(BackupLocations.localTarget(directory));
         }
         try (ScratchDirectory scratch = ScratchDirectory.create(context)) {
             return backUp(BackupLocations.target(directory, scratch, context));
@@ -94,13 +101,14 @@ public final class BackupCommand extends Subcommand {
                 login,
                 target,
                 keep == null ? BackupRun.KEEP_ALL : keep,
-                context.flags().storeOptions());
+                context.flags().storeOptions(),
+                !noReread);
         done.warnings().forEach(warning -> context.note("kv: warning: " + warning));
         long there = done.bytes() - done.newBytes();
         context.printDone(done.entries().map(EntryCount::format).orElse("All entries") + "; "
                 + ByteSize.rounded(done.newBytes()) + " new"
                 + (there == 0 ? "" : ", " + ByteSize.rounded(there) + " reused")
-                + "; backup verified");
+                + (noReread && there > 0 ? "; new files verified: " : "; backup verified: ") + done.name());
         recordTime(address, login);
         return ExitStatus.DONE;
     }

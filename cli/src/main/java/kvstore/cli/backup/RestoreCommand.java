@@ -20,11 +20,15 @@ import kvstore.cli.command.ScratchDirectory;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
 import kvstore.cli.terminal.EntryCount;
+import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeClient;
+import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.KvClient;
+import kvstore.net.RefusedException;
+import kvstore.net.v1.Failure.Reason;
 import kvstore.production.backup.BackupSelector;
 import kvstore.production.backup.ClusterRestore;
 import kvstore.production.backup.MissingEntries;
@@ -42,7 +46,8 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "With --into-empty, fills a new, running cluster of any size. If it is",
-            "interrupted, the same command resumes it.",
+            "interrupted, the same command resumes it, and --abandon lets you start another.",
+            "'kv node --new --for-restore' keeps clients away from a new cluster.",
             "With --data, creates the first node of a new cluster in that directory.",
             "With neither, writes the keys that are missing from a running cluster and leaves",
             "existing and expired keys alone. For another cluster's backup, name its manifest.",
@@ -58,6 +63,7 @@ public final class RestoreCommand extends Subcommand {
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
 
     @Parameters(
+            arity = "0..1",
             paramLabel = "DIR",
             description = "A directory or s3://bucket/prefix, to restore the newest backup there; or one manifest.")
     String directory = "";
@@ -75,6 +81,14 @@ public final class RestoreCommand extends Subcommand {
     @Option(names = "--no-certs", description = "Restore a backup of a cluster with TLS or users into one without TLS.")
     boolean noCerts;
 
+    @Option(names = "--accept-loss", description = "Restore a partial backup, which lacks the keys of lost shards.")
+    boolean acceptsLoss;
+
+    @Option(
+            names = "--abandon",
+            description = "Delete the keys of an unfinished restore, so that the cluster can take another backup.")
+    boolean abandon;
+
     /** When progress is printed next. Written by one of the restore's threads at a time. */
     private long nextProgressNanos = System.nanoTime();
 
@@ -90,6 +104,12 @@ public final class RestoreCommand extends Subcommand {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
+        if (abandon) {
+            return abandon();
+        }
+        if (directory.isEmpty()) {
+            throw new IllegalArgumentException("restore needs the location of a backup: kv restore DIR");
+        }
         KeyRange range = prefix == null ? KeyRange.all() : KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
         if (intoEmpty && context.flags().data != null) {
             throw new IllegalArgumentException("--into-empty fills a running cluster, and --data creates a node;"
@@ -97,15 +117,55 @@ public final class RestoreCommand extends Subcommand {
         }
         try (ScratchDirectory scratch = ScratchDirectory.create(context)) {
             BackupSelector backups = BackupLocations.select(directory, scratch, context);
+            PartialBackups.warnOfSkipped(backups, context);
             if (intoEmpty) {
-                context.printDone(intoEmpty(backups.only(), scratch.path()));
+                context.printDone(intoEmpty(accepted(backups.only()), scratch.path()));
             } else if (context.flags().data == null) {
                 return intoRunning(backups, range, scratch.path());
             } else {
-                context.printDone(intoNew(backups.only(), range, scratch.path()));
+                context.printDone(intoNew(accepted(backups.only()), range, scratch.path()));
             }
         }
         return ExitStatus.DONE;
+    }
+
+    private StoredBackup accepted(StoredBackup backup) {
+        PartialBackups.loss(backup).ifPresent(loss -> {
+            if (!acceptsLoss) {
+                throw new IllegalArgumentException("nothing was restored, because " + backup.name() + " is " + loss
+                        + "; name a complete backup, or add --accept-loss");
+            }
+            context.note("kv: warning: " + backup.name() + " is " + loss);
+        });
+        return backup;
+    }
+
+    private int abandon() throws IOException, InterruptedException {
+        if (!directory.isEmpty() || intoEmpty || prefix != null || acceptsLoss || noCerts) {
+            throw new IllegalArgumentException(
+                    "--abandon takes no backup; use: kv restore --abandon --connect ADDRESS");
+        }
+        node.requireNone();
+        ClusterNodes nodes = ClusterCommand.nodes(context);
+        ClusterRestore.abandon(
+                BackupCommand.addresses(nodes.ask(NodeClient::address), nodes),
+                nodes.login(),
+                name -> context.note("kv: deleting the keys that were restored from " + Escaping.visible(name)));
+        context.printDone(
+                "The cluster is empty, and serves no clients until 'kv restore DIR --into-empty' is complete");
+        return ExitStatus.DONE;
+    }
+
+    /** Only an administrator can find out, and only one could use {@code --into-empty}. */
+    private static boolean isEmpty(NodeStatus reached, ClusterNodes nodes) throws IOException {
+        try {
+            return ClusterRestore.isEmpty(BackupCommand.addresses(reached.getAddress(), nodes), nodes.login());
+        } catch (RefusedException e) {
+            if (e.reason() == Reason.DENIED) {
+                return false;
+            }
+            throw e;
+        }
     }
 
     private String intoEmpty(StoredBackup backup, Path scratch) throws IOException, InterruptedException {
@@ -127,7 +187,9 @@ public final class RestoreCommand extends Subcommand {
             context.note("kv: warning: the cluster has kept its own " + String.join(", ", done.keptSettings())
                     + " instead of the backup's; 'kv users' and 'kv cluster set' change them");
         }
-        return EntryCount.format(done.keys()) + " restored; the cluster serves clients";
+        return EntryCount.format(done.keys())
+                + (done.wasComplete() ? " restored earlier, and nothing changed" : " restored")
+                + "; the cluster serves clients";
     }
 
     /** Prints lines instead of a bar, because a long restore usually writes to a log. */
@@ -180,8 +242,16 @@ public final class RestoreCommand extends Subcommand {
         NodeStatus reached = nodes.ask(client -> client.status(STATUS_TIMEOUT).toBuilder()
                 .setAddress(client.address())
                 .build());
+        if (RestoreApplier.isClosed(reached.getGroups(0).getRestore())) {
+            throw new IllegalArgumentException(
+                    "this cluster waits for a restore of everything, and serves no clients; add --into-empty");
+        }
         UUID id = UUID.fromString(reached.getCluster());
-        StoredBackup backup = backups.forCluster(id);
+        StoredBackup backup = accepted(backups.forCluster(id));
+        if (prefix == null && !backup.cluster().equals(id) && isEmpty(reached, nodes)) {
+            throw new IllegalArgumentException("nothing was restored, because this cluster is new; add --into-empty,"
+                    + " which also restores users and etcd keys, and keeps versions and lock tokens from going back");
+        }
         requireProtection(backup, nodes, scratch);
         context.note("kv: restoring " + backup.name()
                 + (backup.cluster().equals(id) ? "" : ", a backup of another cluster (" + backup.cluster() + ")"));

@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Stream;
+import kvstore.StoreOptions;
 import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.Member;
 import kvstore.io.RealDisk;
@@ -27,6 +29,11 @@ public final class ClusterBootstrap {
      * @throws IllegalArgumentException if the directory belongs to another node
      */
     public static void in(Path directory, Optional<String> name, Member place) throws IOException {
+        in(directory, name, place, false);
+    }
+
+    /** @param forRestore whether a new cluster serves no clients until a backup has been restored into it */
+    public static void in(Path directory, Optional<String> name, Member place, boolean forRestore) throws IOException {
         if (ClusterNode.isNode(directory, RealDisk.instance())) {
             String there = NodeName.of(
                     ClusterNode.selfOf(directory, RealDisk.instance()).getId());
@@ -36,11 +43,16 @@ public final class ClusterBootstrap {
             }
             return;
         }
-        requireNoData(directory);
         Member self = place.toBuilder()
                 .setId(NodeName.newId(name.orElse(DEFAULT_NAME)))
                 .build();
-        ClusterNode.create(directory, UUID.randomUUID(), UUID.randomUUID(), self, List.of(self), RealDisk.instance());
+        if (forRestore) {
+            ContinuedCluster.awaitingRestore(directory, self, StoreOptions.defaults());
+        } else {
+            requireNoData(directory);
+            ClusterNode.create(
+                    directory, UUID.randomUUID(), UUID.randomUUID(), self, List.of(self), RealDisk.instance());
+        }
     }
 
     /** Prevents a node that has lost its {@code NODE} identity file from bootstrapping a second cluster. */

@@ -19,6 +19,7 @@ import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
+import kvstore.cluster.v1.RestoreState;
 import kvstore.net.Address;
 import kvstore.net.link.HostResolver;
 
@@ -86,12 +87,18 @@ final class ClusterProblems {
         problems.addAll(cutsIn(state));
         problems.addAll(LinkFaults.describe(state.linkFaults()));
         problems.addAll(last);
-        state.restore()
-                .ifPresent(restore -> problems.add("the cluster serves no clients until the restore of "
-                        + restore.getPlan().getBackupName() + " is complete, with "
-                        + EntryCount.format(restore.getKeys())
-                        + " so far; if 'kv restore --into-empty' has stopped, run it again"));
+        state.restore().map(ClusterProblems::describe).ifPresent(problems::add);
         return problems;
+    }
+
+    private static String describe(RestoreState restore) {
+        return restore.hasPlan()
+                ? "the cluster serves no clients until the restore of "
+                        + restore.getPlan().getBackupName()
+                        + " is complete, with " + EntryCount.format(restore.getKeys())
+                        + " so far; if 'kv restore --into-empty' has stopped, run it again"
+                        + (restore.getCommitted() ? "" : ", or 'kv restore --abandon'")
+                : "the cluster waits for a restore, and serves no clients; run 'kv restore DIR --into-empty'";
     }
 
     /**

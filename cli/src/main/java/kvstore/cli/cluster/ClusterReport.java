@@ -19,10 +19,12 @@ import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.peers.Fitness;
+import kvstore.cluster.state.RestorePhase;
 import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.LinkFault;
 import kvstore.cluster.v1.NodeStatus;
+import kvstore.cluster.v1.RestoreState;
 
 /** Formats a cluster's state as a table or as JSON. */
 public final class ClusterReport {
@@ -332,7 +334,9 @@ public final class ClusterReport {
         fields.put(
                 "rollback_log_version",
                 version.map(FormatStatus::getRequiredLogVersion).orElse(null));
-        state.restore().ifPresent(restore -> {
+        RestorePhase phase = state.restore().map(RestorePhase::of).orElse(RestorePhase.SERVING);
+        fields.put("restore_phase", phase.name().toLowerCase(Locale.ROOT));
+        state.restore().filter(RestoreState::hasPlan).ifPresent(restore -> {
             fields.put("restoring_backup", restore.getPlan().getBackupName());
             fields.put("restored_keys", restore.getKeys());
         });

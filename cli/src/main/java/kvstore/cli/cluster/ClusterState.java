@@ -177,7 +177,7 @@ public final class ClusterState {
                 groups.stream().mapToLong(group -> group.getRestore().getKeys()).sum();
         return groups.stream()
                 .map(GroupStatus::getRestore)
-                .filter(RestoreApplier::isRunning)
+                .filter(RestoreApplier::isClosed)
                 .findFirst()
                 .map(restore -> restore.toBuilder().setKeys(keys).build());
     }

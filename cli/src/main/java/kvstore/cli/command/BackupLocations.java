@@ -2,6 +2,7 @@ package kvstore.cli.command;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import kvstore.cli.terminal.RootAccess;
 import kvstore.io.RealDisk;
 import kvstore.production.backup.BackupBucket;
 import kvstore.production.backup.BackupDirectory;
@@ -23,10 +24,16 @@ public final class BackupLocations {
     }
 
     /** Returns the location for a new backup. */
-    public static BackupTarget target(String given, ScratchDirectory scratch, CommandContext context) {
-        return S3Address.isMeant(given)
-                ? bucket(given, scratch, context)
-                : new BackupDirectory(directory(given), RealDisk.instance());
+    public static BackupTarget target(String given, ScratchDirectory scratch, CommandContext context)
+            throws IOException {
+        return S3Address.isMeant(given) ? bucket(given, scratch, context) : localTarget(given);
+    }
+
+    /** Returns the directory for a new backup. */
+    public static BackupTarget localTarget(String given) throws IOException {
+        Path directory = directory(given);
+        RootAccess.checkBackups(directory);
+        return new BackupDirectory(directory, RealDisk.instance());
     }
 
     private static BackupBucket bucket(String address, ScratchDirectory scratch, CommandContext context) {
@@ -40,7 +47,7 @@ public final class BackupLocations {
      * Resolves a local backup directory. Rejects URLs, so that a backup to {@code gs://shop} does not end up in a local
      * directory named {@code gs:}.
      */
-    public static Path directory(String given) {
+    private static Path directory(String given) {
         if (given.matches("[A-Za-z][A-Za-z0-9+]+:/.*")) {
             throw new IllegalArgumentException(
                     "a backup location must be a directory or s3://bucket/prefix, not " + given);

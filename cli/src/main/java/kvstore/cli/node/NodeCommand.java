@@ -96,6 +96,11 @@ public final class NodeCommand extends Subcommand {
     boolean begin;
 
     @Option(
+            names = "--for-restore",
+            description = "With --new: serve no clients until 'kv restore --into-empty' is complete.")
+    boolean forRestore;
+
+    @Option(
             names = "--join",
             paramLabel = "ADDRESS",
             description = "Join an existing cluster through the address of one or more of its nodes. On later"
@@ -226,6 +231,10 @@ public final class NodeCommand extends Subcommand {
                 server.warn(
                         context, "--name " + name + " is ignored, because node " + actualName + " cannot be renamed");
             }
+            if (forRestore && !node.status().getGroups(0).hasRestore()) {
+                server.warn(
+                        context, "--for-restore is ignored, because this cluster already exists, and serves clients");
+            }
             server.warnOfDangers(context, node.listeningHost(), encryption);
             overdue.cancel(false);
             Systemd.notifyReady(context);
@@ -322,7 +331,7 @@ public final class NodeCommand extends Subcommand {
             if (!isNode) {
                 LostNodeCheck.run(place, options, LostNodeCheck.WAIT);
             }
-            ClusterBootstrap.in(directory, Optional.ofNullable(name), place);
+            ClusterBootstrap.in(directory, Optional.ofNullable(name), place, forRestore);
         } else if (!isNode) {
             throw new IllegalArgumentException("there is no node in " + directory + "; " + adviceForEmptyDirectory());
         }
@@ -365,6 +374,9 @@ public final class NodeCommand extends Subcommand {
     private void checkFlags() {
         if (begin && join != null) {
             throw new IllegalArgumentException("--new creates a cluster, and --join joins one; use only one");
+        }
+        if (forRestore && !begin) {
+            throw new IllegalArgumentException("--for-restore needs --new; the nodes that join need no such option");
         }
         if (name != null && (name.equals("leader") || !NAME.matcher(name).matches())) {
             throw new IllegalArgumentException("--name must consist of letters, digits, dots and dashes,"

@@ -62,7 +62,7 @@ public final class NodeService {
     }
 
     /** Bootstraps a cluster, or starts the node that is already in the data directory, such as a restored one. */
-    public NodeStatus begin(NodePlan plan) throws IOException, InterruptedException {
+    public NodeStatus begin(NodePlan plan, boolean forRestore) throws IOException, InterruptedException {
         Login login = plan.login();
         if (runsAs(optionsOf(plan))) {
             systemctl.enable();
@@ -76,7 +76,7 @@ public final class NodeService {
         if (!hasNode()) {
             installation.takeDataDirectory();
         }
-        ClusterBootstrap.in(installation.data(), plan.name(), plan.place());
+        ClusterBootstrap.in(installation.data(), plan.name(), plan.place(), forRestore);
         start(optionsOf(plan), plan);
         return node(login).awaitCaughtUp(notes);
     }

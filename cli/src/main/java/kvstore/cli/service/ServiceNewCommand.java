@@ -11,6 +11,7 @@ import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.NodeStatus;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code kv service new}. */
 @Command(
@@ -27,6 +28,9 @@ final class ServiceNewCommand extends Subcommand {
     @Mixin
     ServiceFlags node = new ServiceFlags();
 
+    @Option(names = "--for-restore", description = "Serve no clients until 'kv restore --into-empty' is complete.")
+    boolean forRestore;
+
     ServiceNewCommand(CommandContext context) {
         super(context);
     }
@@ -34,7 +38,7 @@ final class ServiceNewCommand extends Subcommand {
     @Override
     public Integer call() throws IOException, InterruptedException {
         NodePlan plan = node.plan(context.flags());
-        NodeStatus status = NodeService.of(context.environment(), context::note).begin(plan);
+        NodeStatus status = NodeService.of(context.environment(), context::note).begin(plan, forRestore);
         context.printDone(NodeName.of(status.getNode()) + " runs at " + status.getAddress());
         return ExitStatus.DONE;
     }

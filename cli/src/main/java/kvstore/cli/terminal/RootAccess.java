@@ -36,6 +36,19 @@ public final class RootAccess {
         }
     }
 
+    /** Like {@link #checkData}, but also rejects a directory that the owner of a parent could replace with a link. */
+    public static void checkBackups(Path directory) throws IOException {
+        checkData(directory);
+        checkData(directory.resolve("files"));
+        for (Path step = directory.toAbsolutePath(); applies() && step != null; step = step.getParent()) {
+            for (Path real = Files.exists(step) ? step.toRealPath() : null; real != null; real = real.getParent()) {
+                if (uidOf(real) != ROOT) {
+                    throw refusal(real, "");
+                }
+            }
+        }
+    }
+
     /**
      * Rejects an output file behind another user's link, or one that a user has put into a shared directory such as
      * {@code /tmp}, and could then read.

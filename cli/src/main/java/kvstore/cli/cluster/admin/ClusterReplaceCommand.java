@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** {@code kv cluster replace NODE}. */
 @Command(
         name = "replace",
-        description = "Replaces a node whose data is lost or corrupt with a new node.",
+        description = "Replaces a node that has lost its data, or cannot start, with a new node.",
         footer = {
             "",
             "The new node has the same name and address, and gets the data from the other",

@@ -90,6 +90,14 @@ public final class ContinuedCluster implements Closeable {
         }
     }
 
+    /** Creates the first node of an empty cluster that serves no clients until a backup has been restored into it. */
+    public static void awaitingRestore(Path directory, Member self, StoreOptions options) throws IOException {
+        try (ContinuedCluster next = begin(directory, self, options)) {
+            next.data.awaitRestore();
+            var unused = next.finish();
+        }
+    }
+
     /** Rejects a directory that holds anything but hidden files, {@code lost+found} and an unfinished build. */
     public static void requireNothing(Path directory, Disk disk) throws IOException {
         if (!disk.isDirectory(directory)) {

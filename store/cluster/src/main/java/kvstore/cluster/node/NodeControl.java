@@ -98,7 +98,7 @@ public final class NodeControl {
                 .isPresent();
     }
 
-    /** Returns why the node is not ready for clients; empty if every local replica has a leader and has caught up. */
+    /** Returns why the node is not ready for clients; empty if every local replica has a leader, has caught up, and awaits no restore. */
     public Optional<String> notReady() {
         for (HostedGroup group : groups.all()) {
             if (group.member().leader().isEmpty()) {
@@ -106,6 +106,9 @@ public final class NodeControl {
             }
             if (!isCaughtUp(group)) {
                 return Optional.of("this node has not caught up with the others");
+            }
+            if (group.member().isRestoring()) {
+                return Optional.of("the cluster serves no clients until a restore is complete");
             }
         }
         return Optional.empty();

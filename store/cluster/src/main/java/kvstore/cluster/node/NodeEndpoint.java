@@ -31,6 +31,7 @@ import kvstore.cluster.peers.SnapshotTransfer;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.requests.CallerIdentityService;
+import kvstore.cluster.state.RestorePhase;
 import kvstore.cluster.v1.BackUpRequest;
 import kvstore.cluster.v1.BalanceReply;
 import kvstore.cluster.v1.BalanceRequest;
@@ -337,7 +338,8 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
     @Override
     public void balance(BalanceRequest request, StreamObserver<BalanceReply> asker) {
         answer(asker, () -> {
-            if (groups.first().member().isRestoring() && groups.placement().getVersion() == 0) {
+            if (RestorePhase.of(groups.first().member().restoreState()) == RestorePhase.RESTORING
+                    && groups.placement().getVersion() == 0) {
                 throw new IllegalArgumentException(
                         "a backup is being restored into this cluster; shard it when the restore is complete");
             }

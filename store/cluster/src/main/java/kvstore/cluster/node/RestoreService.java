@@ -1,18 +1,26 @@
 package kvstore.cluster.node;
 
+import com.google.protobuf.ByteString;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import kvstore.Limits;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
 import kvstore.cluster.requests.ClusterLimits;
 import kvstore.cluster.requests.RemoteShards;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.RestoreApplier;
+import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.OwnedSlots;
 import kvstore.cluster.v1.RestoreBatch;
+import kvstore.cluster.v1.RestoreCommit;
 import kvstore.cluster.v1.RestoreReply;
 import kvstore.cluster.v1.RestoreRequest;
+import kvstore.cluster.v1.RestoreState;
 import kvstore.cluster.v1.RestoreStep;
 import kvstore.consensus.Consensus;
 import kvstore.net.Slots;
@@ -45,24 +53,39 @@ final class RestoreService {
         GroupMember member = group.member();
         member.fresh().join();
         RestoreReply before = reply(member);
-        if (step.hasBegin() && !before.hasState() && !before.getWritten()) {
-            return begin(step, member);
+        if (step.hasBegin()) {
+            return before.getState().hasPlan() || before.getWritten() ? before : begin(step, member);
         }
-        if (step.getKindCase() == RestoreStep.KindCase.KIND_NOT_SET || !RestoreApplier.isRunning(before.getState())) {
+        if (step.getKindCase() == RestoreStep.KindCase.KIND_NOT_SET || !RestoreApplier.isClosed(before.getState())) {
             return before;
         }
-        if (step.hasLoad()) {
-            check(step.getLoad(), before.getSlots(), group == groups.first());
-            group.service().requireSpace();
+        boolean isFirstGroup = group == groups.first();
+        switch (step.getKindCase()) {
+            case LOAD -> {
+                check(step.getLoad(), before.getSlots(), isFirstGroup);
+                group.service().requireSpace();
+            }
+            case COMMIT -> check(step.getCommit(), isFirstGroup);
+            case OPEN -> checkRecords(step.getOpen().getExtensionList(), isFirstGroup);
+            default -> {}
+        }
+        return propose(step, member);
+    }
+
+    private RestoreReply propose(RestoreStep step, GroupMember member) throws IOException {
+        boolean isNew =
+                step.getBegin().getAttempt() > 0 || step.hasCommit() || step.hasOpen() || step.hasAbandonBelow();
+        if (isNew && !ClusterVersion.isNewest(groups.first().member().settings())) {
+            throw new IOException("a restore needs this release on every node; start or upgrade the others");
         }
         member.restore(step).join();
         return reply(member);
     }
 
     private RestoreReply begin(RestoreStep step, GroupMember member) throws IOException {
-        member.restore(step).join();
-        RestoreReply after = reply(member);
-        if (!after.hasState() && !after.getWritten()) {
+        RestoreReply after = propose(step, member);
+        boolean isAbandoned = step.getBegin().getAttempt() < after.getState().getMinAttempt();
+        if (!after.getState().hasPlan() && !after.getWritten() && !isAbandoned) {
             throw new IOException("the cluster is being sharded, or a transaction is in progress; try again when"
                     + " 'kv cluster balance' has finished and the clients are stopped");
         }
@@ -75,8 +98,21 @@ final class RestoreService {
                     .setWritten(store.hasBeenWritten())
                     .setSlots(store.slots())
                     .setPlacement(store.placement());
-            return (store.restore().hasPlan() ? reply.setState(store.restore()) : reply).build();
+            RestoreState state = store.restore();
+            return (state.equals(RestoreState.getDefaultInstance()) ? reply : reply.setState(state)).build();
         });
+    }
+
+    /** Rejects settings that describe the nodes of another cluster, or that a replica could not apply. */
+    private static void check(RestoreCommit commit, boolean isFirstGroup) throws IOException {
+        for (Map.Entry<String, ByteString> setting : commit.getSettingsMap().entrySet()) {
+            if (isFirstGroup
+                    && setting.equals(Map.entry(Settings.FORMAT, Settings.formatValue(Settings.UPGRADED_EXTENSION)))) {
+                var unused = Extension.load(); // without it, applying the new format would stop this node
+            } else if (!isFirstGroup || ClusterVersion.isSetting(setting.getKey())) {
+                throw new IllegalArgumentException("a restore cannot change this setting: name=" + setting.getKey());
+            }
+        }
     }
 
     /** Rejects a batch that would overwrite the group's metadata, or that a replica could not apply. */
@@ -86,9 +122,20 @@ final class RestoreService {
                     "a record of this backup is too large for a log entry; restore the backup"
                             + " with --data: batchBytes=" + load.getSerializedSize());
         }
-        boolean isExtension = load.getSource().equals(RestoreApplier.EXTENSION_SOURCE);
-        for (Entry entry : load.getEntriesList()) {
-            if (!(isExtension ? isFirstGroup && isExtensionRecord(entry) : isKeyOf(slots, entry))) {
+        if (load.getSource().equals(RestoreApplier.EXTENSION_SOURCE)) {
+            checkRecords(load.getEntriesList(), isFirstGroup);
+        } else {
+            requireAll(load.getEntriesList(), entry -> isKeyOf(slots, entry));
+        }
+    }
+
+    private static void checkRecords(List<Entry> records, boolean isFirstGroup) {
+        requireAll(records, entry -> isFirstGroup && isExtensionRecord(entry));
+    }
+
+    private static void requireAll(List<Entry> entries, Predicate<Entry> isValid) {
+        for (Entry entry : entries) {
+            if (!isValid.test(entry)) {
                 throw new IllegalArgumentException(
                         "a batch of a restore has an entry that this group cannot store: key="
                                 + Slots.text(entry.getKey()));

@@ -214,7 +214,7 @@ final class StatusReport implements Supplier<NodeStatus> {
                 .setChecksum(member.checksum())
                 .setFailedChecksum(member.failedChecksum());
         group.repair().damage().ifPresent(status::setDamage);
-        if (member.restoreState().hasPlan()) {
+        if (member.restoreState().hasPlan() || member.isRestoring()) {
             status.setRestore(member.restoreState().toBuilder().clearPositions());
         }
         status.setRepairs(group.repair().history().repairs());

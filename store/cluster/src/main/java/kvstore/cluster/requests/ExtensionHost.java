@@ -160,7 +160,7 @@ public final class ExtensionHost {
         return member.use(store -> {
             RestoreState before = store.restore();
             try (Snapshot snapshot = store.everything()) {
-                if (RestoreApplier.isRunning(before) || !before.equals(store.restore())) {
+                if (RestoreApplier.isClosed(before) || !before.equals(store.restore())) {
                     throw RestoreApplier.unavailable();
                 }
                 return read.from(snapshot);

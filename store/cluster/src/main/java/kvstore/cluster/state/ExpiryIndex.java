@@ -31,7 +31,10 @@ final class ExpiryIndex {
     private static final byte[] END = {0, RECORD + 1};
 
     /** Limits the expiry work per log entry, so that a million keys with the same deadline do not stall the group. */
-    record Step(int records, long bytes) {}
+    record Step(int records, long bytes) {
+        /** Takes only a few milliseconds. */
+        static final Step DEFAULT = new Step(GroupStore.EXPIRED_RECORDS_AT_ONCE, 4 << 20);
+    }
 
     private final KeyValueStore store;
     private final Step step;

@@ -38,6 +38,12 @@ public interface Extension {
     /** Returns whether a stored record stands for a live key, so that keys can be counted. */
     boolean isLiveKey(byte[] key, byte[] value) throws IOException;
 
+    /** Returns the size of the live keys and their values. */
+    long liveBytes(Reader store) throws IOException;
+
+    /** Returns whether a store has data that no revision stands for, such as a lease without keys. */
+    boolean hasKeylessData(Reader store) throws IOException;
+
     /**
      * Copies the live data of an earlier cluster into the store of a new one.
      *

@@ -108,6 +108,17 @@ public final class ExtensionState {
         return current != null && key[0] == Extension.PREFIX && current.extension.isLiveKey(key, value);
     }
 
+    /** The revisions start at 1. */
+    boolean hasHadKeys() {
+        return revision() > 1;
+    }
+
+    /** As {@link Extension#hasKeylessData}. */
+    boolean hasKeylessData() throws IOException {
+        Active current = active;
+        return current != null && current.extension.hasKeylessData(store);
+    }
+
     /** Reads all records of the extension, and returns the number of its keys. */
     public long count() throws IOException {
         long keys = 0;
@@ -117,6 +128,12 @@ public final class ExtensionState {
             }
         }
         return keys;
+    }
+
+    /** Returns the size of the extension's live keys and their values. */
+    public long liveBytes() throws IOException {
+        Active current = active;
+        return current == null ? 0 : current.extension.liveBytes(store);
     }
 
     /** As {@link Extension#restore}. */

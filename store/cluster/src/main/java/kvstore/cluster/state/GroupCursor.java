@@ -14,17 +14,20 @@ public final class GroupCursor implements Cursor {
     private final long clockMillis;
     private final long ttlClockMillis;
     private final Instant taken;
+    private final long firstRevision;
     private @Nullable StoredEntry current;
 
     /** Kept with the value, because the store may close between two calls. */
     private byte[] storedKey = {};
 
-    GroupCursor(Cursor stored, SlotRange slots, long clockMillis, long ttlClockMillis, Instant taken) {
+    GroupCursor(
+            Cursor stored, SlotRange slots, long clockMillis, long ttlClockMillis, Instant taken, long firstRevision) {
         this.stored = stored;
         this.slots = slots;
         this.clockMillis = clockMillis;
         this.ttlClockMillis = ttlClockMillis;
         this.taken = taken;
+        this.firstRevision = firstRevision;
     }
 
     @Override
@@ -75,7 +78,7 @@ public final class GroupCursor implements Cursor {
         if (current == null) {
             throw new IllegalStateException("the cursor is not on an entry: call next() first");
         }
-        return current.version();
+        return current.since(firstRevision).version();
     }
 
     @Override

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import kvstore.Cursor;
 import kvstore.Entry;
 import kvstore.KeyRange;
 import kvstore.Limits;
@@ -113,13 +114,16 @@ public final class GroupSnapshot implements VersionedSnapshot {
 
     @Override
     public GroupCursor scan(KeyRange range) throws IOException {
-        return new GroupCursor(whileOpen(() -> stored.scan(stored(range))), slots, clockMillis, ttlClockMillis, taken);
+        return over(whileOpen(() -> stored.scan(stored(range))));
     }
 
     @Override
     public GroupCursor scanReverse(KeyRange range) throws IOException {
-        return new GroupCursor(
-                whileOpen(() -> stored.scanReverse(stored(range))), slots, clockMillis, ttlClockMillis, taken);
+        return over(whileOpen(() -> stored.scanReverse(stored(range))));
+    }
+
+    private GroupCursor over(Cursor records) {
+        return new GroupCursor(records, slots, clockMillis, ttlClockMillis, taken, progress.getFirstRevision());
     }
 
     /** A read of the underlying store. */

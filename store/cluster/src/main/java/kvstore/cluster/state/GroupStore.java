@@ -23,6 +23,7 @@ import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.cluster.v1.Progress;
 import kvstore.cluster.v1.RestoreState;
+import kvstore.cluster.v1.RestoreStep;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Failure.Reason;
 import kvstore.net.v1.Found;
@@ -50,12 +51,6 @@ public final class GroupStore implements Closeable {
 
     /** The number of expired keys that one log entry removes at most. */
     public static final int EXPIRED_RECORDS_AT_ONCE = 500;
-
-    private static final int EXPIRED_BYTES_AT_ONCE = 4 << 20;
-
-    /** Limits one step of deleting expired keys, so that the step takes only a few milliseconds. */
-    private static final ExpiryIndex.Step EXPIRED_AT_ONCE =
-            new ExpiryIndex.Step(EXPIRED_RECORDS_AT_ONCE, EXPIRED_BYTES_AT_ONCE);
 
     private static final long MAX_LATE_MILLIS = 1_000;
 
@@ -106,7 +101,8 @@ public final class GroupStore implements Closeable {
         this.changes = RecentChanges.sharingMemory(progress.getRevision());
         this.position = new Position(progress, store.lastOperation());
         this.extension = new ExtensionState(store);
-        this.restore = new RestoreApplier(store, entries, batch);
+        this.restore = new RestoreApplier(store, entries, settings, batch);
+        entries.raiseVersionsTo(progress.getFirstRevision());
         extension.follow(settings, progress.getRestoring());
     }
 
@@ -126,7 +122,7 @@ public final class GroupStore implements Closeable {
 
     /** Opens the store in a directory, or creates an empty one. */
     public static GroupStore open(Path directory, StoreOptions options) throws IOException {
-        return open(directory, options, EXPIRED_AT_ONCE);
+        return open(directory, options, ExpiryIndex.Step.DEFAULT);
     }
 
     /**
@@ -200,7 +196,7 @@ public final class GroupStore implements Closeable {
             clients.add(before.getClients() + i, clock);
         }
         if (entry.hasRestore()) {
-            restore.apply(entry.getRestore(), !hasBeenWritten() && locks.isEmpty() && !division.isDividing());
+            restore.apply(entry.getRestore(), mayBegin(entry.getRestore()));
             clients.forgetUpTo(restore.pending().getPlan().getClients()); // the backup may have their writes
         }
         clients.save(clock, batch);
@@ -247,7 +243,8 @@ public final class GroupStore implements Closeable {
         Progress.Builder progress = Progress.newBuilder()
                 .setClients(
                         Math.max(allocatedClients, restore.pending().getPlan().getClients()))
-                .setRestoring(RestoreApplier.isRunning(restore.pending()))
+                .setRestoring(RestoreApplier.isClosed(restore.pending()))
+                .setFirstRevision(entries.firstRevision())
                 .setPrepared(locks.pendingCount())
                 .setExpiryLagMillis(entries.clockMillis() - entries.expiryMillis())
                 .setForgottenClients(clients.isFirst() ? 0 : clients.forgotten());
@@ -304,7 +301,7 @@ public final class GroupStore implements Closeable {
     private boolean isPlacedBy(LogEntry entry) {
         return entry.hasPlacement()
                 && division.isNext(entry.getPlacement())
-                && !(progress().getRestoring() && Bootstrap.areIn(entry.getPlacement()));
+                && !(RestorePhase.of(restore()) == RestorePhase.RESTORING && Bootstrap.areIn(entry.getPlacement()));
     }
 
     /** Returns the group's restore, which has no plan if none has begun. */
@@ -312,9 +309,16 @@ public final class GroupStore implements Closeable {
         return restore.state();
     }
 
-    /** Returns whether the group has ever had a key, even of the extension, whose revisions start at 1. */
-    public boolean hasBeenWritten() {
-        return progress().getRevision() > 0 || extension.revision() > 1;
+    /** Returns whether the group has ever had a key, or has other data of the extension. */
+    public boolean hasBeenWritten() throws IOException {
+        return progress().getRevision() > 0 || extension.hasHadKeys() || extension.hasKeylessData();
+    }
+
+    private boolean mayBegin(RestoreStep step) throws IOException {
+        boolean hadKeys = progress().getRevision() > 0 || extension.hasHadKeys(); // all that 0.7.0 checked
+        return !(step.getBegin().getAttempt() == 0 ? hadKeys : hasBeenWritten())
+                && locks.isEmpty()
+                && !division.isDividing();
     }
 
     /** Turns such a checkpoint into the initial data of a new shard. The store must then be closed and reopened. */
@@ -389,7 +393,7 @@ public final class GroupStore implements Closeable {
         if (!division.slots().has(key)) { // checked last, because the key may be dropped as soon as it has moved
             throw moved();
         }
-        return stored == null ? null : StoredEntry.of(stored);
+        return stored == null ? null : StoredEntry.of(stored).since(progress().getFirstRevision());
     }
 
     /** Returns the error for a request whose keys are moving to other shards. */

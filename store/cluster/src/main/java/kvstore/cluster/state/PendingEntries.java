@@ -51,6 +51,7 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
     private long expiryMillis;
 
     private long revision;
+    private long firstRevision;
 
     /** @param batch receives the changes; the caller writes and clears it */
     PendingEntries(MonitoredStore store, SlotOwnership division, ExpiryIndex deadlines, WriteBatch batch) {
@@ -108,6 +109,15 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
         revision = restoredRevision;
     }
 
+    /** Sets the lowest version of any key, so that a restore need not rewrite its keys when it ends. */
+    void raiseVersionsTo(long version) {
+        firstRevision = version;
+    }
+
+    long firstRevision() {
+        return firstRevision;
+    }
+
     /** Returns the revisions created by the current log entry. The list is reused for the next entry. */
     List<RecentChanges.Made> revisions() {
         return revisions;
@@ -139,7 +149,7 @@ final class PendingEntries implements WriteTarget<StoredEntry> {
             return pending.orElse(null);
         }
         byte[] stored = store.get(StoredEntry.key(key));
-        return stored == null ? null : StoredEntry.of(stored);
+        return stored == null ? null : StoredEntry.of(stored).since(firstRevision);
         // exercise ends
     }
 

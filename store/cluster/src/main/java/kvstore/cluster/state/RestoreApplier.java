@@ -2,19 +2,23 @@ package kvstore.cluster.state;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
+import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
 import kvstore.cluster.v1.Progress;
 import kvstore.cluster.v1.RestoreBatch;
+import kvstore.cluster.v1.RestoreCommit;
+import kvstore.cluster.v1.RestoreOpening;
+import kvstore.cluster.v1.RestorePlan;
 import kvstore.cluster.v1.RestoreState;
 import kvstore.cluster.v1.RestoreStep;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Entry;
 import kvstore.net.v1.Failure.Reason;
+import kvstore.net.v1.Write;
 
 /**
- * The state machine of a restore into a running group: begin, any number of batches, and finish. Between begin and
- * finish, the group serves no client.
+ * The state machine of a restore into a running group, which moves it through each {@link RestorePhase}.
  *
  * <p>A batch is a compare-and-set on the last key loaded from its source. Retries and concurrent restores therefore
  * neither skip nor repeat keys, and an interrupted restore resumes from the stored positions.
@@ -27,9 +31,13 @@ public final class RestoreApplier {
     /** The {@link RestoreBatch#getSource source} whose entries are stored records of the {@link Extension}. */
     public static final String EXTENSION_SOURCE = "extension";
 
-    private static final byte[] RECORD = {0, 'r'};
+    static final byte[] RECORD = {0, 'r'};
+
+    /** The user keys, and the records of the extension that follow them. */
+    private static final KeyRange DATA = KeyRange.of(new byte[] {StoredEntry.ENTRY}, new byte[] {Extension.PREFIX + 1});
 
     private final PendingEntries entries;
+    private final Settings settings;
     private final WriteBatch batch;
 
     /** The state as of the last applied log entry. */
@@ -38,9 +46,11 @@ public final class RestoreApplier {
     /** The state including the step of the current log entry. */
     private RestoreState pending;
 
-    RestoreApplier(KeyValueStore store, PendingEntries entries, WriteBatch batch) throws IOException {
+    RestoreApplier(KeyValueStore store, PendingEntries entries, Settings settings, WriteBatch batch)
+            throws IOException {
         byte[] stored = store.get(RECORD);
         this.entries = entries;
+        this.settings = settings;
         this.batch = batch;
         this.state = stored == null ? RestoreState.getDefaultInstance() : RestoreState.parseFrom(stored);
         this.pending = state;
@@ -50,7 +60,7 @@ public final class RestoreApplier {
     public static RefusedException unavailable() {
         return new RefusedException(
                 Reason.UNAVAILABLE,
-                "a backup is being restored into this cluster, which serves no data until that is complete;"
+                "this cluster is being restored from a backup, and serves no data until that is complete;"
                         + " 'kv cluster status' shows the progress");
     }
 
@@ -61,9 +71,9 @@ public final class RestoreApplier {
         }
     }
 
-    /** Returns whether a restore has begun and not finished. */
-    public static boolean isRunning(RestoreState state) {
-        return state.hasPlan() && !state.getFinished();
+    /** Returns whether a group serves no clients. */
+    public static boolean isClosed(RestoreState state) {
+        return RestorePhase.of(state) != RestorePhase.SERVING;
     }
 
     RestoreState state() {
@@ -81,28 +91,48 @@ public final class RestoreApplier {
      */
     void apply(RestoreStep step, boolean mayBegin) throws IOException {
         pending = next(step, mayBegin);
-        if (pending.hasPlan()) {
-            batch.put(RECORD, pending.toByteArray());
-        } else {
+        if (pending.equals(RestoreState.getDefaultInstance())) {
             batch.delete(RECORD);
+        } else {
+            batch.put(RECORD, pending.toByteArray());
         }
     }
 
     private RestoreState next(RestoreStep step, boolean mayBegin) throws IOException {
-        boolean isOwn = isRunning(state) && state.getPlan().getId() == step.getId();
+        boolean isOwn = RestorePhase.of(state) == RestorePhase.RESTORING
+                && state.getPlan().getId() == step.getId();
         return switch (step.getKindCase()) {
-            case BEGIN ->
-                mayBegin && !state.hasPlan()
-                        ? RestoreState.newBuilder()
-                                .setPlan(step.getBegin())
-                                .setClockMillis(entries.clockMillis())
-                                .build()
-                        : state;
+            case BEGIN -> mayBegin ? begin(step.getBegin()) : state;
             case LOAD -> isOwn ? load(step.getLoad()) : state;
-            case FINISH -> isOwn ? finish() : state;
-            case CANCEL -> isOwn && state.getPositionsCount() == 0 ? RestoreState.getDefaultInstance() : state;
+            case COMMIT -> isOwn && !state.getCommitted() ? commit(step.getCommit()) : state;
+            case OPEN -> isOwn ? open(step.getOpen()) : state;
+            case FINISH -> isOwn ? finish(state.getPlan().getRevision()) : state;
+            case CANCEL ->
+                isOwn && state.getPositionsCount() == 0 && !state.getCommitted()
+                        ? state.toBuilder().clearPlan().clearClockMillis().build()
+                        : state;
+            case ABANDON_BELOW -> abandonBelow(step.getAbandonBelow());
             case KIND_NOT_SET -> throw NewerLogError.has("a restore step of another kind");
         };
+    }
+
+    private RestoreState begin(RestorePlan plan) {
+        return state.hasPlan() || plan.getAttempt() < state.getMinAttempt()
+                ? state
+                : state.toBuilder()
+                        .setPlan(plan)
+                        .setClockMillis(entries.clockMillis())
+                        .build();
+    }
+
+    private RestoreState abandonBelow(long attempt) {
+        boolean isLate =
+                attempt <= Math.max(state.getMinAttempt(), state.getPlan().getAttempt());
+        if (isLate || !isClosed(state) || state.getCommitted()) {
+            return state;
+        }
+        batch.deleteRange(DATA).deleteRange(KeyRange.prefix(new byte[] {0, ExpiryIndex.RECORD}));
+        return RestoreState.newBuilder().setWaiting(true).setMinAttempt(attempt).build();
     }
 
     private RestoreState load(RestoreBatch load) throws IOException {
@@ -127,8 +157,28 @@ public final class RestoreApplier {
                 .build();
     }
 
-    private RestoreState finish() {
-        entries.skipTo(state.getPlan().getRevision());
+    private RestoreState commit(RestoreCommit commit) {
+        Write.Builder missing = Write.newBuilder();
+        commit.getSettingsMap().forEach((name, value) -> {
+            if (name.equals(Settings.FORMAT) || !settings.pending().containsKey(name)) {
+                missing.addChanges(Settings.change(name, value));
+            }
+        });
+        settings.apply(missing.build(), batch);
+        return state.toBuilder().setCommitted(true).build();
+    }
+
+    private RestoreState open(RestoreOpening opening) {
+        for (Entry record : opening.getExtensionList()) {
+            batch.put(record.getKey().toByteArray(), record.getValue().toByteArray());
+        }
+        long revision = Math.max(opening.getRevision(), state.getPlan().getRevision());
+        entries.raiseVersionsTo(revision);
+        return finish(revision);
+    }
+
+    private RestoreState finish(long revision) {
+        entries.skipTo(revision);
         return state.toBuilder().setFinished(true).clearPositions().build();
     }
 

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import kvstore.Durability;
@@ -14,6 +15,7 @@ import kvstore.StoreOptions;
 import kvstore.WriteBatch;
 import kvstore.cluster.v1.OwnedSlots;
 import kvstore.cluster.v1.Progress;
+import kvstore.cluster.v1.RestoreState;
 
 /**
  * Builds the initial store of a restored or recovered cluster from the data of an earlier cluster.
@@ -39,6 +41,7 @@ public final class RestoredData implements Closeable {
     private long batchBytes;
     private long entries;
     private long clients;
+    private boolean waits;
 
     private RestoredData(KeyValueStore store, InitialRevision revision) {
         this.store = store;
@@ -132,15 +135,28 @@ public final class RestoredData implements Closeable {
         batchBytes = 0;
     }
 
+    /** Makes the store that of an empty group in {@link RestorePhase#WAITING}, which no older release can join. */
+    public void awaitRestore() {
+        waits = true;
+        batch.put(
+                RestoreApplier.RECORD,
+                RestoreState.newBuilder().setWaiting(true).build().toByteArray());
+        batch.put(
+                Settings.record(ClusterVersion.SETTING),
+                Integer.toString(ClusterVersion.NEWEST).getBytes(StandardCharsets.UTF_8));
+    }
+
     /** Flushes the store, as if the first entry of the new group's log had produced this state. */
     public void finish() throws IOException {
-        Progress first = Progress.newBuilder()
-                .setTerm(GroupStore.FIRST)
-                .setIndex(GroupStore.FIRST)
-                .setRevision(revision.get())
-                .setClients(clients + DISTANCE)
-                .build();
-        batch.put(GroupStore.PROGRESS, first.toByteArray());
+        Progress.Builder first = waits
+                ? Progress.newBuilder().setRestoring(true)
+                : Progress.newBuilder().setRevision(revision.get()).setClients(clients + DISTANCE);
+        batch.put(
+                GroupStore.PROGRESS,
+                first.setTerm(GroupStore.FIRST)
+                        .setIndex(GroupStore.FIRST)
+                        .build()
+                        .toByteArray());
         write();
         store.flush();
     }

@@ -92,6 +92,11 @@ final class StoredEntry implements VersionedValue {
         return new StoredEntry(version, varint(stored, afterVersion, afterDeadline), stored, afterDeadline);
     }
 
+    /** Returns this entry with a version of at least {@link kvstore.cluster.v1.Progress#getFirstRevision}. */
+    StoredEntry since(long firstRevision) {
+        return version >= firstRevision ? this : new StoredEntry(firstRevision, deadlineMillis, stored, valueOffset);
+    }
+
     @Override
     public long version() {
         return version;

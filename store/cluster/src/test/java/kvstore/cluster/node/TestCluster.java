@@ -95,7 +95,7 @@ public final class TestCluster implements Closeable {
 
     /** Returns whether a node serves requests and has a log, without which it could not elect another leader. */
     public static boolean isReady(ClusterNode node) {
-        return node.control().notReady().isEmpty()
+        return node.control().notReady().filter(why -> !why.contains("restore")).isEmpty()
                 && !node.status().getGroups(0).getWithoutLog();
     }
 
@@ -119,6 +119,16 @@ public final class TestCluster implements Closeable {
 
     public static TestCluster started(int size, Path directory, ClusterTiming timing) throws Exception {
         TestCluster cluster = of(size, directory, timing);
+        cluster.startAll();
+        return cluster;
+    }
+
+    /** Starts a cluster of one node that waits for a restore. */
+    public static TestCluster awaitingRestore(Path directory) throws Exception {
+        TestCluster cluster = new TestCluster(directory, STABLE);
+        Member first = newMember("n1");
+        cluster.members.put("n1", first);
+        ContinuedCluster.awaitingRestore(cluster.directoryOf("n1"), first, options());
         cluster.startAll();
         return cluster;
     }

@@ -9,14 +9,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.UUID;
+import kvstore.KeyRange;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
 import kvstore.cluster.v1.RestoreBatch;
+import kvstore.cluster.v1.RestoreCommit;
+import kvstore.cluster.v1.RestoreOpening;
 import kvstore.cluster.v1.RestorePlan;
 import kvstore.cluster.v1.RestoreStep;
 import kvstore.net.Slots;
 import kvstore.net.v1.Entry;
+import kvstore.net.v1.Write;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -194,6 +198,80 @@ class RestoreApplierTest {
         apply(begin());
 
         assertThat(group.store().restore().hasPlan()).isFalse();
+    }
+
+    @Test
+    void versionsAreThoseOfTheOpeningEvenAfterARestart() throws IOException {
+        apply(begin(), load("", "a"), commit("user/shop", "old"), open(5 * REVISION));
+        group.store().flush();
+        group.reopen(directory.resolve("store"));
+
+        assertThat(group.get("a").getVersion()).isEqualTo(5 * REVISION);
+        try (GroupSnapshot snapshot = group.store().snapshot();
+                GroupCursor cursor = snapshot.scan(KeyRange.all())) {
+            assertThat(cursor.next()).isTrue();
+            assertThat(cursor.version()).isEqualTo(5 * REVISION);
+        }
+        Write.Builder ifUnchanged = put("a", "new").toBuilder();
+        ifUnchanged.addConditionsBuilder().setKey(bytes("a")).setVersion(5 * REVISION);
+        assertThat(group.once(0, ifUnchanged.build()).version()).isEqualTo(5 * REVISION + 1);
+    }
+
+    @Test
+    void removedUserDoesNotReturnWithARepeatedCommit() throws IOException {
+        apply(begin(), commit("user/shop", "old"));
+        assertThat(group.store().settings()).containsKey("user/shop");
+        group.once(0, Settings.change("user/shop", bytes("old"), bytes("")));
+
+        apply(commit("user/shop", "old"), open(REVISION));
+
+        assertThat(group.store().settings()).isEmpty();
+    }
+
+    @Test
+    void abandonedRestoreLeavesNothingForTheNextOne() throws IOException {
+        RestoreStep.Builder expiring = load("", "a");
+        expiring.getLoadBuilder().getEntriesBuilder(0).setTtlMillis(100);
+        apply(begin(), expiring, step().setAbandonBelow(1));
+        assertThat(RestorePhase.of(group.store().restore())).isEqualTo(RestorePhase.WAITING);
+        assertThat(group.once(0, put("c", "1"))).isEqualTo(Outcome.LOCKED);
+
+        apply(begin(), load("", "late"));
+        apply(
+                step().setBegin(PLAN.toBuilder().setAttempt(1)),
+                load("", "b"),
+                step().setAbandonBelow(1),
+                open(REVISION));
+
+        group.at(1_000);
+        assertThat(group.entries()).containsOnlyKeys("b");
+        assertThat(group.revision()).isEqualTo(REVISION);
+    }
+
+    @Test
+    void committedOrServingGroupIsNotAbandoned() throws IOException {
+        apply(step().setAbandonBelow(1));
+        apply(begin(), load("", "a"), commit("user/shop", "old"), step().setAbandonBelow(1));
+        apply(open(REVISION), step().setAbandonBelow(2));
+
+        assertThat(group.entries()).containsOnlyKeys("a");
+    }
+
+    @Test
+    void waitingGroupCanBeSharded() throws IOException {
+        apply(begin(), step().setAbandonBelow(1));
+
+        group.apply(firstOfTwoSplits());
+
+        assertThat(group.store().slotCount()).isEqualTo(Slots.COUNT / 2);
+    }
+
+    private static RestoreStep.Builder commit(String setting, String value) {
+        return step().setCommit(RestoreCommit.newBuilder().putSettings(setting, bytes(value)));
+    }
+
+    private static RestoreStep.Builder open(long revision) {
+        return step().setOpen(RestoreOpening.newBuilder().setRevision(revision));
     }
 
     private static LogEntry firstOfTwoSplits() {

@@ -4,6 +4,8 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.Map;
 import java.util.ServiceLoader;
+import kvstore.Cursor;
+import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
 import kvstore.cluster.state.Extension;
@@ -23,6 +25,25 @@ public final class EtcdExtension implements Extension {
     @Override
     public boolean isLiveKey(byte[] key, byte[] value) throws IOException {
         return key[1] == StoredKeys.HEAD && MvccKeys.isLive(KeyVersion.parseFrom(value));
+    }
+
+    @Override
+    public long liveBytes(Reader store) throws IOException {
+        long bytes = 0;
+        try (Cursor heads = store.scan(KeyRange.prefix(StoredKeys.first(StoredKeys.HEAD)))) {
+            while (heads.next()) {
+                KeyVersion version = KeyVersion.parseFrom(heads.value());
+                bytes += MvccKeys.isLive(version) ? heads.key().length + (long) version.getValueBytes() : 0;
+            }
+        }
+        return bytes;
+    }
+
+    @Override
+    public boolean hasKeylessData(Reader store) throws IOException {
+        try (Cursor leases = store.scan(KeyRange.prefix(StoredKeys.first(StoredKeys.LEASE)))) {
+            return leases.next();
+        }
     }
 
     /**

@@ -169,11 +169,16 @@ public final class Leases {
     List<Deadline> deadlines(long fromMillis, long clockMillis, int limit) throws IOException {
         List<Deadline> deadlines = new ArrayList<>();
         // Not charged: whether a replica scans at all depends on a hint in its memory, and budgets must agree.
-        records.unmetered()
-                .scan(StoredKeys.deadline(fromMillis, 0), StoredKeys.end(StoredKeys.DEADLINE), (key, empty) -> {
-                    deadlines.add(new Deadline(StoredKeys.number(key, 0), StoredKeys.number(key, 1)));
-                    return deadlines.size() <= limit && StoredKeys.number(key, 0) < clockMillis;
-                });
+        Records stored = records.unmetered();
+        stored.scan(StoredKeys.deadline(fromMillis, 0), StoredKeys.end(StoredKeys.DEADLINE), (key, empty) -> {
+            Deadline next = new Deadline(StoredKeys.number(key, 0), StoredKeys.number(key, 1));
+            byte[] lease = stored.get(StoredKeys.lease(next.lease()));
+            if (lease == null || LeaseRecord.parseFrom(lease).getDeadlineMillis() != next.millis()) {
+                return true; // left by a restore of 0.7.0 that overwrote the lease
+            }
+            deadlines.add(next);
+            return deadlines.size() <= limit && next.millis() < clockMillis;
+        });
         return deadlines;
     }
 

@@ -71,12 +71,19 @@ final class Health {
         if (reason.isEmpty()
                 && !options.contains("serializable=true")
                 && node.notReady().isPresent()) {
-            reason = Optional.of(node.extension().leader().isEmpty() ? "RAFT NO LEADER" : "NOT CAUGHT UP");
+            reason = Optional.of(whyNotReady());
         }
         JsonObject json = new JsonObject();
         json.addProperty("health", String.valueOf(reason.isEmpty()));
         reason.ifPresent(text -> json.addProperty("reason", text));
         return response(reason.isEmpty(), json.toString());
+    }
+
+    private String whyNotReady() {
+        if (node.extension().isRestoring()) {
+            return "RESTORING";
+        }
+        return node.extension().leader().isEmpty() ? "RAFT NO LEADER" : "NOT CAUGHT UP";
     }
 
     /** Full disks leave a node ready, because clients must reach it to delete keys. */

@@ -17,10 +17,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import kvstore.cluster.state.RestoreApplier;
+import kvstore.cluster.v1.LogEntry;
+import kvstore.cluster.v1.RestoreBatch;
+import kvstore.cluster.v1.RestorePlan;
+import kvstore.cluster.v1.RestoreStep;
 import kvstore.etcd.testing.LocalReplica;
 import kvstore.etcd.testing.Requests;
 import kvstore.etcd.v1.Command;
 import kvstore.etcd.v1.CommandResult;
+import kvstore.etcd.v1.LeaseRecord;
 import kvstore.etcd.v1.Prefixes;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -147,5 +153,47 @@ class LeaseTest {
 
     private int leaseCount() throws IOException {
         return replica.read(Budget.UNLIMITED, keys -> new Leases(keys).list()).getLeasesCount();
+    }
+
+    @Test
+    void leaseWithoutKeysKeepsARestoreFromBeginning() throws Exception {
+        replica.apply(grant(1, 10));
+
+        restore(RestoreStep.newBuilder().setBegin(RestorePlan.newBuilder().setAttempt(1)));
+
+        assertThat(replica.store().restore().hasPlan()).isFalse();
+    }
+
+    /** 0.7.0 began such a restore, and left the deadline of the earlier grant in the expiry index. */
+    @Test
+    void deadlineOfALeaseThatARestoreHasOverwrittenRevokesNothing() throws Exception {
+        replica.apply(grant(1, 10));
+        LeaseRecord restored = LeaseRecord.newBuilder()
+                .setTtlSeconds(60)
+                .setDeadlineMillis(60_000)
+                .build();
+        RestoreBatch.Builder batch = RestoreBatch.newBuilder().setSource(RestoreApplier.EXTENSION_SOURCE);
+        batch.addEntriesBuilder().setKey(ByteString.copyFrom(StoredKeys.deadline(60_000, 1)));
+        batch.addEntriesBuilder()
+                .setKey(ByteString.copyFrom(StoredKeys.lease(1)))
+                .setValue(restored.toByteString());
+        restore(RestoreStep.newBuilder().setBegin(RestorePlan.newBuilder().setRevision(1)));
+        restore(RestoreStep.newBuilder().setLoad(batch));
+        restore(RestoreStep.newBuilder().setFinish(true));
+        replica.apply(put("a", "1").setLease(1));
+
+        replica.tick(60_000);
+        assertThat(describe(replica.range(all()))).containsExactly("a=1");
+        replica.tick(1);
+        replica.restart();
+        replica.tick(1);
+
+        assertThat(describe(replica.range(all()))).isEmpty();
+    }
+
+    private void restore(RestoreStep.Builder step) throws Exception {
+        long next = replica.store().progress().getIndex() + 1;
+        var unused = replica.store()
+                .apply(1, next, LogEntry.newBuilder().setRestore(step).build());
     }
 }

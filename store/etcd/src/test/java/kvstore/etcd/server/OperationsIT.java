@@ -23,6 +23,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
@@ -32,6 +33,7 @@ import kvstore.KeyRange;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
+import kvstore.cluster.state.InitialRevision;
 import kvstore.cluster.state.RestoredData;
 import kvstore.etcd.mvcc.Budget;
 import kvstore.etcd.mvcc.BulkLoader;
@@ -143,12 +145,14 @@ class OperationsIT {
                     }))
                     .isInstanceOf(CancellationException.class);
             assertThatThrownBy(() -> client.range(all())).hasMessageContaining("being restored");
+            assertThat(next.leader().node().control().notReady()).isPresent();
+            long stopgap = InitialRevision.shortAbove(0, Instant.now());
 
             assertThat(restore.into(address, Login.NONE, progress -> {}).keys()).isEqualTo(2);
 
             RangeResponse after = client.range(all());
             assertThat(after.getKvsList()).isEqualTo(before.getKvsList());
-            assertThat(after.getHeader().getRevision()).isGreaterThan(RestoredData.DISTANCE);
+            assertThat(after.getHeader().getRevision()).isGreaterThan(stopgap);
             client.call(revoke(1), put("a", "3"));
             assertThat(describe(client.range(all()))).containsExactly("a=3");
         }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +21,7 @@ import kvstore.cluster.state.Settings;
 import kvstore.directory.CheckedText;
 import kvstore.directory.FileNames;
 import kvstore.io.Disk;
+import kvstore.net.Slots;
 
 /**
  * The manifest of a backup: its shards and their files. The text format is:
@@ -113,6 +115,17 @@ record Backup(UUID cluster, String software, List<Group> groups, int format, boo
     Optional<Instant> started() {
         Matcher millis = STARTED.matcher(software);
         return millis.find() ? Optional.of(Instant.ofEpochMilli(Long.parseLong(millis.group(1)))) : Optional.empty();
+    }
+
+    /** Returns the number of slots that no group covers. Only a recovery that has lost shards writes such a backup. */
+    int missingSlots() {
+        BitSet covered = new BitSet();
+        groups.forEach(group -> covered.set(group.firstSlot(), group.firstSlot() + group.slots()));
+        return Slots.COUNT - covered.get(0, Slots.COUNT).cardinality();
+    }
+
+    boolean isPartial() {
+        return missingSlots() > 0;
     }
 
     boolean hasEtcd() {

@@ -91,7 +91,7 @@ public final class BackupBucket extends BackupTarget {
                             .containsAll(backup.distinctFiles().keySet())) {
                 return Optional.empty();
             }
-            String name = nextName();
+            String name = nameFor(backup);
             lock.renew();
             bucket.put(name, backup.encode());
             return Optional.of(name);

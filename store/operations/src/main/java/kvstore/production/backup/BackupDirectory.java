@@ -138,7 +138,7 @@ public final class BackupDirectory extends BackupTarget {
                 }
             }
             arrived.move(needed, path.resolve(FILES));
-            String name = nextName();
+            String name = nameFor(backup);
             Path temporary = arrived.path().resolve(name);
             try (AppendFile file = disk.create(temporary)) {
                 byte[] text = backup.encode();

@@ -186,16 +186,29 @@ final class BackupLoader {
                 begun.getClockMillis());
         BatchSender sender =
                 sender(RestoreApplier.EXTENSION_SOURCE, firstGroup().getKey(), begun);
+        forEachExtensionRecord(source, restore, scratch, options, (key, value) -> sender.add(key, value, 0));
+        drain(List.of(sender));
+    }
+
+    /** Receives stored records, in key order. */
+    @FunctionalInterface
+    interface RecordSink {
+        void add(byte[] key, byte[] value) throws IOException;
+    }
+
+    /** Visits the records that the extension of a group has after a restore. */
+    static void forEachExtensionRecord(
+            GroupStore source, Extension.Restore restore, Path scratch, StoreOptions options, RecordSink sink)
+            throws IOException {
         Path directory = scratch.resolve("extension");
         try (KeyValueStore records =
                 StorageEngine.named("leveled").open(directory, options.withDurability(Durability.NONE))) {
             var unused = RestoredData.copyExtension(source, records, restore);
             try (Cursor cursor = records.scan(ExtensionState.KEYS)) {
                 while (cursor.next()) {
-                    sender.add(cursor.key(), cursor.value(), 0);
+                    sink.add(cursor.key(), cursor.value());
                 }
             }
-            drain(List.of(sender));
         } finally {
             Directories.remove(options.disk(), directory);
         }

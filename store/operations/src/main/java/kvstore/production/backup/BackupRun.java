@@ -51,10 +51,14 @@ public final class BackupRun {
     private final StoreOptions options;
     private final Login login;
     private final Sources sources;
+    private final boolean rereads;
     private final List<String> warnings = new ArrayList<>();
 
     /** By group id, the files that the target should have: from the last backup, or from an attempt that is retried. */
     private final Map<String, Backup.Group> earlier = new HashMap<>();
+
+    /** By SHA-256, whether a file of an earlier backup has been found intact. */
+    private final Map<String, Boolean> reusable = new HashMap<>();
 
     /** The newest placement seen so far. */
     private Placement placement = Placement.getDefaultInstance();
@@ -62,7 +66,8 @@ public final class BackupRun {
     private long entries;
     private int format = 1;
 
-    private BackupRun(String addresses, Login login, BackupTarget backups, StoreOptions options) {
+    private BackupRun(String addresses, Login login, BackupTarget backups, StoreOptions options, boolean rereads) {
+        this.rereads = rereads;
         this.login = login;
         this.backups = backups;
         this.options = options;
@@ -102,8 +107,15 @@ public final class BackupRun {
     /** Takes a backup of a cluster that uses TLS. The login must be an administrator's. */
     public static Result run(String addresses, Login login, BackupTarget backups, int keep, StoreOptions options)
             throws IOException {
+        return run(addresses, login, backups, keep, options, true);
+    }
+
+    /** @param rereads whether to verify the tables of earlier backups before this one reuses them */
+    public static Result run(
+            String addresses, Login login, BackupTarget backups, int keep, StoreOptions options, boolean rereads)
+            throws IOException {
         try {
-            return new BackupRun(addresses, login, backups, options.withDisk(backups.disk())).run(keep);
+            return new BackupRun(addresses, login, backups, options.withDisk(backups.disk()), rereads).run(keep);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -141,8 +153,9 @@ public final class BackupRun {
                         + cause.getMessage() + "); repair or delete that manifest"));
         last.ifPresent(backup -> backup.groups().forEach(group -> earlier.put(group.id(), group)));
         if (last.isEmpty() && Catalog.of(backups).clusters().stream().anyMatch(other -> !other.equals(cluster))) {
-            warnings.add(backups + " also has backups of another cluster; 'kv restore --data' will need the name of a"
-                    + " manifest, so prefer one directory for each cluster");
+            warnings.add(
+                    backups + " also has backups of another cluster; restoring a new cluster will need the name of a"
+                            + " manifest, so prefer one directory for each cluster");
         }
     }
 
@@ -242,9 +255,34 @@ public final class BackupRun {
         return last == null ? null : last.node();
     }
 
-    private List<Backup.StoredFile> earlierFiles(String group) {
+    private List<Backup.StoredFile> earlierFiles(String group) throws IOException {
         Backup.Group last = earlier.get(group);
-        return last == null ? List.of() : last.files();
+        List<Backup.StoredFile> tables = new ArrayList<>();
+        for (Backup.StoredFile file : last == null ? List.<Backup.StoredFile>of() : last.files()) {
+            if (file.isTable() && (!rereads || isReusable(file))) {
+                tables.add(file);
+            }
+        }
+        return tables;
+    }
+
+    /** A corrupt table is transferred again, which also repairs the earlier backups if the node still has it. */
+    private boolean isReusable(Backup.StoredFile table) throws IOException {
+        if (!reusable.containsKey(table.sha256())) {
+            boolean isIntact = false;
+            try {
+                isIntact = backups.hasIntact(table);
+                if (!isIntact && backups.disk().exists(backups.file(table.sha256()))) {
+                    warnings.add(
+                            backups.describe(BackupTarget.FILES + "/" + table.sha256()) + " was corrupt, and this"
+                                    + " backup has not reused it; check the storage, and earlier backups with 'kv backup check'");
+                }
+            } catch (NoSuchFileException prunedMeanwhile) {
+                LOG.debug("{} was pruned while it was verified", table.sha256(), prunedMeanwhile);
+            }
+            reusable.put(table.sha256(), isIntact);
+        }
+        return reusable.getOrDefault(table.sha256(), false);
     }
 
     /**
@@ -262,6 +300,7 @@ public final class BackupRun {
             if (isScanned(stored.stream().mapToLong(Backup.StoredFile::size).sum())) {
                 entries += opened.count();
             }
+            stored.forEach(file -> reusable.put(file.sha256(), true));
             earlier.put(download.group(), Backup.Group.of(download.group(), opened.store(), download.node(), stored));
             return opened.store().placement();
         } catch (CorruptionException | NoSuchFileException | IllegalArgumentException e) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import kvstore.io.Disk;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves a path or URL to a backup. The name of a manifest selects that backup. The name of a directory or bucket
- * prefix selects the newest backup of one cluster; the selector never guesses between clusters, and never falls back
+ * prefix selects the newest complete backup of one cluster; the selector never guesses between clusters, and never falls back
  * silently to an older backup.
  */
 public final class BackupSelector {
@@ -100,7 +101,8 @@ public final class BackupSelector {
         requireNothingNewerUnreadable(catalog, newest);
         if (newest.isEmpty()) {
             throw new IllegalArgumentException(target + " has no backup of cluster " + cluster
-                    + "; to restore another cluster's data into it, name the manifest: "
+                    + "; to fill a new cluster, add --into-empty; to add only missing keys from another cluster's"
+                    + " backup, name its manifest: "
                     + describe(newestOfEachCluster(catalog)));
         }
         return new StoredBackup(target, newest.get());
@@ -117,6 +119,12 @@ public final class BackupSelector {
     private List<StoredBackup> newestOfEachCluster(Catalog catalog) throws IOException {
         if (catalog.clusters().isEmpty()) {
             requireNothingNewerUnreadable(catalog, Optional.empty());
+            if (!catalog.partial().isEmpty()) {
+                throw new IOException(target + " has only partial backups, which lack the keys of lost shards; name"
+                        + " one, such as "
+                        + target.describe(
+                                catalog.partial().get(catalog.partial().size() - 1)));
+            }
             throw new IOException("there is no backup in " + target + "; 'kv backup " + target + "' makes one");
         }
         List<StoredBackup> backups = new ArrayList<>();
@@ -126,6 +134,29 @@ public final class BackupSelector {
             backups.add(new StoredBackup(target, newest.orElseThrow()));
         }
         return backups;
+    }
+
+    /** Returns the locations of the partial backups that this selector passes over, although they may be newer. */
+    public List<String> skippedPartial() throws IOException {
+        return manifest == null
+                ? Catalog.of(target).partial().stream().map(target::describe).toList()
+                : List.of();
+    }
+
+    /**
+     * Returns the named backup, or all backups in name order.
+     *
+     * @param unreadable receives the location of each file that may be a manifest but cannot be read, and the cause
+     */
+    public List<StoredBackup> all(BiConsumer<String, IOException> unreadable) throws IOException {
+        if (manifest != null) {
+            return newestOfEachCluster();
+        }
+        Catalog catalog = Catalog.of(target);
+        catalog.unreadable().forEach((name, cause) -> unreadable.accept(target.describe(name), cause));
+        return catalog.readable().entrySet().stream()
+                .map(entry -> new StoredBackup(target, entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     private void requireNothingNewerUnreadable(Catalog catalog, Optional<String> newest) throws IOException {

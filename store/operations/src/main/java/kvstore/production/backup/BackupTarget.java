@@ -13,6 +13,7 @@ import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.UnsupportedFormatException;
 import kvstore.io.Disk;
@@ -129,6 +130,19 @@ public abstract sealed class BackupTarget permits BackupDirectory, BackupBucket 
         } catch (DateTimeParseException notATime) {
             return Optional.empty();
         }
+    }
+
+    /** Returns the name for a new manifest. That of a partial backup counts as renamed, so it displaces no other. */
+    final String nameFor(Backup backup) throws IOException {
+        if (!backup.isPartial()) {
+            return nextName();
+        }
+        List<String> taken = list();
+        return Stream.iterate(Instant.now(), time -> time.plusSeconds(1))
+                .map(time -> NAME.format(time) + "-partial" + SUFFIX)
+                .filter(name -> !taken.contains(name))
+                .findFirst()
+                .orElseThrow();
     }
 
     /** Returns a name that sorts last, even if two backups finish in the same second or the clock was set back. */

@@ -88,8 +88,9 @@ final class BatchSender {
         await();
         inFlight = threads.submit(() -> {
             RestoreState after = sink.apply(RestoreStep.newBuilder().setId(id).setLoad(full));
-            if (!last.equals(after.getPositionsOrDefault(full.getSource(), ByteString.EMPTY))) {
-                throw new IOException("another 'kv restore' is writing to this cluster; let that one finish");
+            if (after.getPlan().getId() != id
+                    || !last.equals(after.getPositionsOrDefault(full.getSource(), ByteString.EMPTY))) {
+                throw RestoreGroups.overtaken();
             }
             return after;
         });

@@ -105,17 +105,36 @@ final class Catalog {
                 .findFirst();
     }
 
+    /** Returns the unreadable files that may be manifests, with the cause. */
+    Map<String, IOException> unreadable() {
+        return unreadable;
+    }
+
+    /** Returns the names of the backups that lack slots. */
+    List<String> partial() {
+        return readable.entrySet().stream()
+                .filter(entry -> entry.getValue().isPartial())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the clusters that have a complete backup. */
     List<UUID> clusters() {
-        return readable.values().stream().map(Backup::cluster).distinct().toList();
+        return readable.values().stream()
+                .filter(backup -> !backup.isPartial())
+                .map(Backup::cluster)
+                .distinct()
+                .toList();
     }
 
     /**
-     * Returns the name of a cluster's newest intact backup: the last generated name, unless a renamed backup has newer
-     * data.
+     * Returns the name of a cluster's newest intact and complete backup: the last generated name, unless a renamed
+     * backup has newer data.
      */
     Optional<String> newestOf(UUID cluster) {
         List<Map.Entry<String, Backup>> own = readable.entrySet().stream()
-                .filter(entry -> entry.getValue().cluster().equals(cluster))
+                .filter(entry -> entry.getValue().cluster().equals(cluster)
+                        && !entry.getValue().isPartial())
                 .toList();
         Optional<Map.Entry<String, Backup>> newest = own.stream()
                 .filter(entry -> BackupTarget.isGenerated(entry.getKey()))

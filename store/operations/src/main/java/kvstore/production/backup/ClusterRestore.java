@@ -4,31 +4,19 @@ import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import kvstore.KeyRange;
 import kvstore.StoreOptions;
-import kvstore.cluster.node.NodeClient;
-import kvstore.cluster.state.ClusterVersion;
-import kvstore.cluster.state.GroupStore;
-import kvstore.cluster.state.InitialRevision;
-import kvstore.cluster.state.RestoreApplier;
+import kvstore.cluster.state.Extension;
 import kvstore.cluster.state.RestoredData;
-import kvstore.cluster.state.Settings;
 import kvstore.cluster.state.StoreIntegrity;
-import kvstore.cluster.v1.ChangeSettingRequest;
-import kvstore.cluster.v1.NodeStatus;
-import kvstore.cluster.v1.PlacedGroup;
+import kvstore.cluster.v1.RestoreOpening;
 import kvstore.cluster.v1.RestorePlan;
 import kvstore.cluster.v1.RestoreReply;
 import kvstore.cluster.v1.RestoreState;
-import kvstore.cluster.v1.RestoreStep;
 import kvstore.net.Login;
 
 /**
@@ -36,13 +24,16 @@ import kvstore.net.Login;
  * own replicas.
  *
  * <ol>
+ *   <li>The backup's keys, the free space and the cluster's emptiness are checked.
  *   <li>Every group begins, which closes it to clients. The first group begins first and stores the plan.
- *   <li>The settings are copied, and the {@link BackupLoader} sends the keys.
- *   <li>Every group finishes. The first group finishes last, so it shows whether the whole restore is complete.
+ *   <li>The {@link BackupLoader} sends the keys. Until the next step, the restore can be {@linkplain #abandon abandoned}.
+ *   <li>The first group commits, which adds the users and limits.
+ *   <li>Every group opens, at a revision chosen now. The first group opens last, so it shows whether the whole restore
+ *       is complete.
  * </ol>
  *
- * <p>No group finishes until all have their keys, so a client never sees a part of the backup. All progress is stored
- * in the groups, so running the restore again resumes it, even from another machine.
+ * <p>No group opens until all have their keys, so a client never sees a part of the backup. All progress is stored in
+ * the groups, so running the restore again resumes it, even from another machine.
  */
 public final class ClusterRestore {
     private final StoredBackup backup;
@@ -64,16 +55,9 @@ public final class ClusterRestore {
      *
      * @param keys the number of keys, including those of the etcd API
      * @param keptSettings the users and limits that the cluster already had with another value, which it has kept
+     * @param wasComplete whether an earlier run had completed the restore, so that this one changed nothing
      */
-    public record Result(long keys, List<String> keptSettings) {}
-
-    /** What the backup's groups contribute to a restore, apart from their keys. */
-    private static final class Metadata {
-        private final Map<String, ByteString> settings = new TreeMap<>();
-        private long revision;
-        private long clients;
-        private long extensionKeys;
-    }
+    public record Result(long keys, List<String> keptSettings, boolean wasComplete) {}
 
     /**
      * @param prefix the prefix of the keys to restore. Unless it is empty, the keys of the etcd API are left out
@@ -99,179 +83,105 @@ public final class ClusterRestore {
      * @param addresses one or more nodes, separated by commas
      * @param login an administrator's
      * @param listener called after each batch, by one thread at a time
-     * @throws IllegalArgumentException if the cluster has data, or is restoring another backup
+     * @throws IllegalArgumentException if the cluster has data or too little space, or is restoring another backup
      */
     public Result into(String addresses, Login login, Consumer<Progress> listener) throws IOException {
         try (RestoreTarget target = new RestoreTarget(addresses, login)) {
-            String first = requireSupport(target.statuses());
-            RestoreReply found = target.read(first);
-            if (found.hasState()) {
-                requireResumable(found.getState());
+            RestoreGroups groups = new RestoreGroups(target);
+            RestoreState found = groups.first().getState();
+            if (found.hasPlan()) {
+                requireSameBackup(found);
             } else {
-                requireEmpty(found, target);
+                groups.requireEmpty();
             }
-            Metadata metadata = readMetadata();
-            RestorePlan plan = found.hasState() ? found.getState().getPlan() : plan(metadata);
+            groups.requireNewestVersion();
+            RestoreSource source = RestoreSource.read(backup, prefix, !found.hasPlan(), scratch, options);
+            if (!found.hasPlan()) {
+                source.requireSpace(target.statuses(), groups.first().getPlacement());
+            }
+            RestorePlan plan = found.hasPlan() ? found.getPlan() : plan(source, found);
             try {
-                Map<String, RestoreReply> groups = begin(first, plan, target);
-                List<String> kept = List.of();
-                if (groups.values().stream().noneMatch(group -> group.getState().getFinished())) {
-                    kept = copySettings(metadata.settings, first, target);
-                    new BackupLoader(backup, target, groups, scratch, options, listener).load();
+                Map<String, RestoreReply> begun = groups.begin(plan);
+                if (RestoreGroups.canAbandon(begun)) {
+                    new BackupLoader(backup, target, begun, scratch, options, listener).load();
                 }
-                return new Result(finish(groups, target) + metadata.extensionKeys, kept);
+                List<String> kept = found.getFinished() ? List.of() : groups.commit(plan, source.settings());
+                long keys = groups.open(begun, opening(source));
+                return new Result(keys + source.extensionKeys(), kept, found.getFinished());
             } catch (IOException e) {
                 String remedy = StoreIntegrity.corruptionIn(e).isPresent()
-                        ? "; another backup needs a new cluster"
-                        : "; run the same command again to resume it, or create a new cluster to restore another backup";
+                        ? "; first run 'kv restore --abandon'"
+                        : "; run the same command again to resume it, or 'kv restore --abandon' before another backup";
                 throw new IOException("the restore is incomplete: " + e.getMessage() + remedy, e);
             }
         }
     }
 
-    /** Returns the ID of the cluster's first group. A node that is too old would ignore the steps of a restore. */
-    private static String requireSupport(List<NodeStatus> nodes) {
-        ClusterVersion.requireSupported(nodes);
-        return nodes.get(0).getGroups(0).getGroup();
+    /**
+     * Deletes the keys of an unfinished restore. The cluster then waits for another one, and serves no clients.
+     *
+     * @param beforeDeleting receives the name of the backup, if a restore has begun
+     * @throws IllegalArgumentException if the cluster serves clients, or the restore has already been committed
+     */
+    public static void abandon(String addresses, Login login, Consumer<String> beforeDeleting) throws IOException {
+        try (RestoreTarget target = new RestoreTarget(addresses, login)) {
+            new RestoreGroups(target).abandon(beforeDeleting);
+        }
     }
 
-    private void requireResumable(RestoreState state) {
+    /** Returns whether a cluster has never had data. */
+    public static boolean isEmpty(String addresses, Login login) throws IOException {
+        try (RestoreTarget target = new RestoreTarget(addresses, login)) {
+            return new RestoreGroups(target).isEmpty();
+        }
+    }
+
+    private void requireSameBackup(RestoreState state) {
         RestorePlan plan = state.getPlan();
-        if (!RestoreApplier.isRunning(state)) {
-            throw new IllegalArgumentException("nothing was restored, because the restore of " + plan.getBackupName()
-                    + " into this cluster is already complete; create a new cluster for another restore");
+        if (plan.getBackupSha256().equals(backup.sha256()) && plan.getPrefix().equals(prefix)) {
+            return;
         }
-        if (!plan.getBackupSha256().equals(backup.sha256()) || !plan.getPrefix().equals(prefix)) {
-            throw new IllegalArgumentException("this cluster is restoring " + plan.getBackupName()
-                    + (plan.getPrefix().isEmpty()
-                            ? " without a prefix"
-                            : " with the prefix " + plan.getPrefix().toStringUtf8())
-                    + "; name that manifest to resume, or create a new cluster for another restore");
-        }
+        String other = plan.getBackupName()
+                + (plan.getPrefix().isEmpty()
+                        ? " without a prefix"
+                        : " with the prefix " + plan.getPrefix().toStringUtf8());
+        throw new IllegalArgumentException(
+                state.getFinished()
+                        ? "nothing was restored, because this cluster was already restored from " + other
+                                + "; create a new cluster for another restore"
+                        : "this cluster is restoring " + other
+                                + "; name that manifest to resume, or first run 'kv restore --abandon'");
     }
 
-    /** Each group checks again when it begins. This check keeps a mistaken command from pausing a cluster in use. */
-    private static void requireEmpty(RestoreReply first, RestoreTarget target) throws IOException {
-        if (first.getWritten()) {
-            throw hasData();
-        }
-        for (PlacedGroup shard : first.getPlacement().getGroupsList()) {
-            if (target.read(shard.getGroup()).getWritten()) {
-                throw hasData();
-            }
-        }
-    }
-
-    private static IllegalArgumentException hasData() {
-        return new IllegalArgumentException("nothing was restored, because this cluster has or had keys; create a new"
-                + " cluster and keep clients away from it, or omit --into-empty to add only the missing keys");
-    }
-
-    /** Opens every group of the backup, so that a missing file is reported before the cluster changes. */
-    private Metadata readMetadata() throws IOException {
-        Metadata found = new Metadata();
-        backup.forEachGroup(scratch, options, group -> {
-            GroupStore store = group.store();
-            found.settings.putAll(store.settings());
-            found.clients = Math.max(found.clients, store.progress().getClients());
-            found.revision = Math.max(
-                    found.revision,
-                    Math.max(store.progress().getRevision(), store.extension().revision()));
-            found.extensionKeys += prefix.isEmpty() ? store.extension().count() : 0;
-        });
-        return found;
-    }
-
-    private RestorePlan plan(Metadata metadata) throws IOException {
+    private RestorePlan plan(RestoreSource source, RestoreState before) throws IOException {
         long nowMillis = options.timeSource().wallMillis();
-        InitialRevision revision = new InitialRevision(Instant.ofEpochMilli(nowMillis));
-        revision.raiseAbove(metadata.revision);
         return RestorePlan.newBuilder()
                 .setId(ThreadLocalRandom.current().nextLong())
+                .setAttempt(Math.max(1, before.getMinAttempt()))
                 .setBackupName(backup.name())
                 .setBackupSha256(backup.sha256())
                 .setPrefix(prefix)
-                .setRevision(revision.get())
+                .setRevision(source.revisionAt(Instant.ofEpochMilli(nowMillis)))
                 .setTimeMillis(nowMillis)
-                .setClients(metadata.clients + RestoredData.DISTANCE)
+                .setClients(source.clients() + RestoredData.DISTANCE)
                 .build();
     }
 
-    /** Begins in every group, or in none. Returns their states, starting with the first group. */
-    private static Map<String, RestoreReply> begin(String first, RestorePlan plan, RestoreTarget target)
-            throws IOException {
-        Map<String, RestoreReply> begun = new LinkedHashMap<>();
-        List<String> groups = new ArrayList<>(List.of(first));
-        for (int i = 0; i < groups.size(); i++) {
-            RestoreReply reply = target.apply(groups.get(i), step(plan).setBegin(plan));
-            if (!reply.hasState()) { // a client has written to the group since the check
-                for (String group : firstLast(begun)) {
-                    var unused = target.apply(group, step(plan).setCancel(true));
-                }
-                throw hasData();
-            }
-            if (!reply.getState().getPlan().equals(plan)) {
-                throw new IOException("another 'kv restore' has just started on this cluster; let that one finish");
-            }
-            begun.put(groups.get(i), reply);
-            // Only the first group has a placement, whose shards cannot change once it has begun.
-            reply.getPlacement().getGroupsList().forEach(shard -> groups.add(shard.getGroup()));
-        }
-        return begun;
-    }
-
-    private static RestoreStep.Builder step(RestorePlan plan) {
-        return RestoreStep.newBuilder().setId(plan.getId());
-    }
-
-    private static List<String> firstLast(Map<String, RestoreReply> groups) {
-        List<String> order = new ArrayList<>(groups.keySet());
-        Collections.reverse(order);
-        return order;
-    }
-
-    /**
-     * Enables the etcd API if the backup has it, and adds the users and limits that the cluster lacks. It keeps its
-     * own, which were chosen for its hardware and may include the caller's login. Returns the names of those that
-     * differ.
-     */
-    private static List<String> copySettings(Map<String, ByteString> settings, String first, RestoreTarget target)
-            throws IOException {
-        if (Settings.hasExtension(settings)) {
-            var unused = target.call(first, NodeClient::enableExtension);
-        }
-        Map<String, ByteString> own = target.call(first, NodeClient::settings).getSettingsMap();
-        List<String> kept = new ArrayList<>();
-        for (Map.Entry<String, ByteString> setting : settings.entrySet()) {
-            String name = setting.getKey();
-            if (ClusterVersion.isSetting(name)) {
-                continue;
-            }
-            if (!own.containsKey(name)) {
-                ChangeSettingRequest ifAbsent = ChangeSettingRequest.newBuilder()
-                        .setName(name)
-                        .setValue(setting.getValue())
-                        .build();
-                own = target.call(first, node -> node.changeSetting(ifAbsent)).getSettingsMap();
-            }
-            if (!setting.getValue().equals(own.get(name))) {
-                kept.add(name);
-            }
-        }
-        return kept;
-    }
-
-    /** Opens the groups to clients, and returns their number of keys. */
-    private static long finish(Map<String, RestoreReply> groups, RestoreTarget target) throws IOException {
-        RestorePlan plan = groups.values().iterator().next().getState().getPlan();
-        long keys = 0;
-        for (String group : firstLast(groups)) {
-            RestoreState state = target.apply(group, step(plan).setFinish(true)).getState();
-            if (!state.getFinished()) {
-                throw new IOException("another 'kv restore' has canceled it");
-            }
-            keys += state.getKeys();
-        }
-        return keys;
+    /** Chooses the first revisions only now, because another cluster may have served the same data meanwhile. */
+    private RestoreOpening opening(RestoreSource source) throws IOException {
+        RestoreOpening.Builder opening = RestoreOpening.newBuilder();
+        backup.use(backup.groups().get(0), scratch, options, first -> {
+            Instant now = Instant.ofEpochMilli(options.timeSource().wallMillis());
+            opening.setRevision(source.revisionAt(now));
+            BackupLoader.forEachExtensionRecord(
+                    first.store(),
+                    new Extension.Restore(first.store().settings(), opening.getRevision(), now, false),
+                    scratch,
+                    options,
+                    (key, value) -> opening.addExtensionBuilder()
+                            .setKey(ByteString.copyFrom(key))
+                            .setValue(ByteString.copyFrom(value)));
+        });
+        return opening.build();
     }
 }

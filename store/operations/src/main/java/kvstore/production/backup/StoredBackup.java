@@ -3,9 +3,11 @@ package kvstore.production.backup;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -31,11 +33,19 @@ public final class StoredBackup {
     private final String name;
     private final Backup backup;
 
-    StoredBackup(BackupTarget target, String name) throws IOException {
+    StoredBackup(BackupTarget target, String name, Backup backup) {
         this.target = target;
         this.name = name;
+        this.backup = backup;
+    }
+
+    StoredBackup(BackupTarget target, String name) throws IOException {
+        this(target, name, read(target, name));
+    }
+
+    private static Backup read(BackupTarget target, String name) throws IOException {
         try {
-            this.backup = target.read(name);
+            return target.read(name);
         } catch (CorruptionException e) {
             throw new IOException(
                     target.describe(name) + " is not an intact backup manifest (" + e.getMessage()
@@ -82,6 +92,21 @@ public final class StoredBackup {
     /** Returns the id of the cluster that was backed up. */
     public UUID cluster() {
         return backup.cluster();
+    }
+
+    /** Returns the number of slots whose keys the backup lacks, because a recovery had lost their shards. */
+    public int missingSlots() {
+        return backup.missingSlots();
+    }
+
+    /** Returns the total size of the backup's files, including those that it shares with others. */
+    public long bytes() {
+        return backup.bytes();
+    }
+
+    /** Returns when the backup was made, if its manifest or its name records that. */
+    public Optional<Instant> time() {
+        return backup.started().or(() -> BackupTarget.timeIn(name));
     }
 
     /** Returns whether the backup has keys of the etcd API, which only a complete restore into a new cluster restores. */
@@ -133,6 +158,7 @@ public final class StoredBackup {
     private IOException notWhole(String why, CorruptionException cause) throws IOException {
         List<String> others = Catalog.of(target).readable().entrySet().stream()
                 .filter(other -> !other.getKey().equals(name)
+                        && !other.getValue().isPartial()
                         && other.getValue().cluster().equals(cluster()))
                 .map(Map.Entry::getKey)
                 .toList();
@@ -205,8 +231,7 @@ public final class StoredBackup {
     MissingEntries.Result restore(
             ClusterStore cluster, KeyRange range, Path scratch, StoreOptions options, InstantSource clock)
             throws IOException {
-        MissingEntries missing =
-                new MissingEntries(cluster, backup.started().or(() -> BackupTarget.timeIn(name)), clock);
+        MissingEntries missing = new MissingEntries(cluster, time(), clock);
         forEachGroup(scratch, options, group -> {
             GroupStore store = group.store();
             if (store.slotCount() > 0) {

@@ -14,9 +14,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeControl;
 import kvstore.cluster.peers.Fitness;
+import kvstore.cluster.state.RestorePhase;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.Durations;
@@ -79,6 +81,14 @@ public final class MetricsPage {
                 "disk_stalled",
                 "1 while an fsync or a read of one of this node's replicas is long overdue.",
                 Fitness.hasStalledDisk(status) ? 1 : 0);
+        RestorePhase phase = RestorePhase.of(status.getGroups(0).getRestore());
+        page.gauge(
+                "restore_phase",
+                "1 for the cluster's phase: waiting for a restore, restoring, or serving clients.",
+                Stream.of(RestorePhase.values())
+                        .collect(Collectors.toMap(
+                                each -> Labels.of("phase", each.name().toLowerCase(Locale.ROOT)),
+                                each -> each == phase ? 1 : 0)));
         page.gauge(
                 "last_backup_timestamp_seconds",
                 "Time of the last backup known to this node; 0 if none.",

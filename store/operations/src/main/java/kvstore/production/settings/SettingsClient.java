@@ -106,6 +106,11 @@ public final class SettingsClient {
         }
     }
 
+    /** Waits briefly until every reachable node has applied the current settings. */
+    public void awaitAllNodes() throws IOException {
+        awaitAllNodes(patiently(node::settings).getIndex());
+    }
+
     private void awaitAllNodes(long index) throws IOException {
         long begun = System.nanoTime();
         try {

@@ -121,6 +121,13 @@ groups:
         annotations:
           summary: "A certificate of {{ $labels.instance }} expires within three weeks"
           description: "'kv cluster status' shows which. For the node's own, run 'kv certs renew HOST' and copy the directory to the node."
+      - alert: RestoreUnfinished
+        expr: min by (job, cluster) (kvstore_restore_phase{phase="serving"}) == 0
+        for: 15m
+        labels: {severity: critical}
+        annotations:
+          summary: "Cluster {{ or $labels.cluster $labels.job }} serves no clients until a restore is complete"
+          description: "'kv cluster status' shows the progress. If 'kv restore --into-empty' has stopped, run it again."
       - alert: BackupOld
         expr: time() - max by (job, cluster) (kvstore_last_backup_timestamp_seconds) > 26 * 3600
         labels: {severity: warning}

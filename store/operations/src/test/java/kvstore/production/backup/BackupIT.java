@@ -318,6 +318,29 @@ class BackupIT {
     }
 
     @Test
+    void corruptSharedTableIsReportedAndNotReused() throws Exception {
+        client.put(bytes("shared"), bytes("1"));
+        backUp(BackupRun.KEEP_ALL);
+        Path table = backups()
+                .file(read(find().name())
+                        .files()
+                        .filter(Backup.StoredFile::isTable)
+                        .findFirst()
+                        .orElseThrow()
+                        .sha256());
+        byte[] content = Files.readAllBytes(table);
+        content[content.length / 2] ^= 1;
+        Files.write(table, content);
+
+        assertThat(backUp(BackupRun.KEEP_ALL).warnings())
+                .singleElement()
+                .asString()
+                .contains(table + " was corrupt");
+
+        check();
+    }
+
+    @Test
     void aDamagedOrMissingFileIsNamedWithWhatToDo() throws Exception {
         client.put(bytes("damage"), bytes("1"));
         backUp(BackupRun.KEEP_ALL);

@@ -102,7 +102,7 @@ class ClusterRestoreIT {
 
         ClusterRestore.Result result = restore(backup, progress -> {});
 
-        assertThat(result).isEqualTo(new ClusterRestore.Result(KEYS, List.of()));
+        assertThat(result).isEqualTo(new ClusterRestore.Result(KEYS, List.of(), false));
         assertHasAllKeys();
         Found expiring = get(cluster, key(0));
         assertThat(expiring.getTtlMillis()).isBetween(TTL.toMillis() / 2, TTL.toMillis());
@@ -266,11 +266,74 @@ class ClusterRestoreIT {
     }
 
     @Test
-    void completeRestoreIsNotRepeated() throws Exception {
+    void repeatingACompleteRestoreSucceedsAndChangesNothing() throws Exception {
         cluster = TestCluster.started(1, directory);
         var unused = restore(backup, progress -> {});
 
-        assertThatThrownBy(() -> restore(backup, progress -> {})).hasMessageContaining("already complete");
+        try (KvClient client = cluster.client()) {
+            client.delete(key(1));
+
+            assertThat(restore(backup, progress -> {})).isEqualTo(new ClusterRestore.Result(KEYS, List.of(), true));
+
+            assertThat(client.get(key(1))).isNull();
+        }
+        assertThatThrownBy(() -> withPrefix("k1")).hasMessageContaining("was already restored");
+        assertThatThrownBy(this::abandon).hasMessageContaining("has no unfinished restore");
+    }
+
+    @Test
+    void waitingClusterIsShardedAndThenTakesAnotherRestoreAfterAnAbandonedOne() throws Exception {
+        cluster = TestCluster.awaitingRestore(directory);
+        for (String name : List.of("n2", "n3", "n4")) {
+            cluster.add(name);
+        }
+        shard(cluster, 2);
+        Write.Builder put = Write.newBuilder().addChanges(Change.newBuilder().setKey(ByteString.copyFrom(key(1))));
+        assertThat(askBetweenElections(
+                                cluster.address("n4"), Request.newBuilder().setWrite(put))
+                        .getFailure()
+                        .getMessage())
+                .contains("being restored");
+        interruptRestore();
+
+        abandon();
+        abandon();
+
+        assertThat(cluster.node("n4").control().notReady()).isPresent();
+        assertThat(withPrefix("k0001").keys()).isEqualTo(10);
+        try (KvClient client = cluster.client();
+                Cursor cursor = client.scan(KeyRange.all())) {
+            for (int i = 10; i < 20; i++) {
+                assertThat(cursor.next()).isTrue();
+                assertThat(cursor.key()).isEqualTo(key(i));
+            }
+            assertThat(cursor.next()).isFalse();
+        }
+    }
+
+    @Test
+    void restoreThatTheReleasedProgramBeganIsResumedWithoutItsRemovedSettings() throws Exception {
+        cluster = TestCluster.started(1, directory);
+        RestorePlan.Builder plan =
+                RestorePlan.newBuilder().setBackupSha256(backup.sha256()).setRevision(1L << 50);
+        RestoreBatch.Builder batch = RestoreBatch.newBuilder()
+                .setSource("earlier")
+                .addEntries(Entry.newBuilder().setKey(ByteString.copyFrom(key(1))));
+        try (RestoreTarget target = new RestoreTarget(cluster.address("n1"), Login.NONE)) {
+            var unused = target.apply(
+                    firstGroup().getGroup(), RestoreStep.newBuilder().setBegin(plan));
+            unused = target.apply(
+                    firstGroup().getGroup(), RestoreStep.newBuilder().setLoad(batch));
+        }
+
+        var unused = restore(backup, progress -> {});
+
+        assertHasAllKeys();
+        assertThat(settings()).doesNotContainKey(LIMIT);
+    }
+
+    private void abandon() throws IOException {
+        ClusterRestore.abandon(cluster.address("n1"), Login.NONE, name -> {});
     }
 
     @Test
@@ -309,6 +372,11 @@ class ClusterRestoreIT {
     private static TestCluster sharded(Path directory, int shards) throws Exception {
         TestCluster cluster = TestCluster.started(3, directory, TestCluster.STABLE);
         cluster.add("n4");
+        shard(cluster, shards);
+        return cluster;
+    }
+
+    private static void shard(TestCluster cluster, int shards) throws Exception {
         Eventually.isTrue(() -> {
             try (NodeClient leader = new NodeClient(cluster.address(cluster.leader()))) {
                 return leader.balance(shards).getEven();
@@ -316,7 +384,6 @@ class ClusterRestoreIT {
                 return false;
             }
         });
-        return cluster;
     }
 
     private void interruptRestore() {

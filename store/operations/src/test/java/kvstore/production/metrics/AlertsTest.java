@@ -59,6 +59,7 @@ class AlertsTest {
             CommitsStalled     | kvstore_commit_stall_seconds = ?                                        | 0x29 20       | 5x30
             TransactionStuck   | kvstore_oldest_lock_seconds = ?                                         | 0x29 40       | 3x30
             CertificateExpires | kvstore_certificate_expiry_timestamp_seconds = ?                        | 1728000x30    | 1900800x30
+            RestoreUnfinished  | kvstore_restore_phase{phase="serving"} = ?                              | 0x30          | 1x30
             BackupOld          | kvstore_last_backup_timestamp_seconds = ?                               | -97200x30     | -86400x30
             """)
     @LongTest
