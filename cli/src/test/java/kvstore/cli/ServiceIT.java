@@ -93,6 +93,7 @@ class ServiceIT {
                         .kv(
                                 "cluster",
                                 "recover",
+                                "--accept-loss",
                                 "--from",
                                 first.lostData().toString(),
                                 "--data",

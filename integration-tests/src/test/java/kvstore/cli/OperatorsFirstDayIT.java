@@ -74,7 +74,9 @@ class OperatorsFirstDayIT {
         done(admin(0), "cluster check"); // so the surviving node has the write
         endAll();
         assertThat(done(new KvProcess(directory), "cluster recover --from n1")).contains("nothing was changed");
-        done(new KvProcess(directory), "cluster recover --from n1 --data new --address " + address(NODES));
+        done(
+                new KvProcess(directory),
+                "cluster recover --from n1 --accept-loss --data new --address " + address(NODES));
         Process recovered = start("new", "");
         assertThat(done(shop(NODES), "get shop:2")).contains("after");
 

@@ -111,12 +111,14 @@ final class ClusterRecoverCommand extends Subcommand {
         if (!begins && target == null) {
             context.out()
                     .println(
-                            "nothing was changed; to create a new cluster from this data, add --data new, or --backup DIR if it needs shards");
+                            "nothing was changed; to create a new cluster from this data, add --data new, or --backup DIR if it needs shards"
+                                    + (isWhole ? "" : ", and --accept-loss"));
             return ExitStatus.DONE;
         }
         if (!isWhole && !acceptsLoss) {
-            throw new IllegalArgumentException("nothing was changed, because data may be missing; restore a backup,"
-                    + " or recover the newest readable state with --accept-loss");
+            throw new IllegalArgumentException(
+                    "nothing was changed, because data may be missing; add the directories of"
+                            + " more nodes, restore a backup, or recover the newest readable state with --accept-loss");
         }
         if (target == null) {
             Path data = context.flags().directoryPath();
@@ -126,11 +128,12 @@ final class ClusterRecoverCommand extends Subcommand {
             }
         } else {
             context.printDone("Backup written; start a new cluster, and fill it with 'kv restore "
-                    + recovery.backUp(target) + " --into-empty --connect ADDRESS'");
+                    + recovery.backUp(target) + " --into-empty" + (recovery.missingSlots() > 0 ? " --accept-loss" : "")
+                    + " --connect ADDRESS'");
         }
         context.out()
                 .println("never start the old nodes again: "
-                        + (isWhole
+                        + (isWhole && recovery.takesEverything()
                                 ? "delete their directories when the new cluster works"
                                 : "keep their directories, which may hold data that the new cluster lacks"));
         return ExitStatus.DONE;
@@ -198,9 +201,10 @@ final class ClusterRecoverCommand extends Subcommand {
                         + " would be lost; if one still starts, start it instead");
     }
 
-    /** Prints what would be lost. Returns true if no corruption can hide a write, and every slot has a replica. */
+    /** Prints what would be lost. Returns true if every acknowledged write is recovered. */
     private boolean reportLosses(Recovery recovery) throws IOException {
-        reportQuorums(recovery.lostQuorums());
+        List<Recovery.LostQuorum> lostQuorums = recovery.lostQuorums();
+        reportQuorums(lostQuorums);
         int missing = recovery.missingSlots();
         if (missing > 0) {
             context.out()
@@ -208,7 +212,6 @@ final class ClusterRecoverCommand extends Subcommand {
                             "about " + Math.max(1, missing * PERCENT / Slots.COUNT)
                                     + " % of all keys are on none of these nodes; add the directories of others that have them");
         }
-        boolean isWhole = missing == 0;
         for (Recovery.Copy copy : recovery.copies()) {
             if (copy.damage().isPresent()) {
                 boolean mayLose = !recovery.hasIntactQuorum(copy.group());
@@ -216,7 +219,6 @@ final class ClusterRecoverCommand extends Subcommand {
                         "the log of " + copy.node().name(),
                         mayLose,
                         copy.damage().get());
-                isWhole &= !mayLose;
             }
         }
         for (Recovery.CorruptStore store : recovery.corruptStores()) {
@@ -225,14 +227,14 @@ final class ClusterRecoverCommand extends Subcommand {
                     "the store of " + store.node().name(),
                     mayLose,
                     store.damage().file());
-            isWhole &= !mayLose;
         }
-        return isWhole;
+        return missing == 0 && lostQuorums.isEmpty();
     }
 
     private void reportDamage(String part, boolean mayLose, Path file) throws IOException {
-        String effect =
-                mayLose ? "so its later writes are missing" : "but an intact replica has its acknowledged writes";
+        String effect = mayLose
+                ? "so its later writes may be missing"
+                : "but the intact stores and logs have its acknowledged writes";
         context.out().println(part + " is corrupt or lacks a file, " + effect + ": " + file);
     }
 }

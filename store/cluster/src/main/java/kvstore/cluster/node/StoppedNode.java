@@ -2,6 +2,7 @@ package kvstore.cluster.node;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import kvstore.CorruptionException;
 import kvstore.Cursor;
@@ -121,6 +123,34 @@ public final class StoppedNode {
                 .isPresent();
     }
 
+    /** As {@link StoppedLog#forEachPosition}. Opens no store. */
+    public void forEachPosition(String group, Consumer<LogPosition> consumer) throws IOException {
+        log(group).forEachPosition(consumer);
+    }
+
+    /** Applies a range of a group's log, with both ends, to a store of any node that has the preceding entries. */
+    public void replay(String group, long first, long last, GroupStore store, DivisionListener listener)
+            throws IOException {
+        LogPosition reached = log(group).readAfter(new LogPosition(0, first - 1), (term, index, bytes) -> {
+            if (index <= last) {
+                apply(term, index, bytes, store, listener);
+            }
+        });
+        if (reached.index() < last) {
+            throw new IOException("the log of " + name() + " can no longer be read after entry " + reached.index()
+                    + "; copy its directory to another disk, and try again");
+        }
+    }
+
+    private static void apply(long term, long index, ByteBuffer bytes, GroupStore store, DivisionListener listener)
+            throws IOException {
+        LogEntry entry = LogEntry.parseFrom(bytes);
+        if (store.isDividedBy(entry)) {
+            listener.dividing(store, entry.getPlacement());
+        }
+        store.apply(term, index, entry);
+    }
+
     private StoppedLog log(String group) throws IOException {
         return StoppedLog.of(directory.resolve(group), UUID.fromString(group), disk);
     }
@@ -133,11 +163,13 @@ public final class StoppedNode {
     /**
      * A group's store with the whole local log applied.
      *
+     * @param flushed the position of the store before the log was applied
      * @param lastTerm the term of the last entry. Among a quorum of replicas, the one with the highest term, and then
      *     the highest index, has every acknowledged write
      * @param damage the corrupt file or directory, if the log could not be read to its end
      */
-    public record Data(GroupStore store, long lastTerm, long lastIndex, Optional<Path> damage) implements Closeable {
+    public record Data(GroupStore store, LogPosition flushed, long lastTerm, long lastIndex, Optional<Path> damage)
+            implements Closeable {
         @Override
         public void close() throws IOException {
             store.close();
@@ -156,7 +188,12 @@ public final class StoppedNode {
      * @param scratch a directory that does not exist yet; the caller deletes it after closing the store
      */
     public Data open(String group, Path scratch, StoreOptions options, DivisionListener listener) throws IOException {
-        return replay(group, openStore(state(group), scratch, options), listener);
+        return replay(group, openFlushed(group, scratch, options), listener);
+    }
+
+    /** Like {@link #open}, but applies no log entries. */
+    public GroupStore openFlushed(String group, Path scratch, StoreOptions options) throws IOException {
+        return openStore(state(group), scratch, options);
     }
 
     /**
@@ -171,14 +208,10 @@ public final class StoppedNode {
     private Data replay(String group, GroupStore store, DivisionListener listener) throws IOException {
         try {
             StoppedLog log = log(group);
-            LogPosition last = log.readAfter(position(store), (term, index, bytes) -> {
-                LogEntry entry = LogEntry.parseFrom(bytes);
-                if (store.isDividedBy(entry)) {
-                    listener.dividing(store, entry.getPlacement());
-                }
-                store.apply(term, index, entry);
-            });
-            return new Data(store, last.term(), last.index(), log.damageAfter(last));
+            LogPosition flushed = position(store);
+            LogPosition last =
+                    log.readAfter(flushed, (term, index, bytes) -> apply(term, index, bytes, store, listener));
+            return new Data(store, flushed, last.term(), last.index(), log.damageAfter(last));
         } catch (IOException | RuntimeException | Error e) {
             try (store) {
                 throw e;

@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import kvstore.CorruptionException;
 import kvstore.cluster.contacts.VoterSet;
 import kvstore.cluster.state.SmallFile;
@@ -169,6 +170,13 @@ public final class StoppedLog {
         LogPosition start = new LogPosition(0, segments.get(0).first() - 1);
         LogPosition last = readAfter(start, (term, index, entry) -> {});
         return last.equals(start) || damageAfter(last).isPresent() ? Optional.empty() : Optional.of(last);
+    }
+
+    /** Passes the position of every intact entry to a consumer, in order, even of those after a gap. */
+    public void forEachPosition(Consumer<LogPosition> consumer) throws IOException {
+        for (LogSegment segment : segments) {
+            entriesOf(segment).forEach(entry -> consumer.accept(new LogPosition(entry.getTerm(), entry.getIndex())));
+        }
     }
 
     /** Returns the newest segment. */

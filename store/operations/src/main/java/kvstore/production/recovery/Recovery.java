@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
 import kvstore.StoreOptions;
@@ -25,18 +26,17 @@ import kvstore.cluster.state.Directories;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.cluster.v1.Placement;
+import kvstore.consensus.LogPosition;
 import kvstore.production.backup.BackupTarget;
 import kvstore.production.backup.OfflineBackup;
 
 /**
  * Recovers the data of a cluster that has lost its quorum from the directories of the surviving nodes. For each Raft
- * group, it takes the replica with the most up-to-date log and applies that whole log. No write on that replica is
- * lost, but writes that were never acknowledged may appear. A replica whose store is corrupt is skipped. The source
- * directories are not modified.
+ * group, it takes the most recent intact store, and applies the most up-to-date log that the {@link SurvivingLogs} of
+ * all nodes yield. Writes that were never acknowledged may therefore appear. The source directories are not modified.
  */
 public final class Recovery {
-    private static final Comparator<Copy> NEWEST = Comparator.comparingLong(Copy::lastTerm)
-            .thenComparingLong(Copy::lastIndex)
+    private static final Comparator<Copy> NEWEST = Comparator.comparing(Copy::end, SurvivingLogs.UP_TO_DATE)
             .thenComparing(copy -> copy.damage().isEmpty());
 
     private final List<StoppedNode> nodes;
@@ -45,8 +45,8 @@ public final class Recovery {
     private final List<Copy> copies = new ArrayList<>();
     private final List<CorruptStore> corruptStores = new ArrayList<>();
 
-    /** The most up-to-date replica of each group. */
-    private final Map<String, Copy> newest = new HashMap<>();
+    /** By group; absent if no intact store has any of its data. */
+    private final Map<String, Selection> selected = new HashMap<>();
 
     private final UnresolvedTransactions transactions = new UnresolvedTransactions();
 
@@ -56,6 +56,8 @@ public final class Recovery {
      * One node's replica of a Raft group.
      *
      * @param revision the revision up to which the replica has all changes
+     * @param flushed the last entry in the store
+     * @param end the last entry in the store or in the readable log after it
      * @param log the most recently written file of the group's log
      * @param damage the location at which the log became unreadable, although acknowledged writes may follow
      */
@@ -63,20 +65,35 @@ public final class Recovery {
             StoppedNode node,
             String group,
             long revision,
-            long lastTerm,
-            long lastIndex,
+            LogPosition flushed,
+            LogPosition end,
             Optional<Path> log,
             Optional<Path> damage) {}
 
-    /** A replica that is skipped, because its store is corrupt. */
+    /**
+     * The parts from which a group is recovered.
+     *
+     * @param omitsEntries whether a log has later entries that no intact store leads up to
+     */
+    private record Selection(Copy store, List<SurvivingLogs.Run<StoppedNode>> log, boolean omitsEntries) {
+        LogPosition end() {
+            return log.isEmpty() ? store.flushed() : log.get(log.size() - 1).end();
+        }
+
+        StoppedNode lastNode() {
+            return log.isEmpty() ? store.node() : log.get(log.size() - 1).node();
+        }
+    }
+
+    /** A replica of which only the log is used, because its store is corrupt. */
     public record CorruptStore(StoppedNode node, String group, CorruptionException damage) {}
 
     /**
-     * A Raft group that the remaining nodes cannot restart, and that may therefore have lost acknowledged writes.
+     * A Raft group that may have lost acknowledged writes, because no quorum of its logs can be recovered.
      *
      * @param shard empty for the cluster's first group, which holds all keys or, in a sharded cluster, the metadata
      * @param voters the number of the group's voters
-     * @param missing the sorted names of the voters that have no intact replica in the given directories
+     * @param missing the sorted names of the voters whose acknowledged writes may not all be recovered
      */
     public record LostQuorum(Optional<PlacedGroup> shard, int voters, List<String> missing) {
         public LostQuorum {
@@ -127,7 +144,10 @@ public final class Recovery {
                 }
             }
         }
-        if (!newest.containsKey(nodes.get(0).firstGroup())) {
+        for (String group : copies.stream().map(Copy::group).distinct().toList()) {
+            select(group);
+        }
+        if (!selected.containsKey(nodes.get(0).firstGroup())) {
             throw noIntactReplica(corruptStores.get(0).damage());
         }
     }
@@ -139,40 +159,81 @@ public final class Recovery {
                 damage);
     }
 
-    /** Describes a replica, and selects it if it is the most up-to-date one so far. */
-    private Copy inspect(StoppedNode node, String group, StoppedNode.Data data) throws IOException {
-        Copy copy = new Copy(
+    private static Copy inspect(StoppedNode node, String group, StoppedNode.Data data) throws IOException {
+        return new Copy(
                 node,
                 group,
                 data.store().progress().getRevision(),
-                data.lastTerm(),
-                data.lastIndex(),
+                data.flushed(),
+                new LogPosition(data.lastTerm(), data.lastIndex()),
                 node.newestLogOf(group),
                 data.damage());
-        boolean hasData = copy.lastIndex() >= 0 || group.equals(node.firstGroup());
-        Copy selected = newest.get(group);
-        if (hasData && (selected == null || NEWEST.compare(copy, selected) > 0)) {
-            newest.put(group, copy);
-            transactions.select(group, data.store(), copy.lastIndex());
+    }
+
+    /** A store has only committed entries, so the most recent one includes all others. */
+    private void select(String group) throws IOException {
+        Copy store = copiesOf(group)
+                .max(Comparator.comparingLong((Copy copy) -> copy.flushed().index())
+                        .thenComparing(NEWEST))
+                .orElseThrow();
+        SurvivingLogs<StoppedNode> logs = new SurvivingLogs<>();
+        for (StoppedNode node : nodes) {
+            node.forEachPosition(group, entry -> logs.add(node, entry));
         }
-        return copy;
+        List<SurvivingLogs.Run<StoppedNode>> log = logs.after(store.flushed());
+        LogPosition end = new Selection(store, log, false).end();
+        if (end.index() >= 0 || group.equals(nodes.get(0).firstGroup())) {
+            selected.put(group, new Selection(store, log, logs.hasAfter(end)));
+            var unused = recover(group, (dividing, next) -> {}, recovered -> {
+                transactions.select(group, recovered, end.index());
+            });
+        }
+    }
+
+    private Stream<Copy> copiesOf(String group) {
+        return copies.stream().filter(copy -> copy.group().equals(group));
     }
 
     public List<CorruptStore> corruptStores() {
         return List.copyOf(corruptStores);
     }
 
-    /** Returns whether a skipped replica may have acknowledged writes that the selected one lacks. */
+    /** Returns whether a replica with a corrupt store may have acknowledged writes that are not recovered. */
     public boolean mayLoseWrites(CorruptStore skipped) throws IOException {
-        Copy selected = newest.get(skipped.group());
-        boolean isCovered = selected != null
-                && skipped.node().logEndsBy(skipped.group(), selected.lastTerm(), selected.lastIndex());
-        return !isCovered && !hasIntactQuorum(skipped.group());
+        return !isCovered(skipped) && !hasIntactQuorum(skipped.group());
     }
 
-    /** Returns whether a group's intact replicas are a quorum, so that the selected one has every acknowledged write. */
+    private boolean isCovered(CorruptStore replica) throws IOException {
+        Selection selection = selected.get(replica.group());
+        return selection != null
+                && replica.node()
+                        .logEndsBy(
+                                replica.group(),
+                                selection.end().term(),
+                                selection.end().index());
+    }
+
+    private boolean isCovered(Copy replica) {
+        Selection selection = selected.get(replica.group());
+        LogPosition end = selection == null ? LogPosition.NONE : selection.end();
+        return replica.damage().isEmpty() && SurvivingLogs.UP_TO_DATE.compare(replica.end(), end) <= 0;
+    }
+
+    /** Returns whether the logs of a quorum are recovered in full, and with them every acknowledged write of a group. */
     public boolean hasIntactQuorum(String group) throws IOException {
-        return newest.containsKey(group) && lostQuorum(group, Optional.empty()).isEmpty();
+        return selected.containsKey(group)
+                && lostQuorum(group, Optional.empty()).isEmpty();
+    }
+
+    /** Returns whether the directories hold no data, readable or not, beyond what is recovered. */
+    public boolean takesEverything() throws IOException {
+        for (CorruptStore replica : corruptStores) {
+            if (!isCovered(replica)) {
+                return false;
+            }
+        }
+        return copies.stream().allMatch(this::isCovered)
+                && selected.values().stream().noneMatch(Selection::omitsEntries);
     }
 
     /** Returns all replicas whose store is intact. */
@@ -180,9 +241,9 @@ public final class Recovery {
         return List.copyOf(copies);
     }
 
-    /** Returns whether this replica is the one selected for its group. */
+    /** Returns whether this is the most up-to-date of its group's replicas with an intact store. */
     public boolean isNewest(Copy copy) {
-        return copy.equals(newest.get(copy.group()));
+        return copy.end().index() >= 0 && copiesOf(copy.group()).max(NEWEST).equals(Optional.of(copy));
     }
 
     /** Returns the names of the members whose directories were not given. Data that only they have is lost. */
@@ -196,8 +257,8 @@ public final class Recovery {
     }
 
     /**
-     * Returns the Raft groups in which these nodes are not a quorum of the voters. If there are none, a restart loses
-     * nothing.
+     * Returns the Raft groups in which the recovered logs are not those of a quorum. If there are none, no
+     * acknowledged write is lost.
      */
     public List<LostQuorum> lostQuorums() throws IOException {
         List<LostQuorum> lost = new ArrayList<>();
@@ -211,14 +272,19 @@ public final class Recovery {
     }
 
     private Optional<LostQuorum> lostQuorum(String group, Optional<PlacedGroup> shard) throws IOException {
-        Copy latest = newest.get(group);
+        Selection latest = selected.get(group);
         VoterSet voters = latest == null
                 ? new VoterSet(Set.copyOf(shard.orElseThrow().getNodesList()), Set.of())
-                : latest.node().votersOf(group);
+                : latest.lastNode().votersOf(group);
         Set<String> present = new HashSet<>();
         for (Copy copy : copies) {
-            if (copy.group().equals(group) && canVote(copy)) {
+            if (copy.group().equals(group) && copy.end().index() >= 0 && isCovered(copy) && votes(copy.node(), group)) {
                 present.add(copy.node().id());
+            }
+        }
+        for (CorruptStore replica : corruptStores) {
+            if (replica.group().equals(group) && isCovered(replica) && votes(replica.node(), group)) {
+                present.add(replica.node().id());
             }
         }
         if (voters.isQuorum(present)) {
@@ -232,14 +298,9 @@ public final class Recovery {
         return Optional.of(new LostQuorum(shard, voters.all().size(), missing));
     }
 
-    /**
-     * Returns whether the replica can vote. It cannot if its log is corrupt or empty, or if it has not yet learned of
-     * its promotion from learner.
-     */
-    private static boolean canVote(Copy copy) throws IOException {
-        return copy.damage().isEmpty()
-                && copy.lastIndex() >= 0
-                && copy.node().votersOf(copy.group()).all().contains(copy.node().id());
+    /** A replica that has not yet learned of its promotion from learner cannot vote. */
+    private static boolean votes(StoppedNode node, String group) throws IOException {
+        return node.votersOf(group).all().contains(node.id());
     }
 
     /** Returns the number of slots whose data is on none of these nodes. */
@@ -252,7 +313,7 @@ public final class Recovery {
         return transactions.incomplete();
     }
 
-    /** Restores the selected replica of each group into the first node of a new cluster. */
+    /** Restores the recovered data into the first node of a new cluster. */
     public void restore(ContinuedCluster next) throws IOException {
         if (usedTls) {
             next.protect();
@@ -266,7 +327,7 @@ public final class Recovery {
         }));
     }
 
-    /** Writes the selected replica of each group as a backup, and returns the path or URL of its manifest. */
+    /** Writes the recovered data as a backup, and returns the path or URL of its manifest. */
     public String backUp(BackupTarget target) throws IOException {
         try (OfflineBackup backup = new OfflineBackup(target, scratch, options)) {
             var unused = read(Optional.of(backup::add));
@@ -282,7 +343,7 @@ public final class Recovery {
 
     /** Reads all groups, adding them to {@code next} if present, and returns the number of slots without a replica. */
     private int read(Optional<Sink> next) throws IOException {
-        Set<String> found = new HashSet<>(newest.keySet());
+        Set<String> found = new HashSet<>(selected.keySet());
         // A newly created shard may have no replica yet. Its data is then still in the first group.
         DivisionListener begins = (store, placement) -> {
             for (PlacedGroup group : placement.getGroupsList()) {
@@ -298,7 +359,7 @@ public final class Recovery {
         Placement placement = add(next, nodes.get(0).firstGroup(), begins);
         int missing = 0;
         for (PlacedGroup group : Bootstrap.begun(placement)) {
-            if (newest.containsKey(group.getGroup())) {
+            if (selected.containsKey(group.getGroup())) {
                 add(next, group.getGroup(), (store, none) -> {});
             } else if (!found.contains(group.getGroup()) && !addDivided(next, group)) {
                 missing += group.getSlots();
@@ -313,20 +374,39 @@ public final class Recovery {
         }
     }
 
-    /** Adds the selected replica of a group, and returns the placement stored in that replica. */
+    /** Adds a recovered group, and returns the placement stored in it. */
     private Placement add(Optional<Sink> next, String group, DivisionListener listener) throws IOException {
+        return recover(group, listener, store -> {
+            if (store.progress().getRestoring()) {
+                throw new IOException(
+                        store.restore().hasPlan()
+                                ? "these nodes have only a part of the backup "
+                                        + store.restore().getPlan().getBackupName() + "; restore it into a new cluster"
+                                : "these nodes were waiting for a restore, and have no data; create a new cluster");
+            }
+            if (next.isPresent()) {
+                transactions.complete(group, store);
+                next.get().add(group, store, Optional.empty());
+            }
+        });
+    }
+
+    /** An action on the temporary store of a recovered group. */
+    @FunctionalInterface
+    private interface Action {
+        void on(GroupStore store) throws IOException;
+    }
+
+    /** Builds a group from its {@link Selection}, runs an action on it, and returns its placement. */
+    private Placement recover(String group, DivisionListener listener, Action action) throws IOException {
+        Selection selection = Objects.requireNonNull(selected.get(group), group);
         return use(path -> {
-            try (StoppedNode.Data data =
-                    Objects.requireNonNull(newest.get(group), group).node().open(group, path, options, listener)) {
-                if (data.store().progress().getRestoring()) {
-                    throw new IOException("these nodes have only a part of the backup "
-                            + data.store().restore().getPlan().getBackupName() + "; restore it into a new cluster");
+            try (GroupStore store = selection.store().node().openFlushed(group, path, options)) {
+                for (SurvivingLogs.Run<StoppedNode> run : selection.log()) {
+                    run.node().replay(group, run.first(), run.last(), store, listener);
                 }
-                if (next.isPresent()) {
-                    transactions.complete(group, data.store());
-                    next.get().add(group, data.store(), Optional.empty());
-                }
-                return data.store().placement();
+                action.on(store);
+                return store.placement();
             }
         });
     }

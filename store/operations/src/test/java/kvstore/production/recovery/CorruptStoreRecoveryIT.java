@@ -69,7 +69,7 @@ class CorruptStoreRecoveryIT {
         "STORE, zero",
         "STORE, delete"
     })
-    void intactReplicaIsUsedAndAPossibleLossIsReported(String prefix, String damage) throws Exception {
+    void intactStoreIsContinuedByTheLongestLog(String prefix, String damage) throws Exception {
         Path file;
         try (Stream<Path> files = Files.walk(leader)) {
             file = files.filter(path -> path.getFileName().toString().startsWith(prefix))
@@ -96,7 +96,17 @@ class CorruptStoreRecoveryIT {
                 assertThat(next.finish()).isEqualTo(KEYS);
             }
 
-            assertThat(recovery(leader, stale).mayLoseWrites(skipped)).isTrue();
+            Recovery combined = recovery(leader, stale);
+            assertThat(combined.lostQuorums()).isEmpty();
+            assertThat(combined.takesEverything()).isTrue();
+            try (ContinuedCluster next = ContinuedCluster.begin(
+                    directory.resolve("combined"), TestCluster.newMember("n1"), TestCluster.options())) {
+                combined.restore(next);
+                assertThat(next.finish())
+                        .as("the stale store with the leader's log")
+                        .isEqualTo(KEYS);
+            }
+
             assertThatThrownBy(() -> recovery(leader)).hasMessageContainingAll(file.toString(), "restore a backup");
         } finally {
             Files.write(file, intact);
