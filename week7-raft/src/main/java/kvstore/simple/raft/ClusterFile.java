@@ -47,7 +47,7 @@ public record ClusterFile(String id, int nodes, int firstPort) {
         requireEmpty(directory);
         ClusterFile file = of(nodes, firstPort);
         for (String name : file.names()) {
-            NodeFiles.open(directory.resolve(name), file.names(), engine).close();
+            NodeFiles.createLog(directory.resolve(name), file.names(), engine);
         }
         file.writeTo(directory);
         return file;

@@ -64,6 +64,14 @@ public final class NodeFiles implements Closeable {
         }
     }
 
+    /** Creates only the log, which records the membership. The node creates its state machine's store when it starts. */
+    static void createLog(Path directory, Collection<String> members, StorageEngine engine) throws IOException {
+        try (KeyValueStore log =
+                engine.open(directory.resolve(LOG), StoreOptions.defaults().withDurability(Durability.SYNC))) {
+            var unused = new LogStore(log, members);
+        }
+    }
+
     /** The state machine's store, which reflects the committed entries. */
     public KeyValueStore state() {
         return state;

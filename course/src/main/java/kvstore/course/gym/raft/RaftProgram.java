@@ -17,10 +17,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import kvstore.StorageEngine;
 import kvstore.cli.command.Engines;
 import kvstore.course.gym.Message;
 import kvstore.course.gym.Workload;
 import kvstore.course.raft.node.RaftCluster;
+import kvstore.course.standalone.ServerEngine;
 import kvstore.raft.Effect.Answer;
 import kvstore.raft.Event;
 import kvstore.raft.Role;
@@ -50,15 +52,15 @@ public final class RaftProgram implements Replica.Outside {
     /** Runs a node on the simple engine, with this process's standard streams. Takes the node's directory. */
     public static void main(String[] args) throws IOException, InterruptedException {
         PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), false, UTF_8);
-        run(System.in, out, Path.of(args[0]), NodeFiles.SIMPLE_ENGINE);
+        run(System.in, out, Path.of(args[0]), new ServerEngine());
     }
 
     /** Runs a node until its input ends. */
     public static void run(InputStream in, PrintStream out, Path directory) throws IOException, InterruptedException {
-        run(in, out, directory, RaftCluster.DEFAULT_ENGINE);
+        run(in, out, directory, Engines.named(RaftCluster.DEFAULT_ENGINE));
     }
 
-    private static void run(InputStream in, PrintStream out, Path directory, String engine)
+    private static void run(InputStream in, PrintStream out, Path directory, StorageEngine engine)
             throws IOException, InterruptedException {
         BufferedReader lines = new BufferedReader(new InputStreamReader(in, UTF_8));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
@@ -71,12 +73,12 @@ public final class RaftProgram implements Replica.Outside {
         }
     }
 
-    private static void run(Message init, BufferedReader lines, PrintStream out, Path directory, String engine)
+    private static void run(Message init, BufferedReader lines, PrintStream out, Path directory, StorageEngine engine)
             throws IOException, InterruptedException {
         String self = init.body().get("node_id").getAsString();
         List<String> members = new ArrayList<>();
         init.body().getAsJsonArray("node_ids").forEach(node -> members.add(node.getAsString()));
-        try (NodeFiles files = NodeFiles.open(directory, members, Engines.named(engine))) {
+        try (NodeFiles files = NodeFiles.open(directory, members, engine)) {
             NodeThread thread = new NodeThread();
             RaftProgram program = new RaftProgram(self, out, files, thread);
             Replica replica = files.replica(self, command -> false, program);
