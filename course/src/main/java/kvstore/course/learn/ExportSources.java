@@ -57,7 +57,9 @@ final class ExportSources {
             addCopy(week);
             for (Task task : week.states().keySet()) {
                 for (String file : week.exercises().files(task)) {
-                    (Track.MAIN.isInEngine(file) ? main : tests).add(file.split(MAIN, 2)[1]);
+                    // A budget's class is in src/main only if an entry point needs it.
+                    boolean isMain = Track.MAIN.isInEngine(file) && !task.startsWithProgram();
+                    (isMain ? main : tests).add(file.split(MAIN, 2)[1]);
                 }
             }
             week.tests().forEach(test -> tests.add(fileOf(test)));
