@@ -239,7 +239,11 @@ final class Exercises {
             }
         }
         left.addAll(lines.subList(at, lines.size()));
-        return String.join("\n", left).getBytes(UTF_8);
+        String source = String.join("\n", left);
+        // Elsewhere, the imports are a hint. In the project, they would reveal our design.
+        boolean isProject =
+                tasks(Track.PROJECT).stream().anyMatch(task -> files(task).contains(file));
+        return (isProject ? Imports.removeUnused(source) : source).getBytes(UTF_8);
     }
 
     /** Returns the stub that replaces a task's solution in a region, whose index counts the task's regions in its file. */

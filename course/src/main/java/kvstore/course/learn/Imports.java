@@ -40,7 +40,23 @@ final class Imports {
 
     /** Returns {@code source} with those imports of {@code donor} that it needs and lacks. */
     static String addMissing(String source, String donor) {
-        return add(source, of(donor));
+        String result = add(source, of(donor));
+        boolean hasSameImports = lines(block(result)).equals(lines(block(donor)));
+        return hasSameImports && !result.equals(source) ? withBlock(withoutBlock(result), block(donor)) : result;
+    }
+
+    static String removeUnused(String source) {
+        String block = block(source);
+        for (MatchResult declaration : of(source)) {
+            if (!isWildcard(declaration) && !uses(source, declaration.group(2))) {
+                block = block.replace(declaration.group() + "\n", "");
+            }
+        }
+        return withBlock(withoutBlock(source), block.stripLeading());
+    }
+
+    private static List<String> lines(String block) {
+        return block.lines().filter(line -> !line.isEmpty()).sorted().toList();
     }
 
     private static String add(String source, List<MatchResult> candidates) {

@@ -175,7 +175,7 @@ class ReleasedCopyTest {
 
         List<String> unwritten = copy.unwritten(exercises, Track.MAIN);
         assertThat(unwritten).containsExactly("lead", "replicate", "commit", "old-terms", "check-quorum", "pipeline");
-        for (Task task : exercises.tasks()) {
+        for (Task task : exercises.tasks(Track.MAIN)) {
             if (copy.isOpen(task, exercises.solution(task))) {
                 new SolutionInserter(exercises, copy).of(task);
             }

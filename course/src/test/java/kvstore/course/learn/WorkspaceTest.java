@@ -65,6 +65,16 @@ class WorkspaceTest {
                 .satisfies(verdict -> assertThat(verdict.text()).contains("marker", "NaiveStore.java"));
     }
 
+    @Test
+    void stubOfTheProjectHasNoImportOfOurSolution() throws IOException {
+        Learning.of(Week.WEEK9, root).start(student.copy(Week.WEEK9));
+
+        assertThat(student.source(Week.WEEK9, "simple/cluster/GroupRouter"))
+                .content()
+                .contains("server.Handler;")
+                .doesNotContain("Lock");
+    }
+
     private void assertOffersNoSolution() throws IOException {
         Path copy = student.copy(WEEK7);
         assertThat(Files.readString(copy.resolve(WEEK7.pom())))
