@@ -91,7 +91,7 @@ class LayersIT {
             .optionalLayer("cluster")
             .definedBy("kvstore.cluster..")
             .optionalLayer("around raft")
-            .definedBy("kvstore.raft.store..", "kvstore.raft.sim..")
+            .definedBy("kvstore.raft.store..", "kvstore.raft.sim..", "kvstore.debug.raft", "kvstore.own.raft")
             .optionalLayer("raft trace")
             .definedBy("kvstore.raft.trace")
             .optionalLayer("raft")

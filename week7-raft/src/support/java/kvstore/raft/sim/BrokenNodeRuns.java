@@ -43,7 +43,7 @@ public final class BrokenNodeRuns {
     /** Returns the check that fails in {@link #REPORTED}, if any. */
     public static Optional<Failure> failureOfReportedRun(NodeFactory factory) {
         Run run = RunText.parse(REPORTED);
-        return Replayer.debug(new Run(run.setup().with(factory), run.steps()));
+        return Replayer.play(new Run(run.setup().with(factory), run.steps())).failure();
     }
 
     /** Returns the first check that fails in the runs of the seeds from 1 on, if any. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
 import kvstore.raft.sim.Step.Deliver;
 
 /** Replays a run. */
@@ -44,25 +45,19 @@ final class Replayer {
     }
 
     /**
-     * Replays a run for a debugger, once and on the calling thread. During each step, the thread is named after that
-     * step's row in the diagram, such as {@code row 7}, so that a breakpoint's condition can select it.
+     * Replays a run for a debugger, and returns the check that fails.
+     *
+     * @param beforeRow receives the row of each step in the run's diagram, before the step is executed
      */
-    static Optional<Failure> debug(Run run) {
-        Thread thread = Thread.currentThread();
-        String name = thread.getName();
-        try {
-            thread.setName("row 0");
-            SimulatedCluster world = new SimulatedCluster(run.setup());
-            int row = 1;
-            for (int i = 0; i < run.steps().size() && world.failure().isEmpty(); i++) {
-                thread.setName("row " + row);
-                row += world.step(run.steps().get(i)) ? 1 : 0; // an impossible step has no row
-            }
-            world.checkClients();
-            return world.failure();
-        } finally {
-            thread.setName(name);
+    static Optional<Failure> debug(Run run, IntConsumer beforeRow) {
+        SimulatedCluster world = new SimulatedCluster(run.setup());
+        int row = 1;
+        for (int i = 0; i < run.steps().size() && world.failure().isEmpty(); i++) {
+            beforeRow.accept(row);
+            row += world.step(run.steps().get(i)) ? 1 : 0; // an impossible step has no row
         }
+        world.checkClients();
+        return world.failure();
     }
 
     /**

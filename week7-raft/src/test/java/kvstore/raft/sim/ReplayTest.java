@@ -23,8 +23,10 @@ class ReplayTest {
                 getClass().getProtectionDomain().getCodeSource().getLocation().toURI());
         Path saved = classes.resolve("../../../failure.run").normalize();
         assumeTrue(Files.exists(saved), "no failing run is saved in " + saved);
+        Run run = RunText.parse(Files.readString(saved));
 
-        Optional<Failure> failure = Replayer.debug(RunText.parse(Files.readString(saved)));
+        Optional<Failure> failure =
+                Replayer.debug(run, row -> Thread.currentThread().setName("row " + row));
 
         assertThat(failure).as("the failed check").isEmpty();
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import kvstore.raft.sim.Replayer.Played;
 import kvstore.repeat.LongTest;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -24,6 +25,15 @@ class ReplayerTest {
             }
         }
         return some;
+    }
+
+    @Test
+    void debuggerCountsRowsLikeTheDiagram() {
+        List<Integer> rows = new ArrayList<>();
+
+        Replayer.debug(RunText.parse("n1 timeout\nn3 > n2\nn1 > n2\nn2 > n1"), rows::add);
+
+        assertThat(rows).as("the second step is impossible").containsExactly(1, 2, 2, 3);
     }
 
     @ParameterizedTest
