@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The documentation site, opened from the local disk at its first page. */
@@ -60,6 +61,40 @@ class SiteIT {
 
         browser.await("location.pathname.includes('/docs/week1/')");
         assertThat(browser.text("h1")).contains("torn, or damaged");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "tombstone|Glossary › tombstone",
+                "Memtable|Glossary › memtable",
+                "what is a quorum?|Glossary › quorum, majority",
+                "\"fsync\"|Glossary › fsync",
+                "how to replace a dead node|Replace a node"
+            })
+    void firstResultIsTheDefinitionOrTheProcedure(String query, String title) throws IOException {
+        go("index.html", PHONE);
+
+        browser.type("#search input", query);
+        browser.await(RESULTS + " > 0");
+
+        assertThat(browser.text("#found strong")).endsWith(title);
+        assertThat(browser.run(
+                                "return [...document.querySelectorAll('mark')].some(mark => mark.textContent.length < 3)")
+                        .getAsBoolean())
+                .isFalse();
+    }
+
+    @Test
+    void onAPhoneADiagramKeepsItsSizeAndScrollsSideways() throws IOException {
+        go("docs/week9/project.html", PHONE);
+
+        assertThat(browser.run("return document.querySelector('.picture img').clientWidth")
+                        .getAsInt())
+                .isGreaterThan(700);
+        assertThat(browser.run("return document.documentElement.scrollWidth").getAsInt())
+                .isLessThanOrEqualTo(PHONE);
     }
 
     @Test

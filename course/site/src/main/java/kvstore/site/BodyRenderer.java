@@ -46,8 +46,10 @@ final class BodyRenderer {
                 .nodeRendererFactory(CommentRenderer::new)
                 .build()
                 .render(page.document());
-        // Wrap tables so that a wide one scrolls horizontally instead of the whole page.
-        return body.replace("<table>", "<div class=\"table\"><table>").replace("</table>", "</table></div>");
+        // Wrap tables and diagrams so that a wide one scrolls horizontally instead of the whole page.
+        return body.replaceAll("<img src=\"[^\"]*\\.svg\"[^>]*>", "<span class=\"picture\">$0</span>")
+                .replace("<table>", "<div class=\"table\"><table>")
+                .replace("</table>", "</table></div>");
     }
 
     /** The broken links found by {@link #html}. */

@@ -24,6 +24,7 @@ import org.commonmark.node.Link;
 import org.commonmark.node.Node;
 import org.commonmark.node.Paragraph;
 import org.commonmark.node.SoftLineBreak;
+import org.commonmark.node.StrongEmphasis;
 import org.commonmark.node.Text;
 import org.commonmark.parser.Parser;
 
@@ -36,6 +37,7 @@ final class MarkdownPage {
     private final Node document;
     private final IdentityHashMap<Heading, String> ids = new IdentityHashMap<>();
     private final List<Section> sections = new ArrayList<>();
+    private final List<Section> definitions = new ArrayList<>();
     private final List<String> links = new ArrayList<>();
     private final Map<String, String> linksByLabel = new HashMap<>();
 
@@ -80,6 +82,11 @@ final class MarkdownPage {
     /** The sections in order. Any text before the first heading forms a section of level 0. */
     List<Section> sections() {
         return List.copyOf(sections);
+    }
+
+    /** The table rows that begin with a bold term. Each has the term as its title, and the anchor of its section. */
+    List<Section> definitions() {
+        return List.copyOf(definitions);
     }
 
     /** The destinations of all links and images, in order and unresolved. */
@@ -174,6 +181,17 @@ final class MarkdownPage {
             title = textOf(node);
             id = generator.generateId(title);
             ids.put(node, id);
+        }
+
+        @Override
+        public void visit(CustomNode node) {
+            super.visit(node);
+            if (node instanceof TableCell cell
+                    && cell.getPrevious() == null
+                    && cell.getNext() != null
+                    && cell.getFirstChild() instanceof StrongEmphasis) {
+                definitions.add(new Section(level, id, textOf(cell), textOf(cell.getNext())));
+            }
         }
 
         private void end() {

@@ -4,6 +4,7 @@
 (() => {
   const MOST_FOUND = 20;
   const AROUND = 70;
+  const FILLERS = new Set('a an and are can do does for how i in is it my of on the to what when why with'.split(' '));
   const box = document.getElementById('search');
   const input = box.querySelector('input');
   const found = document.getElementById('found');
@@ -32,8 +33,20 @@
       .map((part, at) => at % 2 ? '<mark>' + escaped(part) + '</mark>' : escaped(part)).join('');
   };
 
+  // A phrase in quotation marks is one word. Fillers count only if the query has nothing else.
+  const wordsOf = query => {
+    const all = [...query.toLowerCase().matchAll(/["“„]([^"“”]+)["“”]|[^\s"“”„]+/g)]
+      .map(match => (match[1] || match[0].replace(/^['‘`]+|['’`?!,]+$/g, '')).trim())
+      .filter(word => word !== '');
+    const meaningful = all.filter(word => !FILLERS.has(word));
+    return meaningful.length > 0 ? meaningful : all;
+  };
+
+  const defines = (section, words) =>
+    section.place.includes('/glossary.html') && section.title.toLowerCase().split(', ').includes(words.join(' '));
+
   const points = (section, words) => {
-    let sum = 0;
+    let sum = defines(section, words) ? 100 : 0;
     for (const word of words) {
       const inTitle = section.title.toLowerCase().includes(word);
       const inHeads = section.heads.includes(word);
@@ -54,7 +67,7 @@
   };
 
   const search = () => {
-    const words = input.value.toLowerCase().split(/\s+/).filter(word => word !== '');
+    const words = wordsOf(input.value);
     found.hidden = words.length === 0;
     if (found.hidden || index === null) {
       return;
@@ -115,7 +128,7 @@
   });
 
   // What is wider than its frame can be moved with the arrow keys.
-  for (const frame of document.querySelectorAll('pre, .table')) {
+  for (const frame of document.querySelectorAll('pre, .table, .picture')) {
     if (frame.scrollWidth > frame.clientWidth) {
       frame.tabIndex = 0;
     }
