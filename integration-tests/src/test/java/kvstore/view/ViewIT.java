@@ -5,13 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.net.InetAddress;
-import java.net.Socket;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import kvstore.programs.ShortLivedJvm;
@@ -33,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ViewIT {
     private static final String PICTURE = System.getProperty("view.picture", "");
     private static final long STOP_SECONDS = 30;
-    private static final int MAX_PAGES = 16;
+    private static final int PHONE = 390;
 
     private Process view;
     private String address;
@@ -44,13 +40,21 @@ class ViewIT {
         Browser.obstacle().ifPresent(why -> System.out.println("SKIPPED: ViewIT because " + why));
         Assumptions.assumeTrue(
                 Browser.obstacle().isEmpty(), () -> Browser.obstacle().orElse(""));
-        view = new ProcessBuilder(command(
+        view = startView(temporary);
+        address = addressOf(view);
+        browser = Browser.open(temporary.resolve("profile"));
+    }
+
+    private static Process startView(Path temporary) throws IOException {
+        return new ProcessBuilder(command(
                         "view", "--port", "0", "--paused", "--memtable-size", PICTURE.isEmpty() ? "64KB" : "256KB"))
                 .redirectError(temporary.resolve("view.err").toFile())
                 .start();
-        BufferedReader out = new BufferedReader(new InputStreamReader(view.getInputStream(), StandardCharsets.UTF_8));
-        address = String.valueOf(out.readLine());
-        browser = Browser.open(temporary.resolve("profile"));
+    }
+
+    private static String addressOf(Process view) throws IOException {
+        return String.valueOf(
+                new BufferedReader(new InputStreamReader(view.getInputStream(), StandardCharsets.UTF_8)).readLine());
     }
 
     private static List<String> command(String... arguments) {
@@ -243,43 +247,98 @@ class ViewIT {
     }
 
     @Test
-    void pageOverTheLimitWaitsUntilAnotherIsClosed() throws IOException {
-        browser.go("about:blank");
-        List<Socket> others = new ArrayList<>();
+    void morePagesThanABrowserHasConnectionsAllWork() throws IOException {
+        browser.run("window.others = [1, 2, 3, 4, 5, 6, 7].map(() => window.open(location.href))");
         try {
-            while (others.size() < MAX_PAGES) {
-                others.addAll(lookingOn());
-            }
-            browser.go(address);
-            awaitText("about", "No connection: more than 16 pages look at this store");
+            browser.await("others.every(page => page.document.body && page.document.body.dataset.version)");
 
-            others.remove(0).close();
+            browser.run("document.getElementById('step').click()");
 
-            browser.await("document.body.dataset.version");
-            assertThat(browser.text("#about")).startsWith("leveled,");
+            awaitText("operations", "^1$");
         } finally {
-            for (Socket other : others) {
-                other.close();
-            }
+            browser.run("others.forEach(page => page.close())");
         }
     }
 
-    /** Opens another subscriber to the state stream that the page uses; empty if there are too many. */
-    private List<Socket> lookingOn() throws IOException {
-        URI server = URI.create(address);
-        Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.getPort());
-        String request = "GET " + server.getPath() + "states HTTP/1.1\r\nHost: " + server.getAuthority() + "\r\n\r\n";
-        socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
-        String status = new String(socket.getInputStream().readNBytes("HTTP/1.1 200".length()), StandardCharsets.UTF_8);
-        if (status.endsWith("200")) {
-            return List.of(socket);
+    @Test
+    void endOfTheProgramIsShownAlsoWhenScrolledDownAndDisablesTheControls(@TempDir Path temporary) throws Exception {
+        Process other = startView(temporary);
+        try {
+            browser.look(PHONE, 844, false);
+            browser.go(addressOf(other));
+            browser.await("document.body.dataset.version");
+            browser.run("scrollTo(0, document.body.scrollHeight)");
+        } finally {
+            other.destroy();
+            other.waitFor();
         }
-        socket.close();
-        return List.of();
+
+        awaitText("offline", "the program has ended");
+        assertThat(browser.run("const top = document.getElementById('offline').getBoundingClientRect().top;"
+                                + "return scrollY > 0 && top >= 0 && top < 20 && document.querySelector('main').inert")
+                        .getAsBoolean())
+                .isTrue();
+    }
+
+    @Test
+    void addressOfAnEarlierStartGetsAReadableMessage() throws IOException {
+        browser.go(address.replaceFirst("/[0-9a-f]+/$", "/earlier/"));
+
+        assertThat(browser.text("body")).startsWith("kv view: this is not the address");
+    }
+
+    @Test
+    void anotherEngineStartsWithEmptyPanels() throws IOException {
+        step();
+        awaitLookUp("document.querySelectorAll('#path li').length > 0");
+
+        choose("engine", "lsm");
+
+        assertThat(browser.text("#path-result") + browser.text("#path") + browser.text("#last"))
+                .isEmpty();
+    }
+
+    @Test
+    void shortcutWorksWhileAListHasTheFocusAndAnEmptyFlushIsExplained() throws IOException {
+        browser.run(
+                "document.getElementById('pace').focus();"
+                        + "window.wasHandled = !document.activeElement.dispatchEvent(new KeyboardEvent('keydown', {key: 'f', bubbles: true, cancelable: true}))");
+
+        awaitText("message", "The memtable is empty");
+        assertThat(browser.run("return wasHandled").getAsBoolean()).isTrue();
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {390, 1280})
+    @ValueSource(ints = {PHONE, 1280})
+    void keyFieldStaysInPlaceWhileTheStoreChanges(int width) throws IOException {
+        browser.look(width, 844, false);
+        browser.run(
+                "window.places = new Set();"
+                        + "setInterval(() => places.add(document.getElementById('key').getBoundingClientRect().top + scrollY), 20)");
+
+        browser.click("#play");
+        awaitText("events", "compaction into level \\d done");
+
+        assertThat(browser.run("return places.size").getAsInt()).isEqualTo(1);
+    }
+
+    @Test
+    void longKeyWrapsAndOneOverTheLimitIsRefused() throws IOException {
+        browser.look(PHONE, 844, false);
+        browser.run("document.getElementById('key').value = 'k'.repeat(65536)");
+        browser.click("#lookup button");
+        awaitText("path-result", "absent");
+        assertThat(browser.run("return document.documentElement.scrollWidth").getAsInt())
+                .isLessThanOrEqualTo(PHONE);
+
+        browser.run("document.getElementById('key').value = 'k'.repeat(70000)");
+        browser.click("#lookup button");
+
+        awaitText("path-result", "a key has at most 65,536 bytes");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {PHONE, 1280})
     void pageFitsItsWidth(int width) throws IOException {
         fill();
         browser.click("#lookup button");

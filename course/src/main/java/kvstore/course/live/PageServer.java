@@ -96,7 +96,9 @@ final class PageServer implements Closeable {
             Optional<String> target =
                     secret.pathAfterSecret(exchange.getRequestURI().getPath());
             if (target.isEmpty()) {
-                Reply.refusal(403, "this is not the address that was printed at the start; open that one")
+                Reply.refusal(
+                                403,
+                                "this is not the address that was printed at the start; open that one, because each start has a new address")
                         .send(exchange);
                 return;
             }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** A fully buffered HTTP response. */
 final class Reply {
@@ -13,7 +14,15 @@ final class Reply {
     private final String type;
     private final byte[] body;
 
+    /** The reason of a refusal. */
+    private final @Nullable String why;
+
     private Reply(int status, String type, byte[] body) {
+        this(status, type, body, null);
+    }
+
+    private Reply(int status, String type, byte[] body, @Nullable String why) {
+        this.why = why;
         this.status = status;
         this.type = type;
         this.body = body;
@@ -23,12 +32,12 @@ final class Reply {
         return new Reply(200, "application/json; charset=utf-8", json.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Creates a JSON error response. */
+    /** Creates an error response: JSON for a script, and plain text for a browser that is loading a page. */
     static Reply refusal(int status, String why) {
         JsonObject json = new JsonObject();
         json.addProperty("error", why);
         return new Reply(
-                status, "application/json; charset=utf-8", json.toString().getBytes(StandardCharsets.UTF_8));
+                status, "application/json; charset=utf-8", json.toString().getBytes(StandardCharsets.UTF_8), why);
     }
 
     /** Creates a response from a bundled resource. */
@@ -39,6 +48,13 @@ final class Reply {
     }
 
     void send(HttpExchange exchange) throws IOException {
+        String accepted =
+                Objects.requireNonNullElse(exchange.getRequestHeaders().getFirst("Accept"), "");
+        if (why != null && accepted.contains("text/html")) {
+            new Reply(status, "text/plain; charset=utf-8", ("kv view: " + why + "\n").getBytes(StandardCharsets.UTF_8))
+                    .send(exchange);
+            return;
+        }
         secure(exchange);
         exchange.getResponseHeaders().set("Content-Type", type);
         boolean bodyless = body.length == 0 || exchange.getRequestMethod().equals("HEAD");
@@ -49,7 +65,7 @@ final class Reply {
     }
 
     /** Sets the security headers: the page may load only this server's resources, and may not be framed. */
-    static void secure(HttpExchange exchange) {
+    private static void secure(HttpExchange exchange) {
         var headers = exchange.getResponseHeaders();
         headers.set(
                 "Content-Security-Policy",

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import kvstore.Limits;
 import kvstore.StorageEngine;
 import kvstore.cli.explain.ExplainedOperation;
 import kvstore.cli.explain.StepJson;
@@ -34,6 +35,7 @@ final class StateJson {
         StringWriter text = new StringWriter();
         JsonWriter json = new JsonWriter(text);
         json.beginObject();
+        json.name("maxKeyBytes").value(Limits.MAX_KEY_BYTES);
         json.name("engines").beginArray();
         for (StorageEngine engine : StorageEngine.all()) {
             choice(json, engine.name(), engine.description());

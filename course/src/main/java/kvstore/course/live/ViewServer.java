@@ -3,30 +3,25 @@ package kvstore.course.live;
 import com.sun.net.httpserver.HttpExchange;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.concurrent.atomic.AtomicInteger;
 import kvstore.cli.explain.StepJson;
 import kvstore.cli.terminal.Failures;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Serves a session as a web page on loopback. The endpoints, all under a {@link SecretPath}, are {@code GET /} and its
- * assets, {@code GET /choices}, {@code GET /states} (server-sent events), {@code GET /explain?key=…} and {@code POST
+ * assets, {@code GET /choices}, {@code GET /state}, {@code GET /explain?key=…} and {@code POST
  * /control}. The {@link OriginCheck} checks every request.
+ *
+ * <p>A page polls the state. A stream would keep one of the six connections that a browser opens to a server, for all tabs
+ * together.
  */
 public final class ViewServer implements Closeable {
-    private static final int MAX_STREAMS = 16;
-
-    /** Twice the stream limit, so that open streams cannot starve other requests. */
-    private static final int MAX_THREADS = 2 * MAX_STREAMS;
-
+    private static final int MAX_THREADS = 32;
     private static final int MAX_BODY_BYTES = 4096;
-    private static final long BEAT_MILLIS = 5000;
 
     private final LiveViewSession session;
     private final PageServer server;
-    private final AtomicInteger streams = new AtomicInteger();
 
     private ViewServer(LiveViewSession session, PageServer server) {
         this.session = session;
@@ -69,8 +64,6 @@ public final class ViewServer implements Closeable {
         if (!exchange.getRequestMethod().equals(method)) {
             exchange.getResponseHeaders().set("Allow", method);
             Reply.refusal(405, path + " takes " + method + " only").send(exchange);
-        } else if (path.equals("/states")) {
-            stream(exchange);
         } else {
             answer(exchange, path).send(exchange);
         }
@@ -83,6 +76,7 @@ public final class ViewServer implements Closeable {
                 case "/view.css" -> Reply.file("view.css", "text/css");
                 case "/view.js" -> Reply.file("view.js", "text/javascript");
                 case "/choices" -> Reply.json(StateJson.choices());
+                case "/state" -> Reply.json(StateJson.of(session.state()));
                 case "/explain" -> explain(exchange.getRequestURI().getRawQuery());
                 case "/control" -> control(exchange);
                 default -> Reply.refusal(404, "there is nothing at " + path);
@@ -112,34 +106,6 @@ public final class ViewServer implements Closeable {
         }
         Controls.apply(session, Parameters.parse(new String(body, StandardCharsets.UTF_8)));
         return Reply.json("{}");
-    }
-
-    /** Streams each new state as a server-sent event until the client disconnects. */
-    private void stream(HttpExchange exchange) throws IOException {
-        if (streams.incrementAndGet() > MAX_STREAMS) {
-            streams.decrementAndGet();
-            Reply.refusal(503, "more than " + MAX_STREAMS + " pages look at this store; close one")
-                    .send(exchange);
-            return;
-        }
-        try {
-            Reply.secure(exchange);
-            exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
-            exchange.sendResponseHeaders(200, 0);
-            OutputStream out = exchange.getResponseBody();
-            LiveState state = session.state();
-            while (!session.isClosed()) {
-                // Send a comment as a heartbeat: only a write detects a disconnected client.
-                String event = state == null ? ":\n\n" : "data: " + StateJson.of(state) + "\n\n";
-                out.write(event.getBytes(StandardCharsets.UTF_8));
-                out.flush();
-                state = session.after(state == null ? session.state().version() : state.version(), BEAT_MILLIS);
-            }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-        } finally {
-            streams.decrementAndGet();
-        }
     }
 
     /** Stops the server. Does not close the session. */

@@ -9,7 +9,13 @@ const size = bytes => {
 };
 const plural = (n, one, many) => n === 1 ? '1 ' + one : number(n) + ' ' + many;
 
+const POLL_MILLIS = 100;
+const RETRY_MILLIS = 1000;
+const ENDED = 'the program has ended; start it again and open the address that it prints';
+const NO_OPERATION = $('last-result').textContent;
+
 let state = null;
+let maxKeyBytes = 0;
 let descriptions = {};
 let seen = null;               // tables that were there before; at first nothing is known of them
 let path = null;               // the read that is shown among the tables, for a while: they change
@@ -34,7 +40,7 @@ async function control(action, value) {
     const answer = await fetch('control', {method: 'POST', body});
     if (!answer.ok) say((await answer.json()).error);
   } catch (e) {
-    say('The program has ended; start it again and open the address that it prints.');
+    showOffline(ENDED);
   }
 }
 
@@ -198,15 +204,23 @@ function showLast() {
   showSteps($('last'), state.last);
 }
 
+function refuseKey(why) {
+  $('path-result').textContent = why;
+  $('path').replaceChildren();
+  path = null;
+}
+
 async function lookUp(event) {
   event.preventDefault();
+  if (new TextEncoder().encode($('key').value).length > maxKeyBytes) {
+    refuseKey('a key has at most ' + number(maxKeyBytes) + ' bytes');
+    return;
+  }
   try {
     const answer = await fetch('explain?' + new URLSearchParams({key: $('key').value}));
     const operation = await answer.json();
     if (!answer.ok) {
-      $('path-result').textContent = operation.error;
-      $('path').replaceChildren();
-      path = null;
+      refuseKey(operation.error);
       return;
     }
     $('path-result').textContent = operation.subject + ': ' + operation.result + ', '
@@ -222,12 +236,25 @@ async function lookUp(event) {
     pathUntil = Date.now() + 10000;
     if (state) showTables();
   } catch (e) {
-    say('The program has ended; start it again and open the address that it prints.');
+    showOffline(ENDED);
   }
 }
 
+function forgetStore() {
+  seen = null;
+  path = null;
+  for (const id of ['path-result', 'path', 'last', 'events']) $(id).replaceChildren();
+  $('last-result').textContent = NO_OPERATION;
+}
+
+function flush() {
+  const isEmpty = state.engine !== 'map' && state.memtables.every(memtable => memtable.entries === 0);
+  control('flush');
+  if (isEmpty) say('The memtable is empty, so a flush writes no table. Press Step or Play first.');
+}
+
 function show(next) {
-  if (state && next.directory !== state.directory) { seen = null; path = null; }
+  if (state && next.directory !== state.directory) forgetStore();
   state = next;
   showAbout();
   showRate();
@@ -250,6 +277,7 @@ function fill(select, choices, words) {
 
 async function begin() {
   const choices = await (await fetch('choices')).json();
+  maxKeyBytes = choices.maxKeyBytes;
   fill($('engine'), choices.engines, c => c.id);
   fill($('workload'), choices.workloads, c => c.id);
   fill($('pace'), choices.paces, c => c.id);
@@ -257,34 +285,43 @@ async function begin() {
   $('workload').onchange = () => control('workload', $('workload').value);
   $('pace').onchange = () => control('pace', $('pace').value);
   $('play').onclick = () => control(state && state.playing ? 'pause' : 'play');
-  for (const id of ['step', 'flush', 'compact']) $(id).onclick = () => control(id);
+  for (const id of ['step', 'compact']) $(id).onclick = () => control(id);
+  $('flush').onclick = flush;
   $('lookup').onsubmit = lookUp;
   const keys = {p: 'play', s: 'step', f: 'flush', c: 'compact'};
   document.onkeydown = event => {
-    if (event.ctrlKey || event.altKey || event.metaKey || /^(INPUT|SELECT)$/.test(event.target.tagName)) return;
+    if (event.ctrlKey || event.altKey || event.metaKey || event.target.tagName === 'INPUT' || !$('offline').hidden) return;
     if (keys[event.key]) { $(keys[event.key]).click(); event.preventDefault(); }
-    if (/^[1-4]$/.test(event.key)) control('pace', choices.paces[event.key - 1].id);
+    if (/^[1-4]$/.test(event.key)) {
+      $('pace').value = choices.paces[event.key - 1].id;   // a focused list does not follow the state
+      $('pace').onchange();
+    }
     if (event.key === '/') { $('key').focus(); $('key').select(); event.preventDefault(); }
   };
   watch();
 }
 
-function watch() {
-  const states = new EventSource('states');
-  states.onmessage = event => show(JSON.parse(event.data));
-  states.onerror = async () => {
-    $('about').textContent = 'No connection: the program has ended, or is about to answer again.';
-    if (states.readyState !== EventSource.CLOSED) return;   // the browser tries again by itself
-    const asking = new AbortController();                   // it was refused, and an EventSource does not tell why
-    try {
-      const answer = await fetch('states', {signal: asking.signal});
-      if (!answer.ok) $('about').textContent = 'No connection: ' + (await answer.json()).error + '.';
-    } catch (e) {
-      say('The program has ended; start it again and open the address that it prints.');
-    }
-    asking.abort();
-    setTimeout(watch, 3000);
-  };
+/** Shows why the page is no longer live, or with null that it is again. */
+function showOffline(why) {
+  $('offline').hidden = why === null;
+  $('offline').textContent = why === null ? '' : 'No connection: ' + why + '.';
+  document.querySelector('main').inert = why !== null;
+  if (why !== null) $('rate').textContent = '–';
 }
 
-begin().catch(() => say('The program has ended; start it again and open the address that it prints.'));
+async function watch() {
+  let why = null;
+  let next = null;
+  try {
+    const answer = await fetch('state');
+    next = await answer.json();
+    if (!answer.ok) why = next.error;
+  } catch (e) {
+    why = ENDED;
+  }
+  setTimeout(watch, why === null ? POLL_MILLIS : RETRY_MILLIS);
+  showOffline(why);
+  if (why === null && (!state || next.version !== state.version)) show(next);
+}
+
+begin().catch(() => showOffline(ENDED));

@@ -111,7 +111,7 @@ class ViewServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"/", "/states", "/choices", "/explain?key=a", "/view.js"})
+    @ValueSource(strings = {"/", "/state", "/choices", "/explain?key=a", "/view.js"})
     void nothingIsAnsweredToAnotherHost(String target) throws IOException {
         Answer answer = ask("GET", target, "Host: evil.example:" + port + "\r\n", "");
 
@@ -123,7 +123,7 @@ class ViewServerTest {
     @ValueSource(
             strings = {
                 "/",
-                "/states",
+                "/state",
                 "/choices",
                 "/explain?key=a",
                 "/view.js",
@@ -163,7 +163,7 @@ class ViewServerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"POST,/,GET", "PUT,/states,GET", "DELETE,/explain,GET", "OPTIONS,/control,POST", "GET,/control,POST"})
+    @CsvSource({"POST,/,GET", "PUT,/state,GET", "DELETE,/explain,GET", "OPTIONS,/control,POST", "GET,/control,POST"})
     void otherMethodsAreRefused(String method, String target, String allowed) throws IOException {
         Answer answer = ask(method, target, host(), "");
 
@@ -234,29 +234,23 @@ class ViewServerTest {
     }
 
     @Test
-    void statesComeAsTheyAre() throws IOException {
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            BufferedReader lines = statesFrom(socket);
-            JsonObject first = nextState(lines);
-            JsonObject second = nextState(lines);
+    void stateIsTheCurrentOne() throws IOException {
+        long before = session.state().version();
 
-            assertThat(first.get("engine").getAsString()).isEqualTo("lsm");
-            assertThat(second.get("version").getAsLong())
-                    .isGreaterThan(first.get("version").getAsLong());
-        }
+        JsonObject state = state();
+
+        assertThat(state.get("engine").getAsString()).isEqualTo("lsm");
+        assertThat(state.get("version").getAsLong()).isGreaterThanOrEqualTo(before);
     }
 
-    private BufferedReader statesFrom(Socket socket) throws IOException {
-        socket.getOutputStream().write(("GET " + root + "/states HTTP/1.1\r\n" + host() + "\r\n").getBytes(UTF_8));
-        return new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+    private JsonObject state() throws IOException {
+        return JsonParser.parseString(get("/state").body()).getAsJsonObject();
     }
 
-    private static JsonObject nextState(BufferedReader lines) throws IOException {
-        String line = lines.readLine();
-        while (!line.startsWith("data: ")) {
-            line = lines.readLine();
-        }
-        return JsonParser.parseString(line.substring("data: ".length())).getAsJsonObject();
+    @Test
+    void refusalOfAPageIsPlainText() throws IOException {
+        assertThat(ask("GET", "/gone", host() + "Accept: text/html,*/*\r\n", "").body())
+                .isEqualTo("kv view: there is nothing at /gone\n");
     }
 
     @Test
@@ -270,15 +264,10 @@ class ViewServerTest {
         server = ViewServer.start(session, 0);
         meet();
 
-        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            JsonObject level = nextState(statesFrom(socket))
-                    .getAsJsonArray("levels")
-                    .get(0)
-                    .getAsJsonObject();
-            JsonObject table = level.getAsJsonArray("tables").get(0).getAsJsonObject();
+        JsonObject level = state().getAsJsonArray("levels").get(0).getAsJsonObject();
+        JsonObject table = level.getAsJsonArray("tables").get(0).getAsJsonObject();
 
-            assertThat(table.get("first").getAsString()).isEqualTo("\\xFFk\\xFE");
-        }
+        assertThat(table.get("first").getAsString()).isEqualTo("\\xFFk\\xFE");
     }
 
     @Test
@@ -288,7 +277,13 @@ class ViewServerTest {
         meet();
 
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
-            nextState(statesFrom(socket));
+            // The only thread agrees to a body, and then waits for it.
+            socket.getOutputStream()
+                    .write(("POST " + root + "/control HTTP/1.1\r\n" + host()
+                                    + "Content-Type: application/x-www-form-urlencoded\r\nContent-Length: 9\r\nExpect: 100-continue\r\n\r\n")
+                            .getBytes(UTF_8));
+            assertThat(new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8)).readLine())
+                    .contains("100");
 
             assertThat(get("/choices"))
                     .returns(503, Answer::status)
