@@ -299,6 +299,7 @@ class LayersIT {
                 classes,
                 "kvstore.cluster.",
                 "contacts",
+                "health",
                 "state",
                 "group",
                 "ratis",

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.EntryCount;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.members.Quorum;
 import kvstore.cluster.members.RemovalRule;
 import kvstore.cluster.node.NodeName;
@@ -236,12 +237,19 @@ final class ClusterProblems {
                 .filter(group -> !group.getSparesList().contains(id) && RemovalRule.lists(group, id))
                 .flatMap(group -> group.getSparesList().stream())
                 .filter(learner -> state.nodes().stream()
-                        .noneMatch(node -> node.self().getId().equals(learner)
-                                && node.status().isEmpty()))
+                        .noneMatch(node -> node.self().getId().equals(learner) && !mayBePromoted(node)))
                 .findFirst()
                 .map(learner -> "; if it does not come back, promote the learner " + NodeName.of(learner)
                         + " with 'kv cluster remove " + away.name() + "'")
                 .orElse("");
+    }
+
+    private static boolean mayBePromoted(NodeState learner) {
+        return learner.status()
+                .filter(status -> learner.groups().stream()
+                        .limit(1)
+                        .allMatch(first -> Health.of(status, first).allowsPromotion()))
+                .isPresent();
     }
 
     private List<String> troublesOf(NodeState node) {

@@ -17,8 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Escaping;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.node.NodeName;
-import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.state.RestorePhase;
 import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.GroupStatus;
@@ -298,7 +298,7 @@ public final class ClusterReport {
                             .filter(GroupStatus::hasDamage)
                             .map(replica -> replica.getDamage().getFile())
                             .toList());
-            fields.put("disk_stalled", Fitness.hasStalledDisk(status));
+            fields.put("disk_stalled", Health.hasStalledDisk(status));
             fields.put("joining", node.isJoining());
             fields.put(
                     "membership_conflicts",

@@ -2,6 +2,7 @@ package kvstore.cli.cluster;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -16,6 +17,7 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.GroupStatus;
@@ -245,15 +247,38 @@ public final class ConnectedNodes implements ClusterNodes {
         }
     }
 
-    /** Returns the address of the first node that responds and is a member of the cluster. */
+    /** Like {@link #ask}, for a question that may be repeated: after a failure, it goes to each other known node. */
+    <T> T askInTurn(Question<T> question) throws IOException {
+        Set<String> addresses = new LinkedHashSet<>(List.of(any()));
+        addresses.addAll(known);
+        List<IOException> failures = new ArrayList<>();
+        for (String address : addresses) {
+            try (NodeClient node = new NodeClient(address, login)) {
+                return question.ask(node);
+            } catch (IOException e) {
+                failures.add(e);
+            }
+        }
+        throw failures.get(0);
+    }
+
+    /** Returns the address of the first member that responds. Prefers one that knows a leader, and whose disk works. */
     String any() throws IOException {
         for (Duration timeout : List.of(TIMEOUT, LONG_TIMEOUT)) {
+            List<String> unhealthy = new ArrayList<>();
             for (String address : List.copyOf(known)) {
                 Optional<NodeStatus> status = statusOf(address, login, timeout).filter(NodeState::belongs);
                 if (status.isPresent()) {
-                    status.get().getGroups(0).getMembersList().forEach(member -> known.add(member.getAddress()));
-                    return address;
+                    GroupStatus first = status.get().getGroups(0);
+                    first.getMembersList().forEach(member -> known.add(member.getAddress()));
+                    if (!first.getLeader().isEmpty() && !Health.hasStalledDisk(status.get())) {
+                        return address;
+                    }
+                    unhealthy.add(address);
                 }
+            }
+            if (!unhealthy.isEmpty()) {
+                return unhealthy.get(0);
             }
         }
         throw NoResponseDiagnosis.at(given, login);

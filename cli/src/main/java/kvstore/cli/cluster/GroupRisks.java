@@ -10,9 +10,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.members.Quorum;
 import kvstore.cluster.node.NodeName;
-import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.PlacedGroup;
 
@@ -95,7 +95,7 @@ final class GroupRisks {
         if (node.status().isEmpty()) {
             return Optional.of(state.isBeingReplaced(node) ? " is being replaced" : IS_MISSING);
         }
-        if (Fitness.hasStalledDisk(node.status().get())) {
+        if (Health.hasStalledDisk(node.status().get())) {
             return Optional.of(" has a disk that does not respond");
         }
         return switch (quorum.stateOn(node.status().get())) {

@@ -3,6 +3,7 @@ package kvstore.cli.cluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import kvstore.cluster.members.ReplacementRecord;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
@@ -31,8 +32,14 @@ public record NodeJoin(String addresses, Optional<String> name, String replaces)
         boolean hasBegun = ClusterNode.isNode(directory, RealDisk.instance());
         if (hasBegun) {
             ClusterNode node = ClusterNode.start(directory, options);
-            if (isComplete(node.status(), replaces)) {
-                return node;
+            try {
+                if (isComplete(node, new ReplacementRecord(directory, RealDisk.instance()))) {
+                    return node;
+                }
+            } catch (IOException | RuntimeException e) {
+                try (node) {
+                    throw e;
+                }
             }
             node.close();
         }
@@ -40,6 +47,14 @@ public record NodeJoin(String addresses, Optional<String> name, String replaces)
         String through = cluster.any();
         Member self = hasBegun ? place : named(place, cluster);
         return ClusterNode.join(directory, self, through, replaces, options);
+    }
+
+    private boolean isComplete(ClusterNode node, ReplacementRecord record) throws IOException {
+        boolean isComplete = isComplete(node.status(), record.resolve(replaces));
+        if (isComplete) {
+            record.keep(replaces, ""); // for a node that has joined without the record
+        }
+        return isComplete;
     }
 
     /** Returns whether a node is a member, and the node that it replaces is not. A sharded cluster has both for a time. */
@@ -62,7 +77,7 @@ public record NodeJoin(String addresses, Optional<String> name, String replaces)
             throw new IllegalArgumentException("the other nodes cannot reach this one at " + place.getAddress()
                     + "; set --address to this machine's address in their network");
         }
-        String chosen = cluster.ask(node -> node.nameForNew(name.orElse(""), replaces));
+        String chosen = cluster.askInTurn(node -> node.nameForNew(name.orElse(""), replaces));
         return place.toBuilder().setId(NodeName.newId(chosen)).build();
     }
 

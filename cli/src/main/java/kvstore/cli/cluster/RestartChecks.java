@@ -8,10 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.members.Quorum.ReplicaState;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.NodeName;
-import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.peers.LinkFaults;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
@@ -80,7 +80,7 @@ public final class RestartChecks {
             return "first start " + String.join(", ", away);
         }
         for (NodeState node : state.nodes()) {
-            if (node.status().filter(Fitness::hasStalledDisk).isPresent()) {
+            if (node.status().filter(Health::hasStalledDisk).isPresent()) {
                 return "first check the disk of " + node.name();
             }
         }

@@ -112,6 +112,12 @@ public interface Consensus<E, R> extends Closeable {
      */
     void change(Configuration wanted) throws IOException;
 
+    /**
+     * Makes a {@link #change} that waits for this new member to catch up throw {@link MemberUnreachableException}. Does
+     * nothing if there is no such change. May be called during the change.
+     */
+    default void abandonCatchUp(String id) throws IOException {}
+
     /** Transfers leadership to another voter, and returns once that voter is the leader. */
     void handOver(String id) throws IOException;
 

@@ -61,6 +61,10 @@ public enum TimingOption {
 
     /** How long a membership change waits for the previous leader's change to finish. */
     RECONFIGURATION_TIMEOUT(10),
+    /** How long a new member whose disk is stalled may make no progress, before the leader stops adding it. */
+    STALLED_JOIN_TIMEOUT(20),
+    /** The same for any other new member. The time that verifying the group's data takes is added. */
+    IDLE_JOIN_TIMEOUT(90),
     /** How long the name of a joining node stays reserved. The node may need a long time to catch up. */
     NAME_RESERVATION(3600),
     /** The staleness at which a replica starts to check whether it is still a member of its group. */

@@ -55,6 +55,11 @@ public final class GroupConfiguration {
         log.change(new Configuration(Peers.of(wanted.voters()), Peers.of(wanted.learners())));
     }
 
+    /** As {@link Consensus#abandonCatchUp}. */
+    public void abandonCatchUp(String id) throws IOException {
+        log.abandonCatchUp(id);
+    }
+
     /** Returns whether a membership change is still uncommitted. */
     public boolean isChanging() {
         return log.isChanging();

@@ -74,6 +74,9 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     /** Whether {@link #durable} is frozen, because a repair needs the log after it. */
     private volatile boolean retainsLog;
 
+    /** The entry that a repair needs to be delivered. */
+    private volatile long awaited = LogPosition.NONE.index();
+
     private volatile BooleanSupplier hasIntactPeer = () -> false;
 
     /** @param source provides a snapshot when log entries that this member needs are no longer available */
@@ -145,6 +148,18 @@ public final class StoreMachine implements StateMachine<LogEntry, GroupStore.App
     /** Returns whether a committed entry is being applied. Does not block, even if that entry hangs. */
     public boolean isApplying() {
         return !isStalled() && delivered > applied.get();
+    }
+
+    /**
+     * Returns the number of entries that a stall or a repair keeps in the log; 0 while a repair needs further ones to reach
+     * its snapshot. Does not block.
+     */
+    public long pinnedEntries() {
+        return (isStalled() || retainsLog) && delivered >= awaited ? delivered - durable.index() : 0;
+    }
+
+    void setAwaited(long index) {
+        awaited = index;
     }
 
     FetchedSnapshot fetched() {

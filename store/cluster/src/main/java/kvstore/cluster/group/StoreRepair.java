@@ -74,6 +74,7 @@ public final class StoreRepair {
 
     private void awaitDelivery(long index) throws IOException {
         long started = System.nanoTime();
+        machine.setAwaited(index);
         while (machine.delivered() < index) {
             snapshot.requireOpen();
             if (log.awaitsSnapshot() || timing.hasElapsed(CATCH_UP_TIMEOUT, started)) {

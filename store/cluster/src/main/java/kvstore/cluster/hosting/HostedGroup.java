@@ -18,13 +18,14 @@ import kvstore.cluster.members.Membership;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.members.OwnMembership;
 import kvstore.cluster.members.Voters;
+import kvstore.cluster.peers.HealthMonitor;
 import kvstore.cluster.peers.Housekeeping;
-import kvstore.cluster.peers.IsolatedLeader;
 import kvstore.cluster.peers.LeaderOnly;
 import kvstore.cluster.peers.Leadership;
 import kvstore.cluster.peers.Neighbours;
 import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.peers.QuorumDiagnosis;
+import kvstore.cluster.peers.Resignation;
 import kvstore.cluster.peers.SnapshotFetcher;
 import kvstore.cluster.peers.SnapshotSpace;
 import kvstore.cluster.peers.SnapshotTransfer;
@@ -56,7 +57,8 @@ public final class HostedGroup implements Closeable {
     private final QuorumDiagnosis quorum;
     private final LeaderOnly leader;
     private final Leadership leadership;
-    private final Stalls stalls;
+    private final HealthMonitor monitor;
+    private final Resignation resignation;
     private final Voters voters;
     private final Membership membership;
     private final OwnMembership place;
@@ -93,8 +95,9 @@ public final class HostedGroup implements Closeable {
         log.preferLogWhen(() -> first && member.placement().getVersion() > 0);
         this.quorum = new QuorumDiagnosis(member, neighbours, first);
         this.leader = new LeaderOnly(identity.self().getId(), member, quorum);
-        this.leadership = new Leadership(member, neighbours, shared);
-        this.stalls = new Stalls(log, machine, member, leadership, shared.diskCalls());
+        this.monitor = new HealthMonitor(log, machine, member, neighbours, shared);
+        this.leadership = new Leadership(member, neighbours, monitor);
+        this.resignation = new Resignation(member, neighbours, monitor, leadership, log::setResigning);
         this.voters = new Voters(member, neighbours, leadership);
         this.membership = new Membership(identity, member, voters, leader);
         this.place = new OwnMembership(identity.self(), member, membership, neighbours.freshness());
@@ -105,6 +108,7 @@ public final class HostedGroup implements Closeable {
         machine.retryReadsWhile(neighbours::hasIntactPeer);
         RepairSources sources = RepairSources.of(member.group(), neighbours::members, member.contacts(), disk);
         this.repair = new ReplicaRepair(directory, disk, log, machine, sources, driver);
+        log.limitUnpurgeable(machine::pinnedEntries);
         // A stalled replica cannot compact its log, and must leave enough space for the node to run.
         log.declineEntriesWhen(
                 () -> machine.health() == ReplicaHealth.STALLED && SnapshotSpace.isExhausted(directory, disk));
@@ -168,18 +172,14 @@ public final class HostedGroup implements Closeable {
         repeat("cannot check the health of the other nodes", neighbours::look);
         repeat("cannot announce this node's new address to the other nodes", place::tellAddress);
         repeat("cannot check the free space of the nodes", disks::look);
-        repeat(
-                "cannot transfer leadership away from this node, which is cut off from a quorum",
-                new IsolatedLeader(member, neighbours, leadership)::check);
         repeat("cannot compact the Raft log, so it keeps growing", member::shortenLog);
         repeat(
                 "cannot advance the log watermark, so a loss of the last log entries would go undetected",
                 log::raiseWatermark);
         repeat("cannot run the consistency check between replicas", consistency::look);
         repeat("cannot contain the corruption of a replica", repair::check);
-        repeat(
-                "cannot transfer leadership away from this node, whose disk is faulty or nearly full",
-                leadership::resignIfUnfit);
+        repeat("cannot decide whether this node should keep leading", resignation::decide);
+        repeat("cannot transfer leadership away from this node, which is unhealthy or cut off", resignation::transfer);
     }
 
     /** Schedules a periodic task that runs only while the member is alive. */
@@ -222,8 +222,8 @@ public final class HostedGroup implements Closeable {
         return housekeeping;
     }
 
-    public Stalls stalls() {
-        return stalls;
+    public HealthMonitor monitor() {
+        return monitor;
     }
 
     public Leadership leadership() {

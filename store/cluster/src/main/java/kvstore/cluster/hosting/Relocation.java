@@ -15,10 +15,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.Members;
+import kvstore.cluster.health.Fitness;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.members.RemovalRule;
 import kvstore.cluster.members.VoterChange;
 import kvstore.cluster.peers.Connectivity;
-import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.peers.Leadership;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.AwayNode;
@@ -97,7 +98,7 @@ final class Relocation {
                 List<Member> others = now.voters().stream()
                         .filter(voter -> !voter.getId().equals(node.getNode()))
                         .toList();
-                requireIntactQuorum(now, ids(others), group.voters().present());
+                requireIntactQuorum(now, ids(others), group.voters().working());
                 group.voters()
                         .change(members -> members.equals(now)
                                 ? Optional.of(new Members(others, now.learners()))
@@ -136,7 +137,7 @@ final class Relocation {
     }
 
     private void move(List<String> wanted, Members now) throws IOException {
-        Set<String> present = group.voters().present();
+        Set<String> present = group.voters().working();
         VoterChange change = new VoterChange(wanted, ids(now.voters()), group.place()::isSelf, present);
         Set<String> next = change.next(ready(change.missing()));
         if (next.equals(ids(now.voters())) && now.learners().isEmpty()) {
@@ -207,6 +208,7 @@ final class Relocation {
     /** Returns the nodes that have started the group and can receive its data. */
     private Set<String> ready(Collection<String> missing) {
         return statusesOf(missing).values().stream()
+                .filter(status -> !Health.hasStalledDisk(status))
                 .filter(status -> status.getGroupsList().stream()
                         .anyMatch(copy ->
                                 copy.getGroup().equals(group.id()) && copy.getRole() != GroupStatus.Role.STOPPED))

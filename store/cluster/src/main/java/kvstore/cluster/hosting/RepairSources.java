@@ -10,7 +10,8 @@ import java.util.function.Supplier;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.group.StateSource;
-import kvstore.cluster.peers.Fitness;
+import kvstore.cluster.health.Fitness;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.peers.SnapshotFetcher;
 import kvstore.cluster.v1.GroupStatus;
@@ -68,7 +69,7 @@ public record RepairSources(
                     damaged++;
                 } else if (replica.getGroup().equals(group)
                         && !replica.getWithoutLog()
-                        && Fitness.of(node, replica) == Fitness.FIT) {
+                        && Health.of(node, replica).fitness() == Fitness.FIT) {
                     applied.put(peer, replica.getApplied());
                 }
             }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupMember;
@@ -34,9 +35,11 @@ public final class JoiningNode {
 
     private final Member self;
     private final GroupMember member;
+    private final ReplacementRecord replaced;
 
-    public JoiningNode(Member self, GroupMember member) {
+    public JoiningNode(Member self, GroupMember member, ReplacementRecord replaced) {
         this.self = self;
+        this.replaced = replaced;
         this.member = member;
     }
 
@@ -47,35 +50,53 @@ public final class JoiningNode {
      * @param listener receives each new state of the join
      */
     public void join(PeerClient cluster, String replaces, Consumer<JoinStatus> listener) throws IOException {
-        String old = replaces.isEmpty() ? "" : idOf(replaces, cluster.members().getMembersList(), self);
+        List<Member> members = cluster.members().getMembersList();
+        String meant = replaced.resolve(replaces);
+        String old = meant.isEmpty() ? "" : idOf(meant, members, self);
+        replaced.keep(replaces, old);
+        List<String> addresses = Stream.concat(
+                        Stream.of(cluster.address()),
+                        members.stream()
+                                .filter(other -> !other.getId().equals(self.getId())
+                                        && !other.getId().equals(old))
+                                .map(Member::getAddress))
+                .distinct()
+                .toList();
         JoinRequest request = JoinRequest.newBuilder()
                 .setLogVersion(ClusterVersion.NEWEST)
                 .setMember(self)
                 .setReplaces(old)
                 .build();
-        boolean learner = enter(cluster, request, listener).getSparesList().contains(self.getId());
+        boolean learner = enter(addresses, request, listener).getSparesList().contains(self.getId());
         while (!knowsItsPlace(learner, old)) { // the new configuration arrives through the log
             RetryDelay.millis(PAUSE_MILLIS, "the node had joined");
         }
     }
 
-    private boolean knowsItsPlace(boolean learner, String replaced) {
+    private boolean knowsItsPlace(boolean learner, String old) {
         Members members = member.configuration().members();
-        return !members.has(replaced) && (learner ? members.has(self.getId()) : members.isVoter(self.getId()));
+        return !members.has(old) && (learner ? members.has(self.getId()) : members.isVoter(self.getId()));
     }
 
     /**
-     * Sends the request with retries, because the leader may change meanwhile. A blocked replacement is retried without
-     * limit, because shards may already depend on this node.
+     * Sends the request to the addresses in turn, because the leader may change, and a node may hang. A blocked replacement is
+     * retried without limit, because shards may already depend on this node.
      */
-    private static JoinReply enter(PeerClient cluster, JoinRequest request, Consumer<JoinStatus> listener)
+    private JoinReply enter(List<String> addresses, JoinRequest request, Consumer<JoinStatus> listener)
             throws IOException {
         JoinStatus.Builder state = STARTED.toBuilder().setReplaces(request.getReplaces());
         listener.accept(state.build());
         int failures = 0;
         while (true) {
-            try {
+            try (PeerClient cluster = new PeerClient(
+                    addresses.get(failures % addresses.size()),
+                    member.contacts().login())) {
                 return cluster.join(request);
+            } catch (IllegalArgumentException e) {
+                LOG.warn(
+                        "the join has failed: {}",
+                        e.getMessage()); // now, because the node cannot close while its disk hangs
+                throw e;
             } catch (IOException e) {
                 Optional<String> reason = RemovalBlockedException.reasonIn(e);
                 if (reason.isEmpty() && ++failures == ATTEMPTS) {

@@ -127,7 +127,7 @@ public final class Membership {
         }
         if (member.placement().getVersion() > 0) {
             add(joining);
-            if (!isSelf(old) && !voters.present().contains(old.getId())) {
+            if (!isSelf(old) && !voters.working().contains(old.getId())) {
                 // Restores the fault tolerance of this group first, because the drain can take hours.
                 voters.change(now -> now.isVoter(old.getId()) && !now.isVoter(joining.getId())
                         ? Optional.of(now.withoutVote(old).withVote(joining))
@@ -143,6 +143,8 @@ public final class Membership {
                 voters.change(new Entry(request, policy));
                 return reply();
             });
+        } catch (StalledJoinException e) {
+            throw e;
         } catch (IllegalArgumentException e) { // such as a lack of space; a rejection would stop the new node
             throw new RemovalBlockedException(old.getId(), e);
         }
@@ -201,13 +203,13 @@ public final class Membership {
             }
             if (now.has(request.getReplaces())) {
                 Members left = now.withInPlaceOf(request.getReplaces(), joining);
-                Set<String> present = new HashSet<>(voters.present());
+                Set<String> present = new HashSet<>(voters.working());
                 present.add(joining.getId());
                 requireIntactQuorum(left, present, request.getReplaces());
                 return Optional.of(left);
             }
             if (ready == null) {
-                ready = new ArrayList<>(voters.present());
+                ready = new ArrayList<>(voters.working());
                 ready.remove(joining.getId());
                 ready.add(joining.getId()); // listed last: it has only just caught up, so other nodes are preferred
             }
@@ -241,7 +243,7 @@ public final class Membership {
     }
 
     private Members without(String leaving, Members now) throws IOException {
-        Set<String> present = voters.present();
+        Set<String> present = voters.working();
         Members left = now.without(leaving, present);
         requireMajority(left, present, NodeIds.nameOf(leaving));
         requireIntactQuorum(left, present, leaving);
@@ -272,7 +274,7 @@ public final class Membership {
                     + missing.stream()
                             .map(voter -> NodeIds.nameOf(voter.getId()))
                             .collect(Collectors.joining(" and "))
-                    + " cannot be reached; start that first, or remove it instead");
+                    + " cannot be reached or is stalled; start or repair that first, or remove it instead");
         }
     }
 
@@ -285,7 +287,7 @@ public final class Membership {
                     name + " is the only node, and has the only copy of the data; 'kv cluster add' adds another one");
         }
         if (members.voters().size() == 1) {
-            Set<String> present = voters.present();
+            Set<String> present = voters.working();
             Member heir = members.learners().stream()
                     .filter(learner -> present.contains(learner.getId()))
                     .findFirst()
@@ -356,12 +358,14 @@ public final class Membership {
                     + " is a learner (spare) and has no vote, so it cannot lead; it can become a voter when"
                     + " another node joins or leaves");
         }
-        if (!voters.present().contains(next.getId())) {
-            throw new IllegalArgumentException(name + " cannot be reached or is far behind, so it cannot lead now");
-        }
+
+        boolean isWorking = voters.working().contains(next.getId()); // also refreshes its health
         if (voters.leadership().isStalled(next.getId())) {
             throw new IllegalArgumentException(
                     name + " is stalled, so it cannot lead now; 'kv cluster status' shows why");
+        }
+        if (!isWorking) {
+            throw new IllegalArgumentException(name + " cannot be reached or is far behind, so it cannot lead now");
         }
         voters.leadership().transferTo(next.getId());
         return next.getId();

@@ -2,8 +2,9 @@ package kvstore.cluster.members;
 
 import java.util.Collection;
 import java.util.List;
+import kvstore.cluster.health.Fitness;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.peers.Connectivity;
-import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
@@ -73,17 +74,15 @@ public final class Quorum {
 
     /** Returns whether a reachable node counts toward the quorum. */
     public boolean counts(NodeStatus node) {
-        return voters.contains(node.getNode())
-                && stateOn(node) == ReplicaState.WORKING
-                && !Fitness.hasStalledDisk(node);
+        return voters.contains(node.getNode()) && stateOn(node) == ReplicaState.WORKING && !Health.hasStalledDisk(node);
     }
 
     /** Returns whether a reachable node counts toward the quorum, and could also serve the group's data. */
     public boolean countsAsFit(NodeStatus node) {
         return counts(node)
                 && node.getGroupsList().stream()
-                        .anyMatch(replica ->
-                                replica.getGroup().equals(group) && Fitness.of(node, replica) == Fitness.FIT);
+                        .anyMatch(replica -> replica.getGroup().equals(group)
+                                && Health.of(node, replica).fitness() == Fitness.FIT);
     }
 
     /** Returns whether too few of these nodes count toward the quorum and reach each other. False if the voters are unknown. */

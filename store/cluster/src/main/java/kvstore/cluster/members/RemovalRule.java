@@ -7,7 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import kvstore.cluster.contacts.Contacts;
-import kvstore.cluster.peers.Fitness;
+import kvstore.cluster.health.Fitness;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.Member;
@@ -141,9 +142,10 @@ public final class RemovalRule {
 
     /** A node that has not reported the replica is fit, because it has reported no fault either. */
     private Fitness fitness(String group, String node) {
-        return Fitness.of(
-                nodes.getOrDefault(node, NodeStatus.getDefaultInstance()),
-                replica(group, node).orElse(GroupStatus.getDefaultInstance()));
+        return Health.of(
+                        nodes.getOrDefault(node, NodeStatus.getDefaultInstance()),
+                        replica(group, node).orElse(GroupStatus.getDefaultInstance()))
+                .fitness();
     }
 
     private Optional<GroupStatus> replica(String group, String node) {

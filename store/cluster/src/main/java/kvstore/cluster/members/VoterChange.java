@@ -23,7 +23,7 @@ import kvstore.cluster.contacts.NodeIds;
  * @param wanted the IDs of the desired members
  * @param voters the IDs of the current voters
  * @param isLeader tests whether a voter is the leader
- * @param present the peers that are reachable and up to date
+ * @param present the peers that are reachable and up to date, and whose disks work
  */
 public record VoterChange(List<String> wanted, Set<String> voters, Predicate<String> isLeader, Set<String> present) {
     /** Returns the desired members that have no replica yet. */

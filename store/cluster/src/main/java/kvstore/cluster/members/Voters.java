@@ -2,25 +2,39 @@ package kvstore.cluster.members;
 
 import java.io.IOException;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import kvstore.cluster.contacts.NodeIds;
+import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupConfiguration;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
+import kvstore.cluster.health.LeaderRule;
+import kvstore.cluster.peers.Housekeeping;
 import kvstore.cluster.peers.Leadership;
+import kvstore.cluster.peers.Neighbour;
 import kvstore.cluster.peers.Neighbours;
+import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.v1.Member;
+import kvstore.cluster.v1.NodeStatus;
 import kvstore.consensus.MemberUnreachableException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Leader-side membership changes. Thread-safe; changes are serialized. */
+/**
+ * Leader-side membership changes. Each step must pass the {@link StepRule}, and ends if its new member makes no progress.
+ * Thread-safe; changes are serialized.
+ */
 public final class Voters {
     private static final Logger LOG = LoggerFactory.getLogger(Voters.class);
+
+    private static final long POLL_MILLIS = 20;
 
     private final GroupMember member;
     private final GroupConfiguration configuration;
@@ -69,9 +83,24 @@ public final class Voters {
         return found.get(0);
     }
 
-    /** See {@link Neighbours#present}. */
-    public Set<String> present() throws IOException {
-        return neighbours.present();
+    /**
+     * Returns the {@linkplain Neighbours#present present} peers that could vote now: the voters that count for a quorum, and
+     * the learners that may be promoted.
+     */
+    public Set<String> working() throws IOException {
+        Set<String> working = new HashSet<>(neighbours.present());
+        Members members = members();
+        working.retainAll(peersWhere(peer -> members.isVoter(peer.member().getId())
+                ? peer.health().countsForQuorum()
+                : peer.health().allowsPromotion()));
+        return working;
+    }
+
+    private Set<String> peersWhere(Predicate<Neighbour> test) {
+        return neighbours.current().stream()
+                .filter(test)
+                .map(peer -> peer.member().getId())
+                .collect(Collectors.toSet());
     }
 
     public Leadership leadership() {
@@ -117,7 +146,8 @@ public final class Voters {
             member.writeNothing(); // a group that was never written to has no state to transfer
             Members now = members();
             for (Optional<Members> next = steps.after(now); next.isPresent(); next = steps.after(now)) {
-                configuration.change(next.get());
+                awaitWorkingQuorum(now, next.get());
+                take(now, next.get());
                 promoted |= hasVoterAmong(now.learners(), next.get());
                 now = members();
             }
@@ -128,6 +158,65 @@ public final class Voters {
             if (promoted) {
                 renewLeader(before);
             }
+        }
+    }
+
+    /** The evidence is a recent entry, because a disk that hangs goes unnoticed until it has to store one. */
+    private void awaitWorkingQuorum(Members now, Members next) throws IOException {
+        long index = member.applied();
+        long started = System.nanoTime();
+        long timeoutNanos = LeaderRule.resignationDelay(member.timing()).toNanos();
+        while (true) {
+            Set<String> working = new HashSet<>(neighbours.storedUpTo(index, started));
+            working.add(neighbours.selfId());
+            Optional<String> obstacle = StepRule.obstacle(now, next, working);
+            if (obstacle.isEmpty()) {
+                return;
+            }
+            working.addAll(peersWhere(peer -> peer.health().countsForQuorum()));
+            boolean isHopeless = StepRule.obstacle(now, next, working).isPresent();
+            if (isHopeless || System.nanoTime() - started > timeoutNanos) {
+                throw new IOException(obstacle.get() + "; check 'kv cluster status', and try again");
+            }
+            neighbours.look();
+            RetryDelay.millis(POLL_MILLIS, "the voters had stored the log");
+        }
+    }
+
+    private void take(Members now, Members next) throws IOException {
+        Optional<Member> newcomer =
+                next.all().stream().filter(node -> !now.has(node.getId())).findFirst();
+        if (newcomer.isPresent()) {
+            add(newcomer.get(), next);
+        } else {
+            configuration.change(next);
+        }
+    }
+
+    /** Gives up on a newcomer that makes no progress, because all other changes wait meanwhile. */
+    private void add(Member newcomer, Members next) throws IOException {
+        String id = newcomer.getId();
+        long snapshotBytes =
+                member.use(store -> store.stats().value("table_size").orElseThrow());
+        CatchUpProgress progress =
+                new CatchUpProgress(member.group(), snapshotBytes, member.timing(), System::nanoTime);
+        AtomicReference<String> abandoned = new AtomicReference<>("");
+        try (Housekeeping watch = new Housekeeping(LOG::warn)) {
+            watch.repeat("cannot check the progress of " + NodeIds.nameOf(id), () -> {
+                Optional<String> reason = progress.observe(NodeStatuses.of(List.of(newcomer), member.contacts())
+                        .getOrDefault(id, NodeStatus.getDefaultInstance()));
+                if (reason.isPresent()) {
+                    abandoned.set(reason.get());
+                    configuration.abandonCatchUp(id);
+                }
+            });
+            configuration.change(next);
+        } catch (MemberUnreachableException e) {
+            String reason = String.valueOf(abandoned.get());
+            if (reason.isEmpty()) {
+                throw e;
+            }
+            throw new StalledJoinException(id, reason, e);
         }
     }
 
@@ -142,8 +231,10 @@ public final class Voters {
     public void complete(PromotionPolicy policy) throws IOException {
         List<String> learners = members().learners().stream().map(Member::getId).toList();
         if (member.leads() && policy.nextPromotion(members(), learners).isPresent() && !changing.isLocked()) {
-            Set<String> present = present();
-            changeUnlessBusy(now -> policy.nextPromotion(now, present));
+            Set<String> working = working();
+            if (policy.nextPromotion(members(), working).isPresent()) {
+                changeUnlessBusy(now -> policy.nextPromotion(now, working));
+            }
         }
     }
 

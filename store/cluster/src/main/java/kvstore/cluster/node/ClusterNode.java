@@ -26,6 +26,7 @@ import kvstore.cluster.members.CloneWatch;
 import kvstore.cluster.members.JoinDiagnosis;
 import kvstore.cluster.members.JoiningNode;
 import kvstore.cluster.members.NodeIdentity;
+import kvstore.cluster.members.ReplacementRecord;
 import kvstore.cluster.peers.Housekeeping;
 import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.peers.NodeStatuses;
@@ -110,7 +111,6 @@ public final class ClusterNode implements Closeable {
         this.status = new StatusReport(
                 directory,
                 disk,
-                shared.diskCalls(),
                 identity,
                 groups,
                 leadership,
@@ -136,7 +136,7 @@ public final class ClusterNode implements Closeable {
         housekeeping.repeat("cannot measure the progress of the logs", () -> {
             shared.diskCalls().sample();
             for (HostedGroup group : groups.all()) {
-                group.stalls().sample();
+                group.monitor().sample();
             }
         });
         first.member().whenPlaced(housekeeping.repeat("cannot update the replicas on this node", this::updateReplicas));
@@ -322,7 +322,7 @@ public final class ClusterNode implements Closeable {
             }
             ClusterNode node = start(directory, options, true);
             try {
-                node.enter(cluster, known.getMembersList(), replaces);
+                node.enter(cluster, known.getMembersList(), new ReplacementRecord(directory, disk), replaces);
                 node.leadership.warmUp();
                 node.status.setJoin(JoinStatus.getDefaultInstance());
                 return node;
@@ -334,14 +334,15 @@ public final class ClusterNode implements Closeable {
         }
     }
 
-    private void enter(NodeClient cluster, List<Member> members, String replaces) throws IOException {
+    private void enter(NodeClient cluster, List<Member> members, ReplacementRecord record, String replaces)
+            throws IOException {
         HostedGroup first = groups.first();
         JoinDiagnosis diagnosis = new JoinDiagnosis(members, first.member().contacts(), status);
         Closeable probing = first.neighbours().linkMonitor().include(members);
         try (probing;
                 Housekeeping diagnosing = new Housekeeping(LOG::warn)) {
             diagnosing.repeat("cannot check the links of this node", () -> status.setBrokenLinks(diagnosis.check()));
-            new JoiningNode(identity.self(), first.member()).join(cluster, replaces, status::setJoin);
+            new JoiningNode(identity.self(), first.member(), record).join(cluster, replaces, status::setJoin);
         }
     }
 

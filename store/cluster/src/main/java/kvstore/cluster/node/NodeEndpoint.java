@@ -172,27 +172,22 @@ final class NodeEndpoint extends NodeGrpc.NodeImplBase implements Closeable {
         try {
             return groups.find(probe.getGroup())
                     .filter(group -> group.member().isAlive())
-                    .map(group -> stateOf(group.member())
-                            .setQuorumUnreachable(group.neighbours().isQuorumUnreachable())
-                            .setLeaderUnreachable(group.neighbours().isLeaderUnreachable())
-                            .setDiskStalled(group.stalls().isDiskStalled())
-                            .setRound(probe.getRound())
-                            .build());
+                    .map(group -> stateOf(group).setRound(probe.getRound()).build());
         } catch (IllegalStateException e) {
             LOG.debug("a replica was closed during a probe", e);
             return Optional.empty();
         }
     }
 
-    private ConfirmReply.Builder stateOf(GroupMember member) {
-        ConfirmReply.Builder reply = ConfirmReply.newBuilder();
+    private static ConfirmReply.Builder stateOf(HostedGroup group) {
+        GroupMember member = group.member();
+        ConfirmReply.Builder reply = group.monitor().health().toReply();
         if (member.applied() >= 0) { // omit for a recreated, empty replica: its old log may have been longer
             reply.setLastIndex(member.lastIndex()).setApplied(member.applied());
         }
         return reply.setTerm(member.term())
-                .setHealth(member.health())
-                .setNamesReceivers(true)
-                .setDiskFull(status.isFull());
+                .setLeaderUnreachable(group.neighbours().isLeaderUnreachable())
+                .setNamesReceivers(true);
     }
 
     private void hangUp(StreamObserver<ConfirmReply> asker) {

@@ -13,12 +13,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
+import kvstore.cluster.health.Stalls;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.hosting.HostedGroups;
-import kvstore.cluster.hosting.Stalls;
 import kvstore.cluster.members.JoinDiagnosis;
 import kvstore.cluster.members.NodeIdentity;
-import kvstore.cluster.peers.DiskCalls;
 import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.IndexMemory;
@@ -42,11 +41,8 @@ final class StatusReport implements Supplier<NodeStatus> {
     /** A lock of this age has outlasted a normal failover. */
     private static final Duration STUCK_LOCK = Duration.ofSeconds(5);
 
-    /** By this time, a leader has been replaced if another node could commit. */
-    private static final Duration MAX_STALL = DiskCalls.MAX_STALL;
-
     private final DiskUse diskUse;
-    private final DiskCalls diskCalls;
+
     private final NodeIdentity identity;
     private final HostedGroups groups;
     private final LeadershipTransfer leadership;
@@ -67,7 +63,6 @@ final class StatusReport implements Supplier<NodeStatus> {
     StatusReport(
             Path directory,
             Disk disk,
-            DiskCalls diskCalls,
             NodeIdentity identity,
             HostedGroups groups,
             LeadershipTransfer leadership,
@@ -78,7 +73,7 @@ final class StatusReport implements Supplier<NodeStatus> {
             long start)
             throws IOException {
         this.room = room;
-        this.diskCalls = diskCalls;
+
         this.lastBackup = new LastBackup(directory, disk);
         this.diskUse = new DiskUse(directory, disk);
         this.identity = identity;
@@ -113,10 +108,6 @@ final class StatusReport implements Supplier<NodeStatus> {
 
     void add(Consumer<NodeStatus.Builder> said) {
         more = said;
-    }
-
-    boolean isFull() {
-        return room.isFull();
     }
 
     LastBackup lastBackup() {
@@ -194,7 +185,7 @@ final class StatusReport implements Supplier<NodeStatus> {
         GroupMember member = group.member();
         boolean changing = member.configuration().isChanging(); // checked before and after reading the members
         Members members = member.configuration().members();
-        Stalls.Sample stalls = group.stalls().last();
+        Stalls stalls = group.monitor().stalls();
         GroupStatus.Builder status = GroupStatus.newBuilder()
                 .setGroup(group.id())
                 .setRole(joining && group == groups.first() ? GroupStatus.Role.UNKNOWN : role(member, members))
@@ -219,10 +210,10 @@ final class StatusReport implements Supplier<NodeStatus> {
         }
         status.setRepairs(group.repair().history().repairs());
         member.leader().ifPresent(leader -> status.setLeader(leader.getId()));
-        overdueStage(stalls)
+        stalls.overdue(member.timing())
                 .ifPresent(stage -> status.setDiskStalled(true)
-                        .setTrouble(stage + " for over " + MAX_STALL.toSeconds()
-                                + " s; check this node's disk, and replace the node if the disk does not recover"));
+                        .setTrouble(
+                                stage + "; check this node's disk, and replace the node if the disk does not recover"));
         if (group == groups.first()) { // even without a known leader, as on a joining node
             String problem = brokenLinks;
             if (joining && !problem.isEmpty()) {
@@ -245,16 +236,6 @@ final class StatusReport implements Supplier<NodeStatus> {
         return status.build();
     }
 
-    private Optional<String> overdueStage(Stalls.Sample stalls) {
-        if (stalls.fsync().compareTo(MAX_STALL) > 0) {
-            return Optional.of("an fsync has not completed");
-        }
-        if (stalls.apply().compareTo(MAX_STALL) > 0) {
-            return Optional.of("a committed log entry has not been applied");
-        }
-        return diskCalls.isHung() ? Optional.of("a disk operation has not completed") : Optional.empty();
-    }
-
     private Optional<String> lockWarning() {
         long oldestMillis = groups.all().stream()
                 .mapToLong(group -> group.service().replica().oldestLockMillis())
@@ -272,8 +253,8 @@ final class StatusReport implements Supplier<NodeStatus> {
     private String trouble(HostedGroup group) {
         String ofData = group.consistency().trouble();
         ofData = ofData.isEmpty() ? group.repair().trouble().orElse("") : ofData;
-        if (ofData.isEmpty() && group.stalls().last().commit().compareTo(MAX_STALL) > 0) {
-            return "writes are pending, but this leader has committed nothing for over " + MAX_STALL.toSeconds()
+        if (ofData.isEmpty() && group.monitor().stalls().commit().compareTo(Stalls.MAX_COMMIT) > 0) {
+            return "writes are pending, but this leader has committed nothing for over " + Stalls.MAX_COMMIT.toSeconds()
                     + " s; check the disks of the nodes and the network between them, and then run 'kv cluster status' again";
         }
         if (!ofData.isEmpty() || group != groups.first()) {

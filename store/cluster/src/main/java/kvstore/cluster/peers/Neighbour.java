@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import kvstore.cluster.contacts.Partitions;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.ConfirmReply;
 import kvstore.cluster.v1.HeardNode;
@@ -108,19 +109,18 @@ public final class Neighbour {
                 .build();
     }
 
-    /** Returns whether the peer has reported a full disk. */
-    public boolean isFull() {
-        return reported.getDiskFull();
+    /** Returns the peer's health, as last reported. */
+    public Health health() {
+        return Health.of(reported);
     }
 
-    /** Returns the state of the peer's store, as last reported. */
-    public ReplicaHealth health() {
-        return reported.getHealth();
-    }
-
-    /** Returns the peer's fitness, as last reported. */
-    public Fitness fitness() {
-        return Fitness.of(reported);
+    /**
+     * Returns whether the peer has shown that it can store entries. A follower applies only what it has fsynced. One whose
+     * store is corrupt applies nothing, and is judged by its log.
+     */
+    boolean hasStored(long index) {
+        Health health = health();
+        return health.countsForQuorum() && (health.store() == ReplicaHealth.STALLED ? lastIndex : applied()) >= index;
     }
 
     /** Returns the peer's applied index, as last reported. */

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
+import kvstore.cluster.health.Fitness;
 import kvstore.cluster.ratis.TermProbe;
 import kvstore.cluster.v1.AwayNode;
 import kvstore.cluster.v1.ConfirmReply;
@@ -106,12 +107,12 @@ public final class Neighbours implements TermProbe, Closeable {
     /** Returns whether a peer is fit to lead. The record of a silent one is outdated, but its Raft port must respond. */
     boolean couldLead(String id) {
         Neighbour peer = neighbours.get(id);
-        if (peer == null || peer.health() != ReplicaHealth.INTACT) {
+        if (peer == null || peer.health().store() != ReplicaHealth.INTACT) {
             return false;
         }
         return peer.isReplyOverdue(self.timing().unreachableTimeout())
                 ? !linkMonitor().isRaftPortFailing(id)
-                : peer.fitness().isBetterThan(Fitness.ISOLATED);
+                : peer.health().fitness().isBetterThan(Fitness.ISOLATED);
     }
 
     /** Returns whether this node cannot use a peer's client port, or the peer cannot use that of the leader. */
@@ -233,9 +234,17 @@ public final class Neighbours implements TermProbe, Closeable {
                 .collect(Collectors.toSet());
     }
 
+    /** Returns the connected peers that have responded since a moment, and have stored the log up to an index. */
+    public Set<String> storedUpTo(long index, long sinceNanos) {
+        return current().stream()
+                .filter(peer -> peer.isConnected() && peer.wasHeardSince(sinceNanos) && peer.hasStored(index))
+                .map(peer -> peer.member().getId())
+                .collect(Collectors.toSet());
+    }
+
     /** Returns whether any peer, reachable or not, has reported no corruption. */
     public boolean hasIntactPeer() {
-        return current().stream().anyMatch(peer -> peer.health() == ReplicaHealth.INTACT);
+        return current().stream().anyMatch(peer -> peer.health().store() == ReplicaHealth.INTACT);
     }
 
     /** Returns the peers that are currently responding. */

@@ -8,6 +8,7 @@ import java.util.concurrent.Executors;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.group.ThreadTimer;
 import kvstore.cluster.group.Timer;
+import kvstore.cluster.health.DiskCalls;
 import kvstore.cluster.ratis.Receiver;
 import kvstore.net.Address;
 import kvstore.net.link.Encryption;

@@ -262,7 +262,7 @@ public final class Balancer {
             return false;
         }
         Optional<Members> next =
-                observer.voterPlan(before, now, first().voters().present()).next();
+                observer.voterPlan(before, now, first().voters().working()).next();
         if (next.isPresent()) {
             first().voters().changeUnlessBusy(members -> members.equals(before) ? next : Optional.empty());
         }
@@ -270,7 +270,7 @@ public final class Balancer {
     }
 
     private boolean hasBetterVoters(ShardMap now) {
-        List<String> others = now.nodes().keySet().stream()
+        List<String> others = now.working().stream()
                 .filter(node -> !first().place().isSelf(node))
                 .toList();
         return observer.voterPlan(first().voters().members(), now, others)
@@ -368,7 +368,9 @@ public final class Balancer {
                 next = plan.even(next.get())) {
             Optional<String> missing = plan.missing(next.get());
             if (waitingFor.isEmpty() && missing.isPresent()) {
-                waitingFor = NodeIds.nameOf(missing.get()) + " is unreachable, but must hold a replica";
+                waitingFor = NodeIds.nameOf(missing.get())
+                        + (now.nodes().containsKey(missing.get()) ? " has a stalled disk" : " is unreachable")
+                        + ", but must hold a replica";
             }
             left++;
         }

@@ -40,6 +40,9 @@ final class ClusterObserver {
     /** When each node last responded and each shard last had a leader, since this node became the leader. */
     private final LastSeen seen;
 
+    /** When each node last responded with a disk that works. */
+    private final LastSeen seenWorking;
+
     private final StalledShards stalled;
 
     /** @param group this node's replica of the cluster's first group */
@@ -47,6 +50,7 @@ final class ClusterObserver {
         this.first = group.member();
         this.neighbours = group.neighbours();
         this.seen = new LastSeen(first.timing().get(DOWN_TIMEOUT), System::nanoTime);
+        this.seenWorking = new LastSeen(first.timing().get(DOWN_TIMEOUT), System::nanoTime);
         this.stalled = new StalledShards(first.timing().get(DOWN_TIMEOUT), System::nanoTime);
     }
 
@@ -68,6 +72,7 @@ final class ClusterObserver {
                                         .filter(group -> now.hasLeader(group) || waiting.contains(group))
                                         .map(PlacedGroup::getGroup))
                         .toList());
+        seenWorking.look(ids, now.working());
         Bootstrap.begun(first.placement()).forEach(shard -> stalled.update(shard, now));
         return now;
     }
@@ -75,6 +80,7 @@ final class ClusterObserver {
     /** Restarts the measurement of downtimes. Call while this node does not observe regularly. */
     void forgetDowntimes() {
         seen.forget();
+        seenWorking.forget();
         stalled.clear();
     }
 
@@ -100,8 +106,8 @@ final class ClusterObserver {
                 hosts(nodes).stream()
                         .filter(host -> !leaving.contains(host.name()))
                         .toList(),
-                now.nodes().keySet(),
-                nodes.stream().map(Member::getId).filter(seen::isAway).collect(Collectors.toSet()),
+                now.working(),
+                nodes.stream().map(Member::getId).filter(seenWorking::isAway).collect(Collectors.toSet()),
                 dead(now),
                 now.joining(nodes),
                 PlacementSettings.in(first.settings()).replicas());

@@ -16,7 +16,7 @@ import kvstore.hashing.ReplicaPlacement;
  * <ol>
  *   <li>A shard needs {@code copies} replicas on members that are not leaving. Restoring missing ones has priority.
  *   <li>One replica moves at a time. A shard that has no quorum or makes no progress does not block the others.
- *   <li>A node that is down keeps its replicas, because it may return. It receives no new ones.
+ *   <li>A node that is down or stalled keeps its replicas, because it may return. It receives no new ones.
  *   <li>Once a node counts as dead, its replicas are rebuilt on other nodes.
  *   <li>A node receives a replica only if it has enough free space. A shard waits for that space, and for a dead node,
  *       rather than reduce its zone diversity.
@@ -26,8 +26,8 @@ import kvstore.hashing.ReplicaPlacement;
  *
  * @param groups the shards, in slot order
  * @param holders the nodes that may hold replicas: the members that are not about to leave
- * @param answering the nodes that are reachable now
- * @param away the nodes that have been unreachable for a long time
+ * @param answering the nodes that are reachable now, and whose disks work
+ * @param away the nodes that have been unreachable or stalled for a long time
  * @param dead the nodes that have been unreachable for longer than {@link PlacementSettings#rebuildAfter}
  * @param joining the members that have not completed their join
  * @param copies the replication factor

@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import kvstore.cluster.contacts.Contacts;
 import kvstore.cluster.contacts.NodeIds;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.peers.SnapshotSpace;
 import kvstore.cluster.state.Bootstrap;
@@ -117,9 +118,17 @@ record ShardMap(Map<String, GroupStatus> groups, Map<String, NodeStatus> nodes) 
         return (bytes + MEGABYTE - 1) / MEGABYTE;
     }
 
-    /** Returns whether a node has not finished joining. */
+    /** Returns the nodes that have responded, and whose disks work. No other node receives a replica or a vote. */
+    Set<String> working() {
+        return nodes.values().stream()
+                .filter(node -> !Health.hasStalledDisk(node))
+                .map(NodeStatus::getNode)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether a working node has not finished joining. */
     boolean hasJoiningNode() {
-        return nodes.values().stream().anyMatch(NodeStatuses::isJoining);
+        return nodes.values().stream().anyMatch(node -> NodeStatuses.isJoining(node) && !Health.hasStalledDisk(node));
     }
 
     /**

@@ -21,7 +21,7 @@ import kvstore.cluster.v1.Member;
  * </ol>
  *
  * @param maxVoters the result of {@link #maxVoters(Collection, Zones)}
- * @param ready the nodes that are reachable and up to date, except the leader, which keeps its vote
+ * @param ready the nodes that are reachable, healthy and up to date, except the leader, which keeps its vote
  * @param dead the nodes that have been unreachable for longer than {@link PlacementSettings#rebuildAfter}
  */
 record VoterPlan(Members members, Zones zones, int maxVoters, Set<String> ready, Set<String> dead) {

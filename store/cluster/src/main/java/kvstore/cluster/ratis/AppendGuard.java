@@ -9,6 +9,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import kvstore.cluster.contacts.RetryDelay;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
@@ -38,9 +39,14 @@ import org.apache.ratis.util.function.CheckedSupplier;
  * <p>Ratis also checks the leader's term only before it appends. In between, the member may vote for a successor that
  * lacks the entries, so they are acknowledged only if the term is unchanged.
  *
+ * <p>Entries are declined while the {@link ApplyBacklog} is full, so that a follower that catches up, or whose store hangs,
+ * does not run out of heap.
+ *
  * <p><b>Threads.</b> Thread-safe. {@link #take} blocks.
  */
 final class AppendGuard {
+
+    private static final long POLL_MILLIS = 5;
 
     private final RaftServer server;
     private final Transport transport;
@@ -50,7 +56,10 @@ final class AppendGuard {
     /** The number of vote requests in progress. Ratis inspects the log first and changes the term only afterwards. */
     private final AtomicInteger votes = new AtomicInteger();
 
+    private final ApplyBacklog backlog = new ApplyBacklog();
     private volatile BooleanSupplier declines = () -> false;
+    private volatile LongSupplier pinnedEntries = () -> 0;
+    private volatile long heapBytes = Runtime.getRuntime().maxMemory();
 
     AppendGuard(RaftServer server, Transport transport) {
         this.server = server;
@@ -62,15 +71,48 @@ final class AppendGuard {
         declines = condition;
     }
 
+    /** See {@link RatisMember#limitUnpurgeable}. */
+    void countPinnedBy(LongSupplier entries) {
+        pinnedEntries = entries;
+    }
+
+    long pinnedEntries() {
+        return pinnedEntries.getAsLong();
+    }
+
+    /** Derives the limits from another heap size. For tests. */
+    void assumeHeap(long bytes) {
+        heapBytes = bytes;
+    }
+
+    private boolean declines(RaftServer.Division member) {
+        Receiver node = transport.receiver();
+        return backlog.isFull(
+                        member.getInfo().getLastAppliedIndex(),
+                        member.getRaftLog().getLastCommittedIndex(),
+                        ApplyBacklog.limitBytes(heapBytes, node.groupCount()))
+                || (pinnedEntries() > 0 && node.pinnedEntries() > RetentionLimit.pinnedEntries(heapBytes))
+                || declines.getAsBoolean();
+    }
+
+    /** Waits for a short time, because the leader resends declined entries at once. */
+    private boolean awaitAdmission(RaftServer.Division member) throws IOException {
+        for (long waited = 0; declines(member); waited += POLL_MILLIS) {
+            if (waited >= transport.timing().electionTimeout().toMillis() / 4) {
+                return false;
+            }
+            RetryDelay.millis(POLL_MILLIS, "the entries were admitted");
+        }
+        return true;
+    }
+
     /** Passes an AppendEntries request to Ratis. Completes with a response that is safe to send. */
     CompletableFuture<AppendEntriesReplyProto> take(AppendEntriesRequestProto message) throws IOException {
-        if (message.getEntriesCount() > 0 && declines.getAsBoolean()) {
-            // The reply is that to a heartbeat, so the leader sends the entries again at once.
-            RetryDelay.millis(transport.timing().electionTimeout().toMillis() / 4, "the entries were declined");
-            return take(message.toBuilder().clearEntries().build());
+        RaftGroupId group = ProtoUtils.toRaftGroupId(message.getServerRequest().getRaftGroupId());
+        if (message.getEntriesCount() > 0 && !awaitAdmission(server.getDivision(group))) {
+            return take(message.toBuilder().clearEntries().build()); // the reply is that to a heartbeat
         }
         AppendEntriesRequestProto request = message.hasPreviousLog() ? message : committingOnlyWhatItHas(message);
-        RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
         voter.heardFromLeader();
         if (request.getEntriesCount() == 0) {
             return append(request, false);
@@ -87,7 +129,12 @@ final class AppendGuard {
             turn.release();
             throw e;
         }
-        return taken.whenComplete((reply, failure) -> turn.release())
+        return taken.whenComplete((reply, failure) -> {
+                    if (reply != null && reply.getResult() == AppendResult.SUCCESS) {
+                        backlog.add(request.getEntriesList());
+                    }
+                    turn.release();
+                })
                 .thenApply(reply -> checked(reply, group, request.getLeaderTerm()));
     }
 

@@ -1,5 +1,6 @@
 package kvstore.cluster.ratis;
 
+import java.io.IOException;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.server.RaftConfiguration;
@@ -15,6 +16,26 @@ final class BootstrappingFollower {
     static void abortJoinIfUnresponsive(LogSender sender) {
         if (sender.hasTimedOut() && isJoining(sender)) {
             sender.getLeaderState().onFollowerSuccessAppendEntries(sender.getFollower()); // only schedules that check
+        }
+    }
+
+    /** Fails the membership change that waits for this follower. Ratis waits for as long as it answers heartbeats. */
+    static void abortJoin(LogSender sender) throws IOException {
+        synchronized (sender.getServer()) {
+            Object staging = PrivateField.STAGING_STATE.of(sender.getLeaderState());
+            if (staging != null && isJoining(sender)) {
+                PrivateMethod.FAIL_STAGING.call(staging, PrivateMethod.FAIL_STAGING.firstConstant());
+            }
+        }
+    }
+
+    /**
+     * Ends the bootstrapping of a follower that is a member. Call before another node is added: Ratis would wait for all
+     * bootstrapping followers, so that a learner with a hung disk would block the change.
+     */
+    static void endIfMember(LogSender sender) throws IOException {
+        if (!isJoining(sender)) {
+            PrivateMethod.CATCH_UP.call(sender.getFollower());
         }
     }
 

@@ -3,6 +3,8 @@ package kvstore.cluster.ratis;
 import java.time.Duration;
 import java.util.function.LongSupplier;
 import kvstore.cluster.contacts.ClusterTiming;
+import kvstore.cluster.health.LeaderRule;
+import kvstore.cluster.health.StallClock;
 
 /**
  * Detects that the leader's disk has stalled, by comparing it with one follower's. Ratis commits nothing that the leader
@@ -21,7 +23,7 @@ final class FsyncLag {
 
     FsyncLag(ClusterTiming timing, LongSupplier nanoTime) {
         this.lag = new StallClock(nanoTime);
-        this.minTolerance = timing.unreachableTimeout().multipliedBy(2);
+        this.minTolerance = LeaderRule.resignationDelay(timing);
     }
 
     /** Records how long the follower needed to store entries. A follower with a slow disk would be no better leader. */

@@ -31,7 +31,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Log compaction: purges the segments whose entries the store has flushed to SSTables, except the newest. Usually a
  * full memtable triggers the flush. But some entries, such as rejected writes, take far more space in the log than in
- * the memtable, so a flush is also triggered when the unflushed log is too large, or both large and old.
+ * the memtable, so a flush is also triggered when the unflushed log is too large, is both large and old, or has so many
+ * entries that their index would take too much heap.
  *
  * <p>Segments that an absent or slow member needs are retained up to a {@link RetentionLimit}, so that the member can
  * catch up without a snapshot transfer. Followers retain them too, because any of them may become the leader. They
@@ -120,12 +121,7 @@ final class LogRetention {
         }
         if (machine.hasMoreOnDisk()) {
             lastFlushedNanos = System.nanoTime();
-        } else if (machine.needsLog()
-                && isTooLong(
-                        bytes(from(machine.durableIndex() + 1, segments)),
-                        MAX_MEMTABLES * options.memtableBytes(),
-                        System.nanoTime() - lastFlushedNanos,
-                        receiver.contacts().timing())) {
+        } else if (machine.needsLog() && needsFlush(segments)) {
             machine.flush(); // the next call purges the log
         }
         if (segments.size() > 1 && segments.get(0).last() <= machine.durableIndex()) {
@@ -134,6 +130,19 @@ final class LogRetention {
         // Ratis creates its files with the default mode. Last, because a file system may refuse the change.
         OwnerOnly.restrictFilesIn(directory);
         OwnerOnly.restrictFilesIn(directory.resolveSibling(""));
+    }
+
+    private boolean needsFlush(List<LogSegment> segments) throws IOException {
+        long unflushed = machine.durableIndex() + 1;
+        long closedEntries =
+                segments.isEmpty() ? 0 : segments.get(segments.size() - 1).first() - unflushed;
+        return closedEntries
+                        > RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), receiver.groupCount())
+                || isTooLong(
+                        bytes(from(unflushed, segments)),
+                        MAX_MEMTABLES * options.memtableBytes(),
+                        System.nanoTime() - lastFlushedNanos,
+                        receiver.contacts().timing());
     }
 
     /** Returns the corruption in a segment that has not been purged yet. Any thread may call this. */

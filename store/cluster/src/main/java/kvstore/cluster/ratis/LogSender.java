@@ -52,6 +52,9 @@ final class LogSender extends LogAppenderBase {
     /** Exceeds the size of any entry. */
     private static final long MESSAGE_BYTES = 4 << 20;
 
+    /** A small entry takes many times its size on the follower's heap; see {@link ApplyBacklog}. */
+    private static final int MESSAGE_ENTRIES = 4_096;
+
     private final Transport transport;
     private final PreferredFollowers order;
     private final SendSchedule schedule;
@@ -130,7 +133,8 @@ final class LogSender extends LogAppenderBase {
             while (isRunning()) {
                 rest();
                 try {
-                    if (isOwnDiskStalled() || transport.isResigning()) {
+                    fsyncLag.update(getRaftLog().getFlushIndex(), matchIndex());
+                    if (transport.isResigning()) {
                         LOG.warn(
                                 "the disk has stalled; withholding heartbeats from {}, so that another node can lead",
                                 getFollowerId());
@@ -156,14 +160,9 @@ final class LogSender extends LogAppenderBase {
         }
     }
 
-    /** Returns whether reachable followers that form a quorum by themselves have long been waiting for this leader's fsync. */
-    private boolean isOwnDiskStalled() {
-        fsyncLag.update(getRaftLog().getFlushIndex(), matchIndex());
-        return fsyncLag.isExcessive()
-                && order.running().stream()
-                                .filter(sender -> sender.votes() && !sender.away && sender.fsyncLag.isExcessive())
-                                .count()
-                        > getServer().getRaftConf().getCurrentPeers().size() / 2;
+    /** Returns whether the follower is a reachable voter that has long been ahead of the leader's disk. */
+    boolean waitsForLeadersFsync() {
+        return fsyncLag.isExcessive() && !away && votes();
     }
 
     private void withholdHeartbeats() throws InterruptedException {
@@ -233,7 +232,7 @@ final class LogSender extends LogAppenderBase {
         List<LogEntryProto> entries = new ArrayList<>();
         long bytes = 0;
         SendLimit limit = SendLimit.of(this, order.running());
-        for (long index = first; index <= limit.lastIndex(); index++) {
+        for (long index = first; index <= limit.lastIndex() && entries.size() < MESSAGE_ENTRIES; index++) {
             LogEntryProto entry = getRaftLog().get(index);
             bytes += entry == null ? 0 : entry.getSerializedSize();
             if (entry == null || bytes > maxBytes || limit.isOutdatedBy(entry)) {

@@ -14,6 +14,7 @@ enum PrivateField {
     LEADER_ELECTION("impl.RoleInfo", "leaderElection"),
     FORCED_ROUND("impl.LeaderElection", "round0"),
     ROUND_TERM("impl.LeaderElection$ConfAndTerm", "term"),
+    STAGING_STATE("impl.LeaderStateImpl", "stagingState"),
     FOLLOWER_INFO_MAP("impl.LeaderStateImpl", "followerInfoMap"),
     FOLLOWERS_BY_ID("impl.LeaderStateImpl$FollowerInfoMap", "map"),
     CACHE("raftlog.segmented.SegmentedRaftLog", "cache"),

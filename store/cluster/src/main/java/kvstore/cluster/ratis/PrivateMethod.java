@@ -29,6 +29,10 @@ enum PrivateMethod {
     PERSIST_METADATA("impl.ServerState", "persistMetadata"),
     SET_RAFT_CONF("impl.ServerState", "setRaftConf", LogEntryProto.class),
     TRUNCATE("impl.ServerState", "truncate", long.class),
+    UPDATE_COMMIT_INDEX("impl.ServerState", "updateCommitIndex", long.class, long.class, boolean.class),
+    CATCH_UP("impl.FollowerInfoImpl", "catchUp"),
+    FAIL_STAGING(
+            "impl.LeaderStateImpl$ConfigurationStagingState", "fail", type("impl.LeaderStateImpl$BootStrapProgress")),
     SET_LEADER_ELECTION_PAUSE("impl.RoleInfo", "setLeaderElectionPause", boolean.class),
     STOP_AND_REMOVE_SENDERS("impl.LeaderStateImpl", "stopAndRemoveSenders", Predicate.class),
     EVICT_CACHE("raftlog.segmented.SegmentedRaftLogCache", "evictCache", long[].class, long.class, long.class);
@@ -43,6 +47,19 @@ enum PrivateMethod {
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("this version of Ratis is not supported: it lacks " + type + "." + name, e);
         }
+    }
+
+    private static Class<?> type(String name) {
+        try {
+            return PrivateField.serverClass(name);
+        } catch (ClassNotFoundException e) {
+            throw new LinkageError("this version of Ratis is not supported: it lacks " + name, e);
+        }
+    }
+
+    /** Returns the first constant of the enum that the method takes. */
+    Object firstConstant() {
+        return method.getParameterTypes()[0].getEnumConstants()[0];
     }
 
     /** Initializes this class, so that a missing method fails the start instead of an election. */

@@ -14,12 +14,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.RetryDelay;
+import kvstore.cluster.health.StallClock;
 import kvstore.consensus.CommittedLog;
 import kvstore.consensus.Configuration;
 import kvstore.consensus.Consensus;
@@ -139,6 +141,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
             machine.beforeLogCloses(CacheEviction.stopperOf(division.getRaftLog()));
             IdlePolling.end(server, division);
             Transport.of(division).configuration().enforce();
+            watermark.commitIn(division);
             LogRetention retention = new LogRetention(files, division, machine, options, receiver);
             RatisMember<E, R> member =
                     new RatisMember<>(server, division, requests, machine, notes, watermark, retention, timing);
@@ -290,6 +293,14 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         return commitStall.observe(committed, division.getInfo().isLeader() && lastIndex() > committed);
     }
 
+    /** Returns whether reachable followers that form a quorum by themselves have long been waiting for this leader's fsync. */
+    public boolean isFsyncOutrun() {
+        return followers().running().stream()
+                        .filter(LogSender::waitsForLeadersFsync)
+                        .count()
+                > division.getRaftConf().getCurrentPeers().size() / 2;
+    }
+
     /** Sets whether a leader withholds its heartbeats. Unlike a transfer, that causes a failover without any disk I/O. */
     public void setResigning(boolean resigning) {
         Transport.of(division).setResigning(resigning);
@@ -325,6 +336,11 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     }
 
     @Override
+    public void abandonCatchUp(String id) throws IOException {
+        configuration.abandonCatchUp(id);
+    }
+
+    @Override
     public void handOver(String id) throws IOException {
         configuration.handOver(id);
     }
@@ -357,6 +373,11 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     /** Sets the condition under which this member takes no entries from its leader, but still follows it. */
     public void declineEntriesWhen(BooleanSupplier condition) {
         Transport.of(division).entries().declineWhen(condition);
+    }
+
+    /** Sets the count of the entries that a fault keeps this member from purging. It declines entries if they are too many. */
+    public void limitUnpurgeable(LongSupplier entries) {
+        Transport.of(division).entries().countPinnedBy(entries);
     }
 
     /** Sets the condition under which no log entries are retained for other members. */

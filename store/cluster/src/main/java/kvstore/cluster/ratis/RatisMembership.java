@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.consensus.Configuration;
@@ -142,6 +143,11 @@ final class RatisMembership {
                 .setServersInNewConf(RatisPeers.of(wanted.voters(), priority))
                 .setListenersInNewConf(RatisPeers.of(wanted.learners(), priority))
                 .build();
+        if (!idsOf(expected).containsAll(idsOf(wanted))) {
+            for (LogSender sender : senders()) {
+                BootstrappingFollower.endIfMember(sender);
+            }
+        }
         long started = System.nanoTime();
         while (true) {
             try {
@@ -154,6 +160,27 @@ final class RatisMembership {
                 RetryDelay.millis(PAUSE_MILLIS, "the members were changed");
             } catch (ReconfigurationTimeoutException e) {
                 throw new MemberUnreachableException(e);
+            }
+        }
+    }
+
+    private static List<String> idsOf(Configuration members) {
+        return Stream.concat(members.voters().stream(), members.learners().stream())
+                .map(Peer::id)
+                .toList();
+    }
+
+    private Set<LogSender> senders() {
+        return Transport.of(division)
+                .orderOf(division.getMemberId().getGroupId())
+                .running();
+    }
+
+    /** As {@link Consensus#abandonCatchUp}. */
+    void abandonCatchUp(String id) throws IOException {
+        for (LogSender sender : senders()) {
+            if (sender.getFollowerId().toString().equals(id)) {
+                BootstrappingFollower.abortJoin(sender);
             }
         }
     }

@@ -163,6 +163,13 @@ public final class Receiver implements Closeable {
         return servers.size();
     }
 
+    /** Returns the number of log entries that the damaged replicas of this node cannot purge. */
+    long pinnedEntries() {
+        return servers.values().stream()
+                .mapToLong(server -> transport(server).entries().pinnedEntries())
+                .sum();
+    }
+
     /** Returns the number of groups in which this node retains its log for a member that has fetched a snapshot. */
     int groupsWithSnapshotReceivers() {
         return (int) servers.values().stream()

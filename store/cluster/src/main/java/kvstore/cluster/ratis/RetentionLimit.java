@@ -28,6 +28,11 @@ record RetentionLimit(long bytes, long entries) {
         return heapBytes / HEAP_DIVISOR / HEAP_BYTES_PER_ENTRY / Math.max(1, groups);
     }
 
+    /** Returns how many entries all damaged replicas of a node may keep until they are repaired: a quarter of the heap. */
+    static long pinnedEntries(long heapBytes) {
+        return 2 * entriesPerGroup(heapBytes, 1);
+    }
+
     /** Returns the limit for an absent or slow member. Beyond the size of a snapshot, the snapshot is cheaper. */
     static RetentionLimit forLaggingMember(long snapshotBytes, Optional<DiskSpace> disk, long entries) {
         boolean isLow = disk.filter(

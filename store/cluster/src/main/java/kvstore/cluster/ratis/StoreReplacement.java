@@ -2,6 +2,7 @@ package kvstore.cluster.ratis;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import kvstore.CorruptionException;
 import kvstore.cluster.contacts.Contacts;
@@ -43,6 +44,20 @@ public final class StoreReplacement {
     }
 
     /**
+     * Returns the entry that a snapshot must include: the one before the last contiguous run of segments. A power loss during
+     * a purge can leave older segments before a gap. Empty if the log is empty.
+     */
+    static Optional<Long> indexBeforeLastRun(Path log) throws IOException {
+        List<LogSegment> segments = LogSegment.in(log, RealDisk.instance());
+        int first = segments.size() - 1;
+        while (first > 0
+                && segments.get(first - 1).last() == segments.get(first).first() - 1) {
+            first--;
+        }
+        return first < 0 ? Optional.empty() : Optional.of(segments.get(first).first() - 1);
+    }
+
+    /**
      * Fetches a snapshot with its configuration, and makes both durable.
      *
      * @param directory the group's directory on this node
@@ -53,7 +68,8 @@ public final class StoreReplacement {
             throws IOException {
         Path log = RatisSettings.logOf(directory, setup.group());
         LogPosition snapshot = machine.fetch(
-                source, indexBefore(log).orElse(Watermark.of(directory, disk).entry()));
+                source,
+                indexBeforeLastRun(log).orElse(Watermark.of(directory, disk).entry()));
         RaftRpcRequestProto header = Transport.header(
                 RaftPeerId.valueOf(setup.self().id()),
                 RaftPeerId.valueOf(source.id()),

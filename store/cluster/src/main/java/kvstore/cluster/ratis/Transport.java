@@ -93,6 +93,10 @@ final class Transport implements RaftServerRpc {
         return timing;
     }
 
+    Receiver receiver() {
+        return receiver;
+    }
+
     AppendGuard entries() {
         return entries;
     }

@@ -9,6 +9,7 @@ import kvstore.UnsupportedFormatException;
 import kvstore.cluster.state.SmallFile;
 import kvstore.directory.CheckedText;
 import kvstore.io.Disk;
+import org.apache.ratis.server.RaftServer;
 
 /**
  * The last log index known to be committed and on this member's disk, used to detect a truncated log. A member that has
@@ -76,6 +77,15 @@ final class Watermark {
             file.write(CheckedText.encode(BEGINNING + committed + "\n"));
             entry = committed;
         }
+    }
+
+    /**
+     * Restores the commit index of a member that has just started, so that it applies its log without a leader. Its store can
+     * then repair members whose logs begin later, and without which no leader can be elected.
+     */
+    void commitIn(RaftServer.Division member) throws IOException {
+        PrivateMethod.UPDATE_COMMIT_INDEX.call(
+                PrivateField.STATE.of(member), entry(), member.getInfo().getCurrentTerm(), false);
     }
 
     /** Deletes a member's watermark. Call before deleting its files. */

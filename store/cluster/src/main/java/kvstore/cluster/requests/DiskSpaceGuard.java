@@ -78,7 +78,7 @@ public final class DiskSpaceGuard {
 
     private Set<String> idsOf(boolean full) {
         return neighbours.current().stream()
-                .filter(neighbour -> neighbour.isFull() == full)
+                .filter(neighbour -> neighbour.health().diskFull() == full)
                 .map(neighbour -> neighbour.member().getId())
                 .collect(Collectors.toSet());
     }

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import kvstore.WriteBatch;
+import kvstore.cluster.health.LeaderRule;
 import kvstore.cluster.hosting.HostedGroup;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.io.Disk;
@@ -128,20 +129,20 @@ class HungReadsIT {
         String leader = cluster.leader();
         long term = replica(leader).getTerm();
         HostedGroup group = cluster.node(leader).groups().first();
-        Duration delay = group.leadership().resignationDelay();
+        Duration delay = LeaderRule.resignationDelay(group.member().timing());
         hangInAWrite(NODES);
         awaitStall(group, delay);
 
         NODES.stream().filter(node -> !node.equals(leader)).forEach(this::recover);
-        Eventually.isTrue(group.leadership()::isOvertakenByAQuorum);
-        awaitStall(group, group.stalls().last().apply().plus(delay.dividedBy(3))); // long enough for an election
+        Eventually.isTrue(group.monitor()::isOvertakenByAQuorum);
+        awaitStall(group, group.monitor().stalls().apply().plus(delay.dividedBy(3))); // long enough for an election
         recover(leader);
 
         assertThat(NODES).allMatch(node -> replica(node).getTerm() == term);
     }
 
     private static void awaitStall(HostedGroup group, Duration length) throws Exception {
-        Eventually.isTrue(() -> group.stalls().last().apply().compareTo(length) > 0);
+        Eventually.isTrue(() -> group.monitor().stalls().apply().compareTo(length) > 0);
     }
 
     /** A put with a TTL reads the key's previous deadline while it is applied. */

@@ -64,14 +64,14 @@ class StalledDisksIT {
             try {
                 RatisInternals.beforeFsync(hung.member(), recovered::join);
                 client.put(new byte[] {1}, new byte[] {1});
-                Eventually.isTrue(hung.stalls()::isDiskStalled);
+                Eventually.isTrue(() -> hung.monitor().health().diskStalled());
                 long term = hung.member().term();
 
                 cluster.moveLeader(cluster.follower(name));
 
                 Eventually.isTrue(() -> hung.member().term() > term);
-                hung.stalls().sample();
-                assertThat(hung.stalls().isDiskStalled()).isTrue();
+                hung.monitor().sample();
+                assertThat(hung.monitor().health().diskStalled()).isTrue();
             } finally {
                 recovered.complete(true);
             }

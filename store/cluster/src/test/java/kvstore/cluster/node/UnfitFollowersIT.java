@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import java.util.List;
-import kvstore.cluster.peers.Fitness;
+import kvstore.cluster.health.Fitness;
 import kvstore.cluster.v1.PlacedGroup;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;

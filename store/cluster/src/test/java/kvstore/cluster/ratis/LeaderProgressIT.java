@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 import kvstore.cluster.contacts.ClusterTiming;
 import kvstore.cluster.contacts.TimingOption;
 import kvstore.cluster.group.GroupMember;
+import kvstore.cluster.peers.Housekeeping;
 import kvstore.ports.TcpProxy;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
@@ -47,6 +48,7 @@ class LeaderProgressIT {
 
     private final TcpProxy network = new TcpProxy(Duration.ZERO);
     private final CountDownLatch testEnded = new CountDownLatch(1);
+    private final Housekeeping housekeeping = new Housekeeping(System.err::println);
     private TestGroup group;
     private GroupMember leader;
     private long term;
@@ -55,6 +57,7 @@ class LeaderProgressIT {
     void start(@TempDir Path directory) throws Exception {
         group = new TestGroup(directory, 3, TIMING);
         group.startBehind(network);
+        housekeeping.repeat("cannot compare the disks", group::resignIfOutrun);
         group.write(put("key", "first"));
         leader = group.leader();
         awaitFollowers();
@@ -65,6 +68,7 @@ class LeaderProgressIT {
     void stop() throws IOException {
 
         testEnded.countDown();
+        housekeeping.close();
         try (network) {
             group.close();
         }

@@ -136,6 +136,17 @@ class LogRecoveryTest {
     }
 
     @Test
+    void storeThatARepairAcceptsReachesTheLastGap() throws IOException {
+        RatisLog.write(log.resolve("log_0-1"), 0, 1, 2); // log_2-3 has gone already
+        RatisLog.write(log.resolve("log_4-5"), 4, 1, 2);
+        RatisLog.write(log.resolve("log_inprogress_6"), 6, 1);
+
+        recover(6, StoreReplacement.indexBeforeLastRun(log).orElseThrow());
+
+        assertThat(entries()).containsExactly(4L, 5L, 6L);
+    }
+
+    @Test
     void filesThatAnotherLeaderHasOverruledAreRemoved() throws IOException {
         RatisLog.write(log.resolve("log_0-1"), 0, 1, 2); // log_2-3 has gone already
         RatisLog.write(log.resolve("log_inprogress_4"), 4, 1);

@@ -113,6 +113,11 @@ public final class RatisInternals {
         return Transport.of(member).entries().betweenAppends(action);
     }
 
+    /** Makes a member derive its limits for unapplied and unpurged entries from a heap of this size. */
+    public static void assumeHeap(GroupMember member, long bytes) throws Exception {
+        Transport.of(divisionOf(member)).entries().assumeHeap(bytes);
+    }
+
     public static Path logOf(Path directory, UUID group) {
         return RatisSettings.logOf(directory, group);
     }

@@ -219,6 +219,12 @@ public final class TestGroup implements Closeable {
         return Objects.requireNonNull(running.get(nameOf(member))).log().commitStall();
     }
 
+    /** Makes each member withhold its heartbeats while its fsync is outrun, as a node does in each period. */
+    void resignIfOutrun() {
+        running.values()
+                .forEach(member -> member.log().setResigning(member.log().isFsyncOutrun()));
+    }
+
     Receiver receiverOf(String name) {
         return Objects.requireNonNull(running.get(name), name).receiver();
     }

@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.NodeControl;
-import kvstore.cluster.peers.Fitness;
 import kvstore.cluster.state.RestorePhase;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.NodeStatus;
@@ -80,7 +80,7 @@ public final class MetricsPage {
         page.gauge(
                 "disk_stalled",
                 "1 while an fsync or a read of one of this node's replicas is long overdue.",
-                Fitness.hasStalledDisk(status) ? 1 : 0);
+                Health.hasStalledDisk(status) ? 1 : 0);
         RestorePhase phase = RestorePhase.of(status.getGroups(0).getRestore());
         page.gauge(
                 "restore_phase",

@@ -1,4 +1,4 @@
-package kvstore.cluster.ratis;
+package kvstore.cluster.health;
 
 import java.time.Duration;
 import java.util.function.LongSupplier;

@@ -1,9 +1,8 @@
-package kvstore.cluster.peers;
+package kvstore.cluster.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import kvstore.cluster.v1.ConfirmReply;
 import kvstore.cluster.v1.ReplicaHealth;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,13 +23,10 @@ class NextLeaderTest {
             """)
     void worstPartOfTheHealthRecordDecidesTheFitness(
             ReplicaHealth store, boolean diskFull, boolean noQuorum, boolean diskStalled, Fitness expected) {
-        ConfirmReply.Builder health = ConfirmReply.newBuilder()
-                .setHealth(store)
-                .setDiskFull(diskFull)
-                .setQuorumUnreachable(noQuorum)
-                .setDiskStalled(diskStalled);
+        Health health = new Health(store, diskStalled, diskFull, noQuorum);
 
-        assertThat(Fitness.of(health)).isEqualTo(expected);
+        assertThat(health.fitness()).isEqualTo(expected);
+        assertThat(Health.of(health.toReply().build())).isEqualTo(health);
     }
 
     @ParameterizedTest

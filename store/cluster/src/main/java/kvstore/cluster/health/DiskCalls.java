@@ -1,4 +1,4 @@
-package kvstore.cluster.peers;
+package kvstore.cluster.health;
 
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -11,7 +11,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import kvstore.cluster.ratis.StallClock;
 import kvstore.io.AppendFile;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
@@ -24,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Threads.</b> Thread-safe. A call only counts in its own thread's slot, and {@link #sample} reads the slots.
  */
 public final class DiskCalls {
-    /** The time after which a disk counts as hung, even if it is slow on all nodes. */
-    public static final Duration MAX_STALL = Duration.ofSeconds(10);
-
     /** The methods that may copy a whole file, which takes long on a healthy disk too. */
     private static final Set<String> COPYING = Set.of("copy", "link", "pointTo");
 
@@ -98,21 +94,16 @@ public final class DiskCalls {
                 .max(Comparator.naturalOrder())
                 .orElse(Duration.ZERO);
         isReadHung = slots.values().stream()
-                .anyMatch(slot -> slot.isRead.getOpaque() && slot.observe().compareTo(MAX_STALL) > 0);
+                .anyMatch(slot -> slot.isRead.getOpaque() && slot.observe().compareTo(Stalls.MAX_DISK_CALL) > 0);
     }
 
     /** Returns the age of the oldest call in progress, as of the last {@link #sample}. */
-    Duration longestCall() {
+    public Duration longestCall() {
         return longest;
     }
 
-    /** Returns whether a call has exceeded {@link #MAX_STALL}. */
-    public boolean isHung() {
-        return longestCall().compareTo(MAX_STALL) > 0;
-    }
-
-    /** Like {@link #isHung}, but only for reads. The fsync of a large table may take that long on a working disk. */
-    boolean isReadHung() {
+    /** Returns whether a read has exceeded {@link Stalls#MAX_DISK_CALL}, which on a working disk only an fsync does. */
+    public boolean isReadHung() {
         return isReadHung;
     }
 }

@@ -1,4 +1,4 @@
-package kvstore.cluster.peers;
+package kvstore.cluster.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -50,14 +50,14 @@ class DiskCallsTest {
             @Override
             public void forceDirectory(Path directory) {
                 calls.sample();
-                nanos += DiskCalls.MAX_STALL.toNanos() + 1;
+                nanos += Stalls.MAX_DISK_CALL.toNanos() + 1;
                 calls.sample();
             }
         };
 
         calls.over(slow).forceDirectory(FILE);
 
-        assertThat(calls.isHung()).isTrue();
+        assertThat(calls.longestCall()).isGreaterThan(Stalls.MAX_DISK_CALL);
         assertThat(calls.isReadHung()).isFalse();
     }
 

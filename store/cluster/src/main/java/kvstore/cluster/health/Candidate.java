@@ -1,4 +1,4 @@
-package kvstore.cluster.peers;
+package kvstore.cluster.health;
 
 import java.util.Comparator;
 import java.util.List;
