@@ -108,7 +108,7 @@ class MembershipIT {
         assertThatThrownBy(() -> cluster.remove(needed))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage("without " + needed + " there would be no majority, because " + away
-                        + " cannot be reached; start that first, or remove it instead");
+                        + " cannot be reached or is stalled; start or repair that first, or remove it instead");
         cluster.start(away);
     }
 
