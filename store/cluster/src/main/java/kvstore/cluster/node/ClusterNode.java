@@ -32,6 +32,7 @@ import kvstore.cluster.peers.NodeResources;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.placement.Balancer;
 import kvstore.cluster.placement.LeadershipTransfer;
+import kvstore.cluster.placement.ZoneFile;
 import kvstore.cluster.ratis.RatisMember;
 import kvstore.cluster.ratis.RecordedMembers;
 import kvstore.cluster.requests.RedisFrontend;
@@ -106,7 +107,7 @@ public final class ClusterNode implements Closeable {
         this.experiments = new FaultInjection(first, shared);
         this.leadership = new LeadershipTransfer(groups);
         leadership.warmUp();
-        this.balancer = new Balancer(groups, shared.forwarder());
+        this.balancer = new Balancer(groups, shared.forwarder(), new ZoneFile(directory, disk));
         ClusterSettings settings = new ClusterSettings(first, directory, disk);
         this.status = new StatusReport(
                 directory,

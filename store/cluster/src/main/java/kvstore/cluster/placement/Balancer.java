@@ -82,11 +82,11 @@ public final class Balancer {
             Set<String> unreachable,
             Set<String> leaving) {}
 
-    public Balancer(HostedGroups groups, Forwarder forwarder) {
+    public Balancer(HostedGroups groups, Forwarder forwarder, ZoneFile zones) {
         this.groups = groups;
         this.forwarder = forwarder;
         this.timing = groups.first().member().timing();
-        this.observer = new ClusterObserver(groups.first());
+        this.observer = new ClusterObserver(groups.first(), zones);
         this.drain = new Drain(groups.first().member(), this);
     }
 
@@ -309,7 +309,7 @@ public final class Balancer {
                 .orElse("");
     }
 
-    /** Returns whether this node has observed every member. It demotes no voter whose zone and release it does not know. */
+    /** Returns whether this node has observed every member. It demotes no voter whose zone it does not know. */
     public synchronized boolean knowsAllNodes() {
         return observer.knowsZones(Set.of());
     }

@@ -25,7 +25,7 @@ import kvstore.cluster.v1.Placement;
 import kvstore.hashing.ReplicaHost;
 
 /**
- * Queries the status of all nodes, and derives the input of the planners from it. Remembers the zone and release of an
+ * Queries the status of all nodes, and derives the input of the planners from it. Remembers the zone of an
  * unreachable node, and since when it has been unreachable.
  *
  * <p>Not thread-safe.
@@ -33,8 +33,9 @@ import kvstore.hashing.ReplicaHost;
 final class ClusterObserver {
     private final GroupMember first;
     private final Neighbours neighbours;
+    private final ZoneFile zones;
 
-    /** Each member's last reported status. */
+    /** Each member's last reported status; only its zone if it has not responded since this node started. */
     private final Map<String, NodeStatus> known = new HashMap<>();
 
     /** When each node last responded and each shard last had a leader, since this node became the leader. */
@@ -46,7 +47,11 @@ final class ClusterObserver {
     private final StalledShards stalled;
 
     /** @param group this node's replica of the cluster's first group */
-    ClusterObserver(HostedGroup group) {
+    ClusterObserver(HostedGroup group, ZoneFile zones) {
+        this.zones = zones;
+        zones.read()
+                .forEach((id, zone) -> known.put(
+                        id, NodeStatus.newBuilder().setNode(id).setZone(zone).build()));
         this.first = group.member();
         this.neighbours = group.neighbours();
         this.seen = new LastSeen(first.timing().get(DOWN_TIMEOUT), System::nanoTime);
@@ -61,6 +66,7 @@ final class ClusterObserver {
         List<String> ids = nodes.stream().map(Member::getId).toList();
         known.putAll(now.nodes());
         known.keySet().retainAll(ids);
+        zones.keep(known.values().stream().collect(Collectors.toMap(NodeStatus::getNode, NodeStatus::getZone)));
         List<PlacedGroup> all = first.placement().getGroupsList();
         List<PlacedGroup> waiting = Bootstrap.waiting(first.placement());
         seen.look(

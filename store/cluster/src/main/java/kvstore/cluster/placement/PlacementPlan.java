@@ -254,17 +254,31 @@ record PlacementPlan(
         return groups.stream().map(Group::wanted).toList();
     }
 
-    /** Returns an unreachable node that the next placement needs for a new replica or for a quorum, if there is one. */
+    /**
+     * Returns an unreachable node that the next placement needs, if there is one: for a new replica, or because a shard with
+     * too many replicas would depend on it.
+     */
     Optional<String> missing(List<List<String>> next) {
-        Stream<String> withoutQuorum = IntStream.range(0, groups.size())
+        Stream<String> weakened = IntStream.range(0, groups.size())
                 .filter(group -> groups.get(group).wanted().size()
                         > Math.max(copies, next.get(group).size()))
+                .filter(group -> isWeakened(groups.get(group).wanted(), next.get(group)))
                 .mapToObj(next::get)
-                .filter(nodes -> 2 * nodes.stream().filter(answering::contains).count() <= nodes.size())
                 .flatMap(List::stream);
-        return Stream.concat(added(next).map(Replica::node), withoutQuorum)
+        return Stream.concat(added(next).map(Replica::node), weakened)
                 .filter(node -> !answering.contains(node))
                 .findFirst();
+    }
+
+    /** Returns whether dropping replicas costs a reachable one that could stay, or leaves no quorum. */
+    private boolean isWeakened(List<String> before, List<String> after) {
+        long reachable = after.stream().filter(answering::contains).count();
+        return reachable
+                        < before.stream()
+                                .filter(answering::contains)
+                                .filter(this::mayHold)
+                                .count()
+                || 2 * reachable <= after.size();
     }
 
     private Stream<Replica> added(List<List<String>> next) {

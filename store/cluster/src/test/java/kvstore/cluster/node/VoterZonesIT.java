@@ -109,6 +109,24 @@ class VoterZonesIT {
         }
     }
 
+    @Test
+    @LongTest
+    void voterThatDiedBeforeARestartOfAllNodesLosesItsVote() throws Exception {
+        try (TestCluster cluster = TestCluster.startedIn(List.of("a", "b", "c", "d"), directory)) {
+            List<String> others = List.of("n1", "n3", "n4");
+            Eventually.isTrue(() -> others.stream()
+                    .allMatch(name -> cluster.node(name).balancer().knowsAllNodes()));
+            cluster.stopAll();
+            for (String name : others) {
+                cluster.start(name);
+            }
+
+            cluster.set(PlacementSettings.REBUILD_AFTER, "2000");
+
+            awaitOneLearnerOf(cluster, "n2");
+        }
+    }
+
     /** Waits until n3 and n4 know that one of the named nodes is the only learner, and returns its name. */
     private static String awaitOneLearnerOf(TestCluster cluster, String... names) throws Exception {
         Eventually.isTrue(() -> List.of("n3", "n4").stream()

@@ -152,6 +152,14 @@ class ReplicaMovesTest {
         assertThat(plan.missing(plan.next().orElseThrow())).contains("b1");
     }
 
+    @Test
+    void shrinkingKeepsAllReachableReplicasWhileAZoneIsDown() {
+        String nodes = "a1 a2 b1 c1";
+        PlacementPlan plan = plan(nodes, "c1", 3, shard(nodes, ""));
+
+        assertThat(plan.missing(plan.next().orElseThrow())).contains("c1");
+    }
+
     private static Group shard(String nodes, String full) {
         return new Group(names(nodes), Set.copyOf(names(nodes)), true, false, Set.copyOf(names(full)));
     }
