@@ -86,7 +86,18 @@ final class TrialCluster implements AutoCloseable {
         return ++trials;
     }
 
-    private void require(String command) throws IOException, InterruptedException {
+    /** Starts a new cluster, and shards it if requested. */
+    void start(int size, boolean sharded) throws IOException, InterruptedException {
+        machines().unmapTables();
+        require("start " + size + OPTIONS);
+        if (sharded) {
+            require(BALANCE);
+        }
+        new SuggestedCommands(session).followUntilAllIsWell();
+    }
+
+    /** Runs a {@code kv cluster} command that must succeed. */
+    void require(String command) throws IOException, InterruptedException {
         Program.Ended ended = session.follow(Step.of(command));
         if (!ended.isDone()) {
             throw new AssertionError("P19: 'kv cluster " + command + "' had no reason to fail: " + ended);
@@ -131,7 +142,7 @@ final class TrialCluster implements AutoCloseable {
         return Optional.empty();
     }
 
-    private static int numberOf(String id) {
+    static int numberOf(String id) {
         return Integer.parseInt(NodeName.of(id).substring(1));
     }
 

@@ -57,6 +57,8 @@ public enum Setting {
     ONLY_STEPS("kvstore.steps.only"),
     /** Restricts {@code DiskFaultSearchIT} to the combinations that have these comma-separated values. */
     COMBINATION("kvstore.combination"),
+    /** Restricts {@code DoubleFaultSearchIT} to these comma-separated scenarios. */
+    SCENARIO("kvstore.scenario"),
     /** Restricts the random faults of {@code NetworkFaultsIT} to those that match this regular expression. */
     NETWORK_FAULTS("kvstore.network.faults"),
     /** The nodes' {@code --election-timeout} in {@code NetworkFaultsIT}. */
