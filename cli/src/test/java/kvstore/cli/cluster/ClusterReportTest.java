@@ -237,6 +237,16 @@ class ClusterReportTest {
     }
 
     @Test
+    void doesNotAdvisePromotingALearnerWhoseDiskHangs() {
+        List<String> problems = problems(
+                answering(1, group("a", Role.LEADER, 1).addSpares("n4-000004")),
+                NodeState.remote(member(2), Optional.empty()),
+                answering(4, group("a", Role.SPARE, 1).setDiskStalled(true)));
+
+        assertThat(problems).isNotEmpty().noneMatch(problem -> problem.contains("promote"));
+    }
+
+    @Test
     void advisesStartingADownRemoteNodeOnItsMachine() {
         GroupStatus.Builder withLearner = group("a", Role.LEADER, 1).addSpares("n4-000004");
 
