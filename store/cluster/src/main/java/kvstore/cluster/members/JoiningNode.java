@@ -1,6 +1,8 @@
 package kvstore.cluster.members;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -10,6 +12,8 @@ import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.group.GroupMember;
 import kvstore.cluster.group.Members;
+import kvstore.cluster.health.Health;
+import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.JoinReply;
@@ -87,10 +91,9 @@ public final class JoiningNode {
         JoinStatus.Builder state = STARTED.toBuilder().setReplaces(request.getReplaces());
         listener.accept(state.build());
         int failures = 0;
+        String through = addresses.get(0);
         while (true) {
-            try (PeerClient cluster = new PeerClient(
-                    addresses.get(failures % addresses.size()),
-                    member.contacts().login())) {
+            try (PeerClient cluster = new PeerClient(through, member.contacts().login())) {
                 return cluster.join(request);
             } catch (IllegalArgumentException e) {
                 LOG.warn(
@@ -107,8 +110,20 @@ public final class JoiningNode {
                     listener.accept(state.setRemovalBlocked(reason.get()).build());
                 }
                 RetryDelay.millis(ANOTHER_LEADER_MILLIS, "the node had joined");
+                through = reason.isEmpty() ? nextAfter(through, addresses) : through;
             }
         }
+    }
+
+    /** Returns the next address in turn whose node knows a leader, and has a disk that works; otherwise the first. */
+    private String nextAfter(String failed, List<String> addresses) {
+        List<String> inTurn = new ArrayList<>(addresses);
+        Collections.rotate(inTurn, -1 - addresses.indexOf(failed));
+        return inTurn.stream()
+                .filter(address -> NodeStatuses.at(List.of(address), member.contacts()).stream()
+                        .anyMatch(node -> !node.getGroups(0).getLeader().isEmpty() && !Health.hasStalledDisk(node)))
+                .findFirst()
+                .orElse(addresses.get(0));
     }
 
     /**
