@@ -18,6 +18,7 @@ import kvstore.corruption.NodeFile;
 import kvstore.net.KvClient;
 import kvstore.operator.DiskRule.Call;
 import kvstore.operator.DiskRule.Effect;
+import kvstore.waiting.Overload;
 
 /**
  * Runs one {@link Scenario}, in which two nodes are faulty, on a new cluster. Afterwards it follows the advice of the
