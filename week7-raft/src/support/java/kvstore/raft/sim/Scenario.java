@@ -3,6 +3,7 @@ package kvstore.raft.sim;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,7 @@ public final class Scenario {
             Profile profile = Profile.values()[seed % Profile.values().length];
             Played played = profile.play(seed, factory);
             if (played.failure().isPresent()) {
-                throw new AssertionError(FailureReport.ofSeed(played, seed, profile));
+                throw failure(FailureReport.ofSeed(played, seed, profile));
             }
         }
     }
@@ -239,11 +240,20 @@ public final class Scenario {
         steps.add(step);
         world.step(step);
         if (world.failure().isPresent()) {
-            throw new AssertionError(FailureReport.ofCheck(new Played(new Run(setup, steps), world.failure(), world)));
+            throw failure(FailureReport.ofCheck(new Played(new Run(setup, steps), world.failure(), world)));
         }
     }
 
     private void fail(String expectation, int start) {
-        throw new AssertionError(FailureReport.ofExpectation(expectation, new Run(setup, steps), start));
+        throw failure(FailureReport.ofExpectation(expectation, new Run(setup, steps), start));
+    }
+
+    /** Starts the stack trace in the test, because {@code kv learn check} shows only its first frames. */
+    private static AssertionError failure(String message) {
+        AssertionError error = new AssertionError(message.stripTrailing());
+        error.setStackTrace(Arrays.stream(error.getStackTrace())
+                .filter(frame -> !frame.getClassName().startsWith(Scenario.class.getPackageName()))
+                .toArray(StackTraceElement[]::new));
+        return error;
     }
 }
