@@ -399,6 +399,7 @@ final class WorkingCopy {
     List<String> compile(Path into) throws IOException {
         if (week.engine().isEmpty()) {
             List<String> tests = new ArrayList<>(testClasses());
+            tests.removeIf(test -> Track.isOwn(test) && !files.exists(fileOfTest(test))); // added on request
             TaskFile.finalTests(week).values().forEach(test -> tests.addAll(test.tests()));
             return compile(tests, List.of(), into);
         }
