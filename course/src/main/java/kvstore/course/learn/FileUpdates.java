@@ -107,10 +107,10 @@ final class FileUpdates {
      */
     private boolean introducesFinishedWeek(String name) throws IOException {
         Track older = week == Week.WEEK12 ? Track.TUNED : Track.MAIN;
-        if (!(week.hasNodes() || week == Week.WEEK12)
-                || older.isInEngine(name)
-                || Track.isOwn(name)
-                || !hasExercises(name)) {
+        boolean isIntroductory = exercises.tasks(Track.MAIN).stream()
+                .anyMatch(task ->
+                        !task.startsWithProgram() && exercises.files(task).contains(name));
+        if (!(week.hasNodes() || week == Week.WEEK12) || older.isInEngine(name) || !isIntroductory) {
             return false;
         }
         return bases.addedLater(given).containsKey(name)

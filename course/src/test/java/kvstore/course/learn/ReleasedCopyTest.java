@@ -77,14 +77,6 @@ class ReleasedCopyTest {
                 .doesNotHaveDuplicates()
                 .allSatisfy(
                         module -> assertThat(student.copy(week).resolve(module)).isDirectory());
-        Exercises exercises = Exercises.of(week, StarterHarness.root());
-        WorkingCopy copy = WorkingCopy.in(student.copy(week), week, exercises.root());
-        assertThat(copy.unwritten(exercises, Track.MAIN)).isEmpty();
-        for (Task task : exercises.tasks(Track.MAIN)) {
-            if (task.startsWithProgram()) { // added since
-                new SolutionInserter(exercises, copy).of(task);
-            }
-        }
         assertPasses(week);
     }
 
@@ -176,7 +168,7 @@ class ReleasedCopyTest {
         List<String> unwritten = copy.unwritten(exercises, Track.MAIN);
         assertThat(unwritten).containsExactly("lead", "replicate", "commit", "old-terms", "check-quorum", "pipeline");
         for (Task task : exercises.tasks(Track.MAIN)) {
-            if (copy.isOpen(task, exercises.solution(task))) {
+            if (!task.startsWithProgram() && copy.isOpen(task, exercises.solution(task))) {
                 new SolutionInserter(exercises, copy).of(task);
             }
         }
@@ -211,7 +203,17 @@ class ReleasedCopyTest {
                 .contains("// exercise week7/old-terms\n// my commit\n", "// exercise week7/pipeline");
     }
 
-    private void assertPasses(Week week) {
+    /** Solves only the budgets and debugging exercises, which no earlier version had and no store waits for. */
+    private void assertPasses(Week week) throws IOException {
+        Exercises exercises = Exercises.of(week, StarterHarness.root());
+        WorkingCopy copy = CopyUpdate.open(exercises, student.copy(week), note -> {});
+        assertThat(copy.unwritten(exercises, Track.MAIN)).isEmpty();
+        for (Task task : exercises.tasks(Track.MAIN)) {
+            if (task.startsWithProgram()) {
+                assertThat(copy.stateOf(exercises, task)).isEqualTo(WorkingCopy.State.STUB);
+                new SolutionInserter(exercises, copy).of(task);
+            }
+        }
         Run run = new Run(student.directory());
 
         assertThat(run.kv("learn", "check", week.toString(), "--into=" + student.copy(week)))

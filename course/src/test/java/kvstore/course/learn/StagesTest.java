@@ -43,11 +43,11 @@ class StagesTest {
     @LongTest
     void mistakeThatOnlyALaterExerciseFindsIsTracedToItsStageWithAHint() throws IOException {
         student.solve(WEEK7);
-        String method = exercises.named("commit").tests().get(0).split("#", 2)[1];
+        String methods = String.join("|", exercises.named("commit").tests()).replaceAll("[\\w.]+#", "");
         Student.edit(
                 student.source(WEEK7, "raft/Leader"),
                 "receivers\\(\\).forEach\\(this::replicate\\);",
-                "assert StackWalker.getInstance().walk(s -> s.noneMatch(f -> f.getMethodName().equals(\"" + method
+                "assert StackWalker.getInstance().walk(s -> s.noneMatch(f -> f.getMethodName().matches(\"" + methods
                         + "\"))); $0");
         Run run = new Run(student.directory());
 
