@@ -122,6 +122,7 @@ final class ExportSources {
     private static boolean isOnMainPath(String name) {
         return Track.MAIN.isInEngine(name)
                 || name.startsWith("kvstore/naive/")
+                || name.startsWith("kvstore/debug/")
                 || name.startsWith("kvstore/linearizable/");
     }
 
