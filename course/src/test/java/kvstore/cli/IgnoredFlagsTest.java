@@ -63,6 +63,7 @@ class IgnoredFlagsTest {
                     "data connect"),
             entry("backup|restore|cluster start", "data connect" + TABLES),
             entry("backup check", TABLES),
+            entry("backup list", ""),
             entry("compare", "mine connect durability" + TABLES),
             entry("bench", "compression"),
             entry("crash-lab", "mine engine"),

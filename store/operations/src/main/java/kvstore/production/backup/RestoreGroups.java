@@ -144,9 +144,10 @@ final class RestoreGroups {
             client.awaitAllNodes();
             return client.all();
         });
-        return settings.keySet().stream()
-                .filter(name ->
-                        !name.equals(Settings.FORMAT) && !settings.get(name).equals(own.get(name)))
+        return settings.entrySet().stream()
+                .filter(setting -> !setting.getValue().equals(own.get(setting.getKey())))
+                .map(Map.Entry::getKey)
+                .filter(name -> !name.equals(Settings.FORMAT))
                 .toList();
     }
 
