@@ -61,8 +61,8 @@ class DoubleFaultSearchIT {
         if (!known.containsAll(wanted)) {
             throw new IllegalArgumentException("the scenarios are " + known + ": scenario=" + wanted);
         }
-        return wanted.stream()
-                .map(word -> Scenario.values()[known.indexOf(word)])
+        return Stream.of(Scenario.values())
+                .filter(scenario -> wanted.contains(Damage.word(scenario)))
                 .toList();
     }
 

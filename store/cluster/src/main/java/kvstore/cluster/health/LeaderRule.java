@@ -44,7 +44,11 @@ public final class LeaderRule {
         public static final Isolation NONE = new Isolation(Duration.ZERO, 0);
     }
 
-    /** @param successors the fitness of each voter that is reachable and up to date */
+    /**
+     * Returns what a leader does now.
+     *
+     * @param successors the fitness of each voter that is reachable and up to date
+     */
     public static Verdict decide(
             Health own, Lag lag, Isolation isolation, List<Fitness> successors, ClusterTiming timing) {
         if (lag.inFsync || lag.inApply.compareTo(resignationDelay(timing)) > 0) {
