@@ -20,6 +20,7 @@ sealed interface Action {
      * @param parts per-key actions whose replies are summed, used if a cluster cannot execute this action atomically.
      *     Empty if atomicity is required
      * @param readOnly whether the action is known to need no versions and to change nothing
+     * @param advice appended to the error if the store rejects the write as invalid, which usually means too large
      */
     record OnEntries(
             List<ByteString> reads,
@@ -27,14 +28,19 @@ sealed interface Action {
             List<ByteString> watches,
             Function<WriteBuffer, Answer> decide,
             Supplier<List<OnEntries>> parts,
-            boolean readOnly)
+            boolean readOnly,
+            String advice)
             implements Action {
         OnEntries(List<ByteString> reads, List<ByteString> finds, Function<WriteBuffer, Answer> decide) {
-            this(reads, finds, List.of(), decide, List::of, false);
+            this(reads, finds, List.of(), decide, List::of, false, "");
         }
 
         OnEntries asReadOnly() {
-            return new OnEntries(reads, finds, watches, decide, parts, true);
+            return new OnEntries(reads, finds, watches, decide, parts, true, advice);
+        }
+
+        OnEntries withAdvice(String text) {
+            return new OnEntries(reads, finds, watches, decide, parts, readOnly, text);
         }
 
         int keyCount() {
@@ -74,6 +80,6 @@ sealed interface Action {
 
     static OnEntries onPresence(
             List<ByteString> keys, Function<WriteBuffer, Answer> decide, Supplier<List<OnEntries>> parts) {
-        return new OnEntries(List.of(), keys, List.of(), decide, parts, false);
+        return new OnEntries(List.of(), keys, List.of(), decide, parts, false, "");
     }
 }

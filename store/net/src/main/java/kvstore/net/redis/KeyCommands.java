@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import kvstore.net.redis.Action.OnEntries;
 import kvstore.net.redis.Command.Keys;
@@ -21,7 +22,7 @@ final class KeyCommands {
     static List<Command> all() {
         return List.of(
                 new Command("del", -2, Set.of(Command.WRITES), Keys.ALL, (words, session) -> delete(keys(words))),
-                new Command("unlink", -2, WRITES, Keys.ALL, (words, session) -> delete(keys(words))),
+                new Command("unlink", -2, WRITES, Keys.ALL, (words, session) -> unlink(keys(words))),
                 new Command("exists", -2, READS, Keys.ALL, (words, session) -> count(words)),
                 new Command("touch", -2, READS, Keys.ALL, (words, session) -> count(words)),
                 new Command("type", 2, READS, Keys.FIRST, (words, session) -> {
@@ -68,6 +69,23 @@ final class KeyCommands {
     }
 
     private static OnEntries delete(List<ByteString> keys) {
+        return delete(keys, List::of)
+                .withAdvice(
+                        "; DEL is atomic, so no key was deleted: send smaller DELs, or UNLINK, which is split as needed");
+    }
+
+    private static OnEntries unlink(List<ByteString> keys) {
+        return delete(
+                keys,
+                () -> keys.size() > 1
+                        ? keys.stream()
+                                .distinct()
+                                .map(key -> unlink(List.of(key)))
+                                .toList()
+                        : List.of());
+    }
+
+    private static OnEntries delete(List<ByteString> keys, Supplier<List<OnEntries>> parts) {
         return Action.onPresence(
                 keys,
                 draft -> {
@@ -80,12 +98,7 @@ final class KeyCommands {
                     }
                     return Answer.integer(deleted);
                 },
-                () -> keys.size() > 1
-                        ? keys.stream()
-                                .distinct()
-                                .map(key -> delete(List.of(key)))
-                                .toList()
-                        : List.of());
+                parts);
     }
 
     /** A key that is named twice counts twice. */

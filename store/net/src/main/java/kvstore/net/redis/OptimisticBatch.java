@@ -187,7 +187,12 @@ final class OptimisticBatch {
         } else if (!reply.hasFailure()) {
             finish(decisions.answers());
         } else if (!nothingDone(reply.getFailure()) || !resubmit(reply.getFailure(), decisions.actions())) {
-            finish(decisions.refused(RedisErrors.of(reply.getFailure()).answer()));
+            Failure.Builder failure = reply.getFailure().toBuilder();
+            if (failure.getReason() == Failure.Reason.INVALID) { // the batch is down to one action
+                failure.setMessage(
+                        failure.getMessage() + decisions.actions().get(0).advice());
+            }
+            finish(decisions.refused(RedisErrors.of(failure.build()).answer()));
         }
     }
 

@@ -47,9 +47,9 @@ class DividedKeysTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "DEL a b c -> :2",
-                "DEL a b a; MGET a b -> *2 $-1 $-1",
-                "UNLINK a b -> :2",
+                "UNLINK a b c -> :2",
+                "UNLINK a b a; MGET a b -> *2 $-1 $-1",
+                "DEL a {a}absent -> :1",
                 "EXISTS a b c -> :2",
                 "TOUCH a b -> :2",
                 "MGET a b c -> *3 $1 1 $1 2 $-1",
@@ -73,6 +73,7 @@ class DividedKeysTest {
     @ValueSource(
             strings = {
                 "MSET b 3 a 4",
+                "DEL b a",
                 "MULTI; SET b 3; SET a 4; EXEC",
                 "MULTI; DEL b a; EXEC",
                 "RENAME b a",

@@ -124,6 +124,17 @@ class PipelineOrderTest {
     }
 
     @Test
+    void delThatIsTooLargeDeletesNothingAndNamesUnlink() {
+        server.ask(1, "MSET a 1 b 1 c 1");
+        server.beforeWrite = write -> write.getChangesCount() > 2 ? Optional.of(Reason.INVALID) : Optional.empty();
+
+        assertThat(server.ask(1, "DEL a b c"))
+                .startsWith("-ERR injected failure")
+                .contains("smaller DELs, or UNLINK");
+        assertThat(server.ask(1, "UNLINK a b c")).isEqualTo(":3");
+    }
+
+    @Test
     void readFailsWithTheCommitThatShouldHaveValidatedIt() {
         server.beforeWrite = write -> Optional.of(Reason.FAILED);
 
