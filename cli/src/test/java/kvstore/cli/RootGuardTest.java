@@ -8,12 +8,14 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.ExitStatus;
+import kvstore.cli.terminal.RootAccess;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Root's commands in the directory of a user without an account. In a command, {@code @} is that directory. */
@@ -120,7 +122,39 @@ class RootGuardTest {
 
         assertThat(target).doesNotExist();
         assertThat(planted).isEmptyFile();
-        assertThat(run.kv("export", users.resolve("new").toString())).isZero();
+        assertThat(run.kv("export", users.resolve("new").toString())).isEqualTo(ExitStatus.IO_ERROR);
+        assertThat(run.kv("export", shared.resolve("new").toString())).isZero();
+    }
+
+    @Test
+    void storeBelowAnotherUsersDirectoryIsRefused() {
+        assertRefused(new Run(users.resolve("new/data")), "put a 1");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"777, data", "775, data", "777, .", "1777, ."})
+    void directoryThatOtherUsersCanWriteIsRefused(String mode, String name) throws IOException {
+        Path shared = Files.setAttribute(Files.createDirectory(roots), "unix:gid", USER);
+        Files.setAttribute(shared, "unix:mode", Integer.parseInt(mode, 8));
+        Run run = new Run(shared.resolve(name));
+
+        assertThat(run.kv("put", "a", "1")).isEqualTo(ExitStatus.IO_ERROR);
+
+        assertThat(run.errors()).contains("chmod go-w");
+        assertThat(shared).isEmptyDirectory();
+    }
+
+    @Test
+    void newNameInAStickyDirectoryIsTakenByTheCheck() throws IOException {
+        Path sticky = Files.setAttribute(Files.createDirectory(roots), "unix:mode", 01777);
+
+        RootAccess.checkData(sticky.resolve("new/data"));
+
+        assertThat(sticky.resolve("new")).isEmptyDirectory();
+        Run run = new Run(sticky.resolve("store"));
+        assertThat(run.kv("export", "-")).isNotZero();
+        assertThat(run.kv("put", "a", "1")).isZero();
+        assertThat(run.kv("checkpoint", sticky.resolve("copy").toString())).isZero();
     }
 
     @Test

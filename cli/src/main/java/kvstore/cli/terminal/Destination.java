@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  *     /dev/stdout}. A file renamed to that path would not reach the reader
  */
 record Destination(Path path, boolean isStream) {
-    private static final int MAX_LINKS = 40;
+    static final int MAX_LINKS = 40;
 
     private static final Pattern OPEN_FILES = Pattern.compile("/dev/fd|/proc/\\d+(/task/\\d+)?/fd");
 
@@ -28,10 +28,12 @@ record Destination(Path path, boolean isStream) {
             if (links == MAX_LINKS) {
                 throw new FileSystemException(target.toString(), null, "its symbolic links form a loop");
             }
+            RootAccess.checkOutput(at, true);
             at = at.resolveSibling(Files.readSymbolicLink(at));
         }
-        RootAccess.checkOutput(target, at);
-        return new Destination(at, isOpenFile(at) || (Files.exists(at) && !Files.isRegularFile(at)));
+        boolean isStream = isOpenFile(at) || (Files.exists(at) && !Files.isRegularFile(at));
+        RootAccess.checkOutput(at, isStream);
+        return new Destination(at, isStream);
     }
 
     /** Returns whether the path names an open file descriptor. Such a path is, or looks like, a symbolic link. */

@@ -3,10 +3,12 @@ package kvstore.cli.terminal;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
+import java.util.Objects;
 
 /** A file's owner, group and mode, captured so that they can be applied to its replacement. */
 final class FilePermissions {
@@ -28,9 +30,13 @@ final class FilePermissions {
 
     /** Reads a file's attributes, or returns {@code ofNewFile} if it does not exist. */
     static FilePermissions of(Path file, FilePermissions ofNewFile) throws IOException {
-        return Files.exists(file) && hasModes(file)
-                ? new FilePermissions(Files.readAttributes(file, VIEW + ":uid,gid,mode"), true)
-                : ofNewFile;
+        if (!Files.exists(file) || !hasModes(file)) {
+            return ofNewFile;
+        }
+        Map<String, Object> attributes = Files.readAttributes(file, VIEW + ":uid,gid,mode", LinkOption.NOFOLLOW_LINKS);
+        // The file may have appeared since its path was checked.
+        RootAccess.checkReplaced(file, (Integer) Objects.requireNonNull(attributes.get("uid")));
+        return new FilePermissions(attributes, true);
     }
 
     /** Returns the creation attributes for the replacement: owner-only until it receives the old file's permissions. */
