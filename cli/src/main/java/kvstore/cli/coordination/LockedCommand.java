@@ -68,8 +68,8 @@ final class LockedCommand implements Closeable {
         try {
             return command.guard(gracePeriod());
         } catch (IOException e) {
-            context.note("kv: there is no program 'sh', so the command would keep running if kv were killed");
-            return () -> {};
+            close();
+            throw new IOException("the command was terminated, because its watchdog cannot be started", e);
         }
     }
 

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
@@ -54,10 +55,9 @@ public final class ProcessTree {
      *
      * @param timeout the grace period before SIGKILL
      * @return a handle that dismisses the watchdog when closed
-     * @throws IOException if this machine has no shell
      */
     public Closeable guard(Duration timeout) throws IOException {
-        return ProcessWatchdog.begin(Files.exists(Path.of("/proc/self/environ")) ? mark : "", root, timeout);
+        return ProcessWatchdog.begin(mark, root, timeout);
     }
 
     String mark() {
@@ -74,11 +74,17 @@ public final class ProcessTree {
      * exited, and returns any that could not be killed.
      */
     public List<ProcessHandle> end(Duration timeout) throws InterruptedException {
+        return end(Optional.of(root.toHandle()), mark, timeout);
+    }
+
+    /** @param root empty if it has already exited */
+    static List<ProcessHandle> end(Optional<ProcessHandle> root, String mark, Duration timeout)
+            throws InterruptedException {
         long forced = System.nanoTime() + timeout.toNanos();
         Set<ProcessHandle> told = new HashSet<>();
         int looksWithoutAny = 0;
         while (true) {
-            List<ProcessHandle> running = running();
+            List<ProcessHandle> running = running(root, mark, told);
             looksWithoutAny = running.isEmpty() ? looksWithoutAny + 1 : 0;
             boolean force = System.nanoTime() - forced > 0;
             if (looksWithoutAny == LOOKS) {
@@ -112,18 +118,20 @@ public final class ProcessTree {
         }
     }
 
-    private List<ProcessHandle> running() {
+    /** @param known the processes found earlier, which may be orphans by now */
+    private static List<ProcessHandle> running(Optional<ProcessHandle> root, String mark, Set<ProcessHandle> known) {
         return Stream.of(
-                        Stream.of(root.toHandle()),
-                        root.descendants(),
-                        ProcessHandle.allProcesses().filter(this::isMarked))
+                        root.stream(),
+                        root.stream().flatMap(ProcessHandle::descendants),
+                        known.stream(),
+                        ProcessHandle.allProcesses().filter(process -> isMarked(process, mark)))
                 .flatMap(processes -> processes)
                 .distinct()
                 .filter(process -> !ProcessState.hasEnded(process))
                 .toList();
     }
 
-    private boolean isMarked(ProcessHandle process) {
+    private static boolean isMarked(ProcessHandle process, String mark) {
         Path environment = Path.of("/proc", Long.toString(process.pid()), "environ");
         try {
             return new String(Files.readAllBytes(environment), StandardCharsets.ISO_8859_1).contains(mark);

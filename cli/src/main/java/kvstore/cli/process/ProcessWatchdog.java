@@ -3,70 +3,77 @@ package kvstore.cli.process;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /**
- * A watchdog that terminates the marked processes if this JVM is killed. The watchdog is a shell that reads a pipe from
- * this JVM, so it detects any kind of exit. It finds the processes as {@link ProcessTree} does: by their mark on
- * Linux, and elsewhere as the descendants of the root.
+ * A watchdog that terminates a {@link ProcessTree} if this JVM is killed. The watchdog is a small JVM that reads a pipe
+ * from this one, so it detects any kind of exit on any system.
  */
 final class ProcessWatchdog implements Closeable {
-    private static final String SCRIPT = """
-            trap '' HUP INT TERM
-            read -r word && exit
-            if [ -n "$0" ]; then
-                marked() { grep -l "$0" /proc/[0-9]*/environ | cut -d / -f 3; }
-            else
-                tree=$(ps -A -o pid= -o ppid= | awk -v root="$2" '{ parent[$1] = $2 } END {
-                    for (pid in parent) {
-                        for (up = pid; up != root && (up in parent) && parent[up] != up; up = parent[up]) {}
-                        if (up == root) print pid
-                    } }')
-                marked() { for pid in $tree; do kill -0 "$pid" && echo "$pid"; done; }
-            fi
-            kill -TERM $(marked)
-            left=$1
-            while [ "$left" -gt 0 ] && [ -n "$(marked)" ]; do sleep 1; left=$((left - 1)); done
-            kill -KILL $(marked)
-            """;
-
     private static final byte[] DISMISSAL = {'\n'};
 
-    private final Process shell;
+    private final Process watchdog;
 
-    private ProcessWatchdog(Process shell) {
-        this.shell = shell;
+    private ProcessWatchdog(Process watchdog) {
+        this.watchdog = watchdog;
     }
 
     /**
      * Starts the watchdog.
      *
-     * @param mark the name of the environment variable that marks the processes; empty if there is no
-     *     {@code /proc} to search
+     * @param mark the name of the environment variable that marks the processes
      * @param timeout the grace period between SIGTERM and SIGKILL
-     * @throws IOException if this machine has no shell
      */
     static ProcessWatchdog begin(String mark, Process root, Duration timeout) throws IOException {
-        return new ProcessWatchdog(new ProcessBuilder(
-                        "sh", "-c", SCRIPT, mark, Long.toString(timeout.toSeconds()), Long.toString(root.pid()))
-                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+        ProcessBuilder command = new ProcessBuilder(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx32m",
+                "-Xint",
+                "-XX:+UseSerialGC",
+                "-XX:-UsePerfData",
+                "-cp",
+                System.getProperty("java.class.path"),
+                ProcessWatchdog.class.getName(),
+                mark,
+                Long.toString(root.pid()),
+                timeout.toString());
+        // The user's options could select a second collector or a port that is in use.
+        command.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS"));
+        return new ProcessWatchdog(command.redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start());
     }
 
+    /** The watchdog's process. It waits in a shutdown hook, where Ctrl-C and SIGTERM do not end it. */
+    public static void main(String[] arguments) {
+        Optional<ProcessHandle> root = ProcessHandle.of(Long.parseLong(arguments[1]));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+            try {
+                if (System.in.read() < 0) {
+                    var unused = ProcessTree.end(root, arguments[0], Duration.parse(arguments[2]));
+                }
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException("the watchdog cannot supervise its processes", e);
+            }
+        }));
+    }
+
     /** Simulates the death of this JVM by closing the pipe. */
     void vanish() throws IOException {
-        shell.getOutputStream().close();
+        watchdog.getOutputStream().close();
     }
 
     int awaitEnd() throws InterruptedException {
-        return shell.waitFor();
+        return watchdog.waitFor();
     }
 
     /** Dismisses the watchdog, so that the processes may outlive this JVM. */
     @Override
     public void close() throws IOException {
-        try (OutputStream connection = shell.getOutputStream()) {
+        try (OutputStream connection = watchdog.getOutputStream()) {
             connection.write(DISMISSAL);
         }
     }

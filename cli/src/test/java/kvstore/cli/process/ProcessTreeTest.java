@@ -60,7 +60,8 @@ class ProcessTreeTest {
         ProcessTree tree = start("sh -c \"trap '' TERM; echo \\$\\$ >worker; while :; do sleep 1; done\" & wait");
         ProcessHandle worker = worker();
 
-        ProcessWatchdog.begin("", tree.root(), Duration.ofSeconds(1)).vanish();
+        ProcessWatchdog.begin("A_MARK_THAT_NO_PROCESS_HAS", tree.root(), Duration.ofSeconds(1))
+                .vanish();
 
         Eventually.isTrue(() -> ProcessState.hasEnded(worker));
         assertThat(other.root().isAlive()).isTrue();
