@@ -17,17 +17,19 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} knows no leader"
           description: "Its requests are blocked. 'kv cluster status' lists the nodes that are down."
-      # Three cases: no replica of a shard knows a leader; all nodes are down; or all three replicas of a shard are down, so that
-      # its series have vanished.
+      # A shard whose series have vanished, because all three replicas are down. The rule reads its own result, so that it
+      # remembers the shard for as long as the outage lasts.
+      - record: shard:kvstore_vanished
+        expr: >-
+          max by (job, cluster, group) (last_over_time(kvstore_has_leader[1d]) or last_over_time(shard:kvstore_vanished[1d]))
+          unless on (job, cluster, group) kvstore_has_leader
+          and on (job, cluster) count by (job, cluster) (up{job=~"kvstore.*"} == 0) >= 3
+      # Three cases: no replica of a shard knows a leader; all nodes are down; or a shard has vanished.
       - alert: QuorumLost
         expr: >-
           min by (job, cluster) (max by (job, cluster, group) (kvstore_has_leader)) == 0
           or max by (job, cluster) (up{job=~"kvstore.*"}) == 0
-          or (
-            count by (job, cluster) (up{job=~"kvstore.*"} == 0) >= 3
-            and on (job, cluster)
-            (last_over_time(kvstore_has_leader[1d]) unless on (job, cluster, group) kvstore_has_leader)
-          )
+          or max by (job, cluster) (shard:kvstore_vanished)
         for: 1m
         labels: {severity: critical}
         annotations:

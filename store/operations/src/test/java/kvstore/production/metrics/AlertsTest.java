@@ -25,13 +25,14 @@ class AlertsTest {
     /** Template for a Prometheus rule test whose input series have one sample per minute. */
     private static final String TEST = """
             rule_files: [alerts.yml]
+            evaluation_interval: %dm
             tests:
               - interval: 1m
                 input_series:
             %s
                 promql_expr_test:
                   - expr: count(ALERTS{alertname="%s", alertstate="firing"}) or vector(0)
-                    eval_time: 30m
+                    eval_time: %dm
                     exp_samples: [{value: %d}]
             """;
 
@@ -90,6 +91,8 @@ class AlertsTest {
                 + "; up{B,instance=\"n2\"} = 0x30; up{B,instance=\"n3\"} = 0x30; up{B,instance=\"n4\"} = 0x30";
 
         assertFiresOnlyForTrouble("QuorumLost", series, "1x10 stale", "1x30");
+        assertFiresOnlyForTrouble(
+                "QuorumLost", series.replace("x30", "x1500"), "1x10 stale", "1x10 stale _x1480 1x8", 1500);
     }
 
     @Test
@@ -106,10 +109,18 @@ class AlertsTest {
     }
 
     private void assertFiresOnlyForTrouble(String alert, String series, String trouble, String quiet) throws Exception {
+        assertFiresOnlyForTrouble(alert, series, trouble, quiet, 30);
+    }
+
+    private void assertFiresOnlyForTrouble(String alert, String series, String trouble, String quiet, int minute)
+            throws Exception {
         Programs.require("promtool", "the test of " + alert);
         Files.writeString(directory.resolve("alerts.yml"), rules());
-        Files.writeString(directory.resolve("trouble.yml"), TEST.formatted(input(series, trouble), alert, 1));
-        Files.writeString(directory.resolve("quiet.yml"), TEST.formatted(input(series, quiet), alert, 0));
+        Files.writeString(
+                directory.resolve("trouble.yml"),
+                TEST.formatted(minute / 30, input(series, trouble), alert, minute, 1));
+        Files.writeString(
+                directory.resolve("quiet.yml"), TEST.formatted(minute / 30, input(series, quiet), alert, minute, 0));
 
         assertThat(Programs.run(directory, "promtool", "test", "rules", "trouble.yml", "quiet.yml"))
                 .contains("SUCCESS");
