@@ -117,6 +117,11 @@ public abstract class ForwardingStore implements KeyValueStore {
     }
 
     @Override
+    public Runnable holdExpiry(long steadyMillis) {
+        return store.holdExpiry(steadyMillis);
+    }
+
+    @Override
     public StoreStats stats() {
         return store.stats();
     }

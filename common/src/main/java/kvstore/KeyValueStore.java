@@ -162,18 +162,28 @@ public interface KeyValueStore extends Reader, Closeable {
     }
 
     /**
-     * Returns the time that deadlines are compared with: the system time, or a later one if the system clock was set back.
+     * Returns the time that deadlines are compared with: the system time.
      */
     default Instant time() {
         return Instant.now();
     }
 
     /**
-     * Returns the sum of the system clock's steps forward that the store has ignored. At such a step, {@link #time} and
+     * Returns the sum of the system clock's steps that the store has ignored; a step back is negative. At such a step, {@link #time} and
      * the deadlines of all entries move by the same amount as this lag, so that the remaining TTLs do not change.
      */
     default Duration clockLag() {
         return Duration.ZERO;
+    }
+
+    /**
+     * For layers that validate their own transactions: until the result is run, which must happen exactly once, reads
+     * find no entry newly expired whose deadline is at or after the given time. {@link #time} keeps running.
+     *
+     * @param steadyMillis a deadline in epoch milliseconds, minus the {@link #clockLag}
+     */
+    default Runnable holdExpiry(long steadyMillis) {
+        return () -> {};
     }
 
     /** The current statistics. */

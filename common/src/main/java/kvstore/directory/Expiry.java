@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class Expiry implements Closeable {
     private final DataDirectory directory;
     private final StoreClock clock;
+    private final ExpiryHolds holds;
 
     /** Whether the store may contain keys with a TTL. Set before the first one is written. */
     private volatile boolean used;
@@ -29,6 +30,7 @@ public final class Expiry implements Closeable {
     private Expiry(DataDirectory directory, StoreClock clock) {
         this.directory = directory;
         this.clock = clock;
+        this.holds = new ExpiryHolds(clock);
         this.used = directory.mayHaveExpiringEntries();
     }
 
@@ -99,7 +101,12 @@ public final class Expiry implements Closeable {
      * check that the sequence number or the time has not changed, so that both belong to one instant.
      */
     public ReadTime now() {
-        return used ? new ReadTime(clock, clock.now()) : ReadTime.NOTHING_EXPIRES;
+        return used ? new ReadTime(clock, holds.readTime()) : ReadTime.NOTHING_EXPIRES;
+    }
+
+    /** Implements {@link kvstore.KeyValueStore#holdExpiry}. */
+    public Runnable hold(long steadyMillis) {
+        return used ? holds.hold(steadyMillis) : () -> {};
     }
 
     /** Returns the store's current time, even if no key has a TTL. */

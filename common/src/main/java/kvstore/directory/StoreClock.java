@@ -7,10 +7,12 @@ import kvstore.TimeSource;
 
 /**
  * The monotonic clock by which a store's keys expire. It follows the machine's clock, but not its steps in either
- * direction: it keeps running from where it was, so TTLs stay exact. After a step back, it is <em>ahead</em> until the
- * machine's clock catches up or {@link ClockReset} is run. After a step forward, it follows the machine's clock with a
- * constant <em>lag</em>. Stored deadlines are in this clock's time, so the lag is persisted, and added to every time
- * that leaves the engine.
+ * direction: it keeps running from where it was, so TTLs stay exact. After a step, it follows the machine's clock with
+ * a constant <em>lag</em>, which is negative if this clock is <em>ahead</em>. Stored deadlines are in this clock's time,
+ * so the lag is added to every time that leaves the engine, and subtracted from every deadline that enters it.
+ *
+ * <p>Only a positive lag is persisted. With a negative one, a correction of the machine's clock while the store is closed
+ * would expire keys early. The next process derives it from the bound instead.
  *
  * <p><b>Across restarts.</b> The file {@code CLOCK} holds a lower bound for the next process. Before a reader learns
  * that a key has expired, the bound is moved past the key's deadline, by at least a second so that few reads have to
@@ -42,7 +44,7 @@ final class StoreClock implements Closeable {
 
     private volatile long said;
 
-    /** Changes only at a step of the machine's clock. Never negative. */
+    /** Changes only at a step of the machine's clock. */
     private volatile long lagMillis;
 
     /** The lag in the file. */
@@ -55,12 +57,6 @@ final class StoreClock implements Closeable {
 
     /** The last result of {@link TimeSource#suspendedMillis}. Guarded by this. */
     private long suspendedMillis;
-
-    /** The machine's time minus this clock's at the last reading. Guarded by this. */
-    private long offsetMillis;
-
-    /** Whether the machine's clock was too far behind to be followed when it was last read. */
-    private volatile boolean aheadOfMachine;
 
     private volatile boolean warned;
 
@@ -99,7 +95,6 @@ final class StoreClock implements Closeable {
         this.followedMillis = Math.max(from, source.wallMillis() - file.lagMillis());
         this.lagMillis = file.lagMillis();
         this.recordedLagMillis = file.lagMillis();
-        this.offsetMillis = file.lagMillis();
         this.followedNanos = source.steadyNanos();
     }
 
@@ -131,35 +126,34 @@ final class StoreClock implements Closeable {
         return now;
     }
 
-    /** Returns how far the machine's clock was ahead of this one at the last call of {@link #now}, or 0. */
+    /** Returns the machine's time minus this clock's, as of the last call of {@link #now}. */
     long lagMillis() {
         return lagMillis;
     }
 
     private synchronized long lookCloser(long earlierWall) {
         // A reading from before a step, made by a thread that then waited for the lock, must not undo that step.
-        long wall = isStep(earlierWall - said - offsetMillis, MAX_CORRECTED_MILLIS) ? source.wallMillis() : earlierWall;
+        long wall = isStep(earlierWall - said - lagMillis, MAX_CORRECTED_MILLIS) ? source.wallMillis() : earlierWall;
         long nanos = source.steadyNanos();
         long elapsed = TimeUnit.NANOSECONDS.toMillis(nanos - followedNanos);
         long tolerance = MAX_CORRECTED_MILLIS + elapsed / DRIFT_DIVISOR;
         long now = followedMillis + elapsed;
-        if (wall - now - offsetMillis > tolerance) {
+        if (wall - now - lagMillis > tolerance) {
             now += newlySuspendedMillis();
         }
         if (isStep(wall - now - lagMillis, tolerance)) {
-            // Without TTLs, a step harms nothing, and it is often the first synchronization after a boot.
-            lagMillis = wall - now > tolerance && directory.mayHaveExpiringEntries() ? wall - now : 0;
+            // Without TTLs, a step forward harms nothing, and it is often the first synchronization after a boot.
+            boolean ignored = isStep(wall - now, tolerance) && (wall < now || directory.mayHaveExpiringEntries());
+            lagMillis = ignored ? wall - now : 0;
         }
-        aheadOfMachine = wall < now - MAX_CORRECTED_MILLIS;
-        offsetMillis = aheadOfMachine ? wall - now : lagMillis;
-        if (aheadOfMachine) {
+        now = wall - lagMillis;
+        if (lagMillis < 0) {
             warnIfFarAhead(now, wall);
         } else {
             warned = false;
-            now = wall - lagMillis;
         }
         followedMillis = now;
-        followedNanos = aheadOfMachine ? followedNanos + TimeUnit.MILLISECONDS.toNanos(elapsed) : nanos;
+        followedNanos = nanos;
         said = Math.max(said, now);
         return said;
     }
@@ -183,8 +177,8 @@ final class StoreClock implements Closeable {
                     System.Logger.Level.WARNING,
                     "the clock of the store in " + directory.path() + " is "
                             + TimeUnit.MILLISECONDS.toSeconds(aheadMillis)
-                            + " s ahead of the machine's, so absolute deadlines expire early, and TTLs pause while the"
-                            + " store is closed; correct the machine's clock, or run 'kv doctor --reset-clock'");
+                            + " s ahead of the machine's, so TTLs pause while the store is closed;"
+                            + " correct the machine's clock, or run 'kv doctor --reset-clock'");
         }
     }
 
@@ -196,11 +190,11 @@ final class StoreClock implements Closeable {
      */
     long nowForWrite() throws IOException {
         long now = now();
-        if (lagMillis != recordedLagMillis) {
+        if (lagToRecord() != recordedLagMillis) {
             recordLag();
         }
         wroteTtl = true;
-        if (aheadOfMachine || lagging) {
+        if (lagMillis < 0 || lagging) {
             promise(now);
         }
         return now;
@@ -233,7 +227,7 @@ final class StoreClock implements Closeable {
     /** Also records the time, from which the next process resumes if the step is undone while the store is closed. */
     private void recordLag() throws IOException {
         synchronized (writing) {
-            if (lagMillis != recordedLagMillis && !closed) {
+            if (lagToRecord() != recordedLagMillis && !closed) {
                 long until = Math.max(promised, said + AHEAD_MILLIS);
                 ahead = true;
                 write(until, AHEAD_MILLIS);
@@ -242,8 +236,12 @@ final class StoreClock implements Closeable {
         }
     }
 
+    private long lagToRecord() {
+        return Math.max(0, lagMillis);
+    }
+
     private void write(long boundMillis, long aheadMillis) throws IOException {
-        ClockFile file = new ClockFile(boundMillis, aheadMillis, lagMillis);
+        ClockFile file = new ClockFile(boundMillis, aheadMillis, lagToRecord());
         byte[] text = file.encode();
         directory.publish(FileNames.CLOCK, out -> out.append(text, 0, text.length));
         recordedLagMillis = file.lagMillis();
@@ -271,7 +269,7 @@ final class StoreClock implements Closeable {
         synchronized (writing) {
             if (!closed && (ahead || directory.mayHaveExpiringEntries())) {
                 long now = now();
-                if (aheadOfMachine || lagMillis > 0 || (ahead && wroteTtl)) {
+                if (lagMillis != 0 || (ahead && wroteTtl)) {
                     bestEffort(() -> write(now, 0));
                 } else if (ahead) {
                     bestEffort(() -> write(Math.min(now, promised), 0));

@@ -12,11 +12,12 @@ import java.util.function.Supplier;
 import kvstore.ConflictException;
 import kvstore.KeyRange;
 import kvstore.KeyRangeSet;
+import kvstore.KeyValueStore;
 import kvstore.ReadSet;
-import kvstore.Reader;
 import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
+import kvstore.directory.Lagged;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,7 @@ public final class CommitTracker {
     }
 
     /** Registers a read set and compares it with the current state of the store. The caller must close the result. */
-    public Commit validate(ReadSet reads, Reader current) throws IOException {
+    public Commit validate(ReadSet reads, KeyValueStore current) throws IOException {
         Commit commit = register(new Object(), reads);
         try {
             commit.compare(current);
@@ -105,7 +106,7 @@ public final class CommitTracker {
         private volatile @Nullable Conflict conflict;
 
         // Set by compare(), and published by the handoff to the writer.
-        private Instant validUntil = Instant.MAX;
+        private long validUntil = Long.MAX_VALUE;
         private int firstToExpire;
 
         private Commit(Object id, ReadSet reads) {
@@ -115,13 +116,14 @@ public final class CommitTracker {
         }
 
         /** Reads the ranges again, and records a conflict if one differs from the snapshot. */
-        public void compare(Reader current) throws IOException {
+        public void compare(KeyValueStore current) throws IOException {
             for (int i = 0; i < size() && conflict == null; i++) {
                 try {
-                    Instant expiry =
-                            new ReadSet(reads.snapshot(), List.of(reads.reads().get(i))).validate(current);
-                    if (expiry.isBefore(validUntil)) {
-                        validUntil = expiry;
+                    ReadSet one =
+                            new ReadSet(reads.snapshot(), List.of(reads.reads().get(i)));
+                    Lagged<Instant> expiry = Lagged.read(current, () -> one.validate(current));
+                    if (expiry.value().isBefore(Instant.MAX) && expiry.steady(expiry.value()) < validUntil) {
+                        validUntil = expiry.steady(expiry.value());
                         firstToExpire = i;
                     }
                 } catch (ConflictException e) {
@@ -158,15 +160,23 @@ public final class CommitTracker {
             }
         }
 
+        /** Returns the earliest deadline of the entries that were read, in steady time, or {@link Long#MAX_VALUE}. */
+        public long validUntil() {
+            return validUntil;
+        }
+
         /**
-         * Records a conflict if an entry that was read has expired, and returns the conflict, if any.
-         *
-         * @param clock the store's clock, which is read only if such an entry has a TTL
+         * Keeps readers from finding an entry expired that the transaction has read. Call it before {@link #conflict},
+         * and run the result once the transaction's writes are visible or have failed.
          */
-        public @Nullable Conflict conflict(Supplier<Instant> clock) {
-            if (conflict == null
-                    && validUntil.isBefore(Instant.MAX)
-                    && clock.get().isAfter(validUntil)) {
+        public Runnable holdExpiry(KeyValueStore store) {
+            // Without the check, overlapping retries could keep an entry alive forever.
+            return validUntil == Long.MAX_VALUE || conflict(store) != null ? () -> {} : store.holdExpiry(validUntil);
+        }
+
+        /** Records a conflict if an entry that was read has expired, and returns the conflict, if any. */
+        public @Nullable Conflict conflict(KeyValueStore store) {
+            if (conflict == null && validUntil < Long.MAX_VALUE && Lagged.steadyNow(store) > validUntil) {
                 conflict = new Conflict(firstToExpire, range(firstToExpire));
             }
             return conflict;

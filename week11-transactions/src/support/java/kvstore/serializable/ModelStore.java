@@ -17,7 +17,7 @@ import kvstore.serializable.Operation.Read;
  * The sequential specification of a store: an immutable map of lists that runs one transaction at a time.
  *
  * <p>The model has no clock. An entry with a TTL may expire between any two transactions, and never reappears. The
- * exception is P23.3: a read-only transaction may find an entry expired while a commit that has validated the entry is
+ * exception is that a read-only transaction may find an entry expired while a commit that has validated the entry is
  * in flight. So such a read binds only the transactions that start after the reader has ended.
  */
 record ModelStore(Map<String, Value> entries) {

@@ -64,7 +64,7 @@ class BruteForceTest {
         assertThat(valid).as("both verdicts are common").isBetween(histories / 5, histories * 4 / 5);
     }
 
-    /** Returns whether P23.3 may excuse the history: it needs a reader of an absent key beside another transaction. */
+    /** Returns whether expiry may excuse the history: it needs a reader of an absent key beside another transaction. */
     private static boolean hasConcurrentReader(List<Transaction> history) {
         return history.stream()
                 .filter(each -> !each.writes()

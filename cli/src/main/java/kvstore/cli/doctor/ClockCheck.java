@@ -38,7 +38,7 @@ final class ClockCheck {
                         ABOUT,
                         "the store's clock (" + machine.plus(ahead).truncatedTo(ChronoUnit.SECONDS)
                                 + ") is ahead of the machine's (" + machine.truncatedTo(ChronoUnit.SECONDS)
-                                + "), so absolute deadlines expire early, and TTLs pause while the store is closed",
+                                + "), so TTLs pause while the store is closed",
                         "correct the machine's clock; if it is correct, close the store and run: kv doctor --reset-clock "
                                 + directory)
                 .with("clock_ahead_millis", ahead.toMillis());

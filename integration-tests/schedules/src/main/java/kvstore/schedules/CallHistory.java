@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The calls of a trial, and a search for their linearization against the {@link Model}. The checker in {@code
@@ -17,9 +18,17 @@ import java.util.stream.Collectors;
  * <p><b>Threads.</b> Fray never switches threads inside this class, because it has no scheduling point.
  */
 final class CallHistory {
-    /** The result of a call: the states in which it is possible, and its change of the state. */
-    record Effect(String text, Predicate<Model> possible, UnaryOperator<Model> change) {
+    /**
+     * The result of a call: the states in which it is possible, and its change of the state.
+     *
+     * @param committing the tick at which the call began to commit a transaction, if it did
+     */
+    record Effect(String text, Predicate<Model> possible, UnaryOperator<Model> change, int committing) {
         static final Effect NONE = read("", model -> true);
+
+        Effect(String text, Predicate<Model> possible, UnaryOperator<Model> change) {
+            this(text, possible, change, Integer.MAX_VALUE);
+        }
 
         static Effect read(String text, Predicate<Model> possible) {
             return new Effect(text, possible, model -> model);
@@ -62,12 +71,22 @@ final class CallHistory {
             Effect effect = calls.get(i).effect();
             boolean candidate = (linearized & (1L << i)) == 0 && calls.get(i).start() < firstEnd;
             if (candidate
-                    && effect.possible().test(model)
+                    && isPossible(calls.get(i), model)
                     && search(linearized | (1L << i), effect.change().apply(model), visited)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** P23.3: a call that overlaps a commit may evaluate TTLs at any time since that commit began. */
+    private boolean isPossible(Call call, Model model) {
+        int earliest = calls.stream()
+                .filter(other -> other.start() < call.end() && call.start() < other.end())
+                .mapToInt(other -> other.effect().committing())
+                .reduce(model.now(), Math::min);
+        return IntStream.rangeClosed(earliest, model.now())
+                .anyMatch(tick -> call.effect().possible().test(new Model(model.entries(), tick)));
     }
 
     @Override

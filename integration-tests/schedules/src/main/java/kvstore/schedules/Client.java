@@ -12,8 +12,6 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import kvstore.CheckpointMode;
 import kvstore.ConflictException;
 import kvstore.Cursor;
@@ -132,12 +130,9 @@ final class Client {
             try {
                 transaction.commit();
             } catch (ConflictException e) {
-                return Effect.read(reads.text() + ", conflict", reads.possible());
+                return new Effect(reads.text() + ", conflict", reads.possible(), reads.change(), committing);
             }
-            // P23.3: a commit checks the clock before its writes become visible.
-            Predicate<Model> valid = model -> IntStream.rangeClosed(committing, model.now())
-                    .anyMatch(time -> reads.possible().test(new Model(model.entries(), time)));
-            return new Effect(reads.text() + ", " + write.text(), valid, write.change());
+            return new Effect(reads.text() + ", " + write.text(), reads.possible(), write.change(), committing);
         }
     }
 

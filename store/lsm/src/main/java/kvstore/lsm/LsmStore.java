@@ -397,6 +397,11 @@ public final class LsmStore implements LocalStore {
     }
 
     @Override
+    public Runnable holdExpiry(long steadyMillis) {
+        return expiry.hold(steadyMillis);
+    }
+
+    @Override
     public StoreStats stats() {
         writes.checkOpen();
         return writes.stats(tornTailBytes);

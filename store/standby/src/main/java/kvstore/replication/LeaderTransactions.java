@@ -45,13 +45,18 @@ final class LeaderTransactions extends ForwardingStore {
             RangeDeletes.writeIf(this, reads, batch);
         } else if (batch.size() > 0) {
             try (CommitTracker.Commit commit = commits.validate(reads, store)) {
-                writer.writeIf(() -> checkUnchanged(commit, reads), batch);
+                Runnable release = commit.holdExpiry(store);
+                try {
+                    writer.writeIf(() -> checkUnchanged(commit, reads), batch);
+                } finally {
+                    release.run();
+                }
             }
         }
     }
 
     private void checkUnchanged(CommitTracker.Commit commit, ReadSet reads) throws ConflictException {
-        CommitTracker.Conflict conflict = commit.conflict(store::time);
+        CommitTracker.Conflict conflict = commit.conflict(store);
         if (conflict != null) {
             throw new ConflictException(reads.reads().get(conflict.read()).range());
         }

@@ -153,9 +153,7 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
         }
     }
 
-    /**
-     * Writes locally without waiting for standbys. Returns the number of the last operation, for {@link #isConfirmed}.
-     */
+    /** Writes locally without waiting for standbys. Returns the last operation's number, for {@link #isConfirmed}. */
     public long writeHere(WriteBatch batch) throws IOException {
         if (WriteBatchInternal.hasRanges(batch)) {
             RangeDeletes.write(transactions, this::snapshot, batch);
@@ -379,6 +377,11 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
     @Override
     public Duration clockLag() {
         return store.clockLag();
+    }
+
+    @Override
+    public Runnable holdExpiry(long steadyMillis) {
+        return store.holdExpiry(steadyMillis);
     }
 
     @Override

@@ -19,7 +19,7 @@ import kvstore.directory.ClockReset;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A primary whose machine's clock is set forward by a day, and stays there. */
+/** A primary whose machine's clock is stepped by a day, and stays there. */
 class ClockStepTest {
     private static final Duration HOUR = Duration.ofHours(1);
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
@@ -83,6 +83,31 @@ class ClockStepTest {
     }
 
     @Test
+    void absoluteDeadlinesAreInTheMachinesTimeAfterAStepBack() throws IOException {
+        step(-DAY_MILLIS);
+
+        assertLeft(primary, HOUR, "before", "after", "absolute");
+        assertThat(primary.time()).isEqualTo(Instant.ofEpochMilli(time.wall));
+        primary.close();
+        try (KeyValueStore store = first.open()) {
+            assertLeft(store, HOUR, "before", "after", "absolute");
+            time.sleep(HOUR.toMillis() + 1);
+            assertThat(store.get(bytes("absolute"))).isNull();
+        }
+    }
+
+    @Test
+    void stepBackThatIsUndoneWhileTheStoreIsClosedExpiresNothing() throws IOException {
+        step(-DAY_MILLIS);
+        primary.close();
+        time.wall += DAY_MILLIS;
+
+        try (KeyValueStore store = first.open()) {
+            assertLeft(store, HOUR, "before", "after", "absolute");
+        }
+    }
+
+    @Test
     void standbyWithTheRightTimeGetsWholeTtls() throws IOException {
         Time right = new Time();
         right.wall += DAY_MILLIS;
@@ -132,7 +157,11 @@ class ClockStepTest {
     }
 
     private void step() throws IOException {
-        time.wall += DAY_MILLIS;
+        step(DAY_MILLIS);
+    }
+
+    private void step(long millis) throws IOException {
+        time.wall += millis;
         primary.put(bytes("after"), bytes("2"), HOUR);
         primary.write(new WriteBatch()
                 .put(

@@ -126,6 +126,33 @@ class CommitValidatorTest {
         assertThat(committed).isEmpty();
     }
 
+    @Test
+    void anEntryThatExpiresDuringTheFsyncStaysVisibleUntilTheCommitIs() throws IOException {
+        data.put(X, X, Duration.ofSeconds(1));
+        leader = () -> validator.commit(List.of(operations(transaction)), null, (group, trace) -> {
+            time.pass(Duration.ofSeconds(2));
+            assertThat(data.get(X)).isEqualTo(X);
+            try (Snapshot snapshot = data.snapshot()) {
+                assertThat(snapshot.get(X)).isEqualTo(X);
+            }
+        });
+
+        writeIf(1, () -> false);
+
+        assertThat(data.get(X)).isNull();
+    }
+
+    @Test
+    void anEntryThatHasExpiredDoesNotReappearUnderAHold() throws IOException {
+        data.put(X, X, Duration.ofSeconds(1));
+        time.pass(Duration.ofSeconds(2));
+
+        Runnable release = data.holdExpiry(0);
+
+        assertThat(data.get(X)).isNull();
+        release.run();
+    }
+
     private void writeIf(int entries, BooleanSupplier snapshotIsLatest) throws IOException {
         try (Snapshot snapshot = data.snapshot()) {
             ReadSet reads = new ReadSet(snapshot, List.of(new ReadSet.Read(KeyRange.only(X), entries)));

@@ -270,6 +270,11 @@ final class MapStore implements KeyValueStore {
     }
 
     @Override
+    public Runnable holdExpiry(long steadyMillis) {
+        return expiry.hold(steadyMillis);
+    }
+
+    @Override
     public StoreStats stats() {
         checkOpen();
         return StoreStats.of(map.memoryBytes(), 0)

@@ -50,7 +50,12 @@ public final class CommitValidator {
                 transaction.compare(store);
                 transaction.throwIfConflicting();
             }
-            store.write(batch);
+            Runnable release = transaction.holdExpiry(store);
+            try {
+                store.write(batch);
+            } finally {
+                release.run();
+            }
             transaction.throwIfConflicting();
         }
     }
@@ -83,6 +88,6 @@ public final class CommitValidator {
     /** Returns whether the transaction commits. */
     private boolean decide(Commit transaction) {
         transaction.close(); // later writes, including its own, must not change the result
-        return transaction.conflict(expiry::time) == null;
+        return transaction.conflict(store) == null;
     }
 }

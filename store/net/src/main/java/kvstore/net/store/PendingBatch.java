@@ -21,6 +21,7 @@ import kvstore.KeyValueStore;
 import kvstore.Snapshot;
 import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
+import kvstore.codec.ExpiringValue;
 import kvstore.codec.Operations;
 import kvstore.directory.Lagged;
 import kvstore.net.v1.Change;
@@ -67,6 +68,9 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
 
     private int sorted;
     private long revision;
+
+    /** The earliest deadline of the stored entries that the writes have found live. */
+    private long validUntil = Long.MAX_VALUE;
 
     // State of the current write.
     private @Nullable Snapshot snapshot;
@@ -153,8 +157,18 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
             // Expired just after the snapshot. The store has to observe that too, or the key could return after a
             // crash.
             var unused = store.find(key.toByteArray());
+        } else if (deadline != VersionedValue.NEVER) {
+            dependOn(deadline);
         }
         return stored;
+    }
+
+    void dependOn(long deadlineMillis) {
+        validUntil = Math.min(validUntil, deadlineMillis);
+    }
+
+    long validUntil() {
+        return validUntil;
     }
 
     @Override
@@ -173,7 +187,9 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
     @Override
     public long absoluteDeadline(Change change) {
         long deadline = change.getDeadlineMillis();
-        return deadline == VersionedValue.NEVER ? deadline : Math.max(1, deadline - lagMillis());
+        return deadline == VersionedValue.NEVER
+                ? deadline
+                : Math.max(1, Math.min(deadline, ExpiringValue.MOST_MILLIS) - lagMillis());
     }
 
     @Override

@@ -72,7 +72,8 @@ public final class ServedChanges implements WatchedEntries {
 
     public ServedChanges(KeyValueStore store) {
         this.store = store;
-        this.revision = TimeUnit.MILLISECONDS.toMicros(store.time().toEpochMilli());
+        // After a step back, only the steady time exceeds that of earlier runs.
+        this.revision = TimeUnit.MILLISECONDS.toMicros(Math.max(store.time().toEpochMilli(), Lagged.steadyNow(store)));
         this.group = "server-" + revision;
         this.versions = new EntryVersions(revision, EXACT_VERSIONS_BYTES);
     }
@@ -119,6 +120,7 @@ public final class ServedChanges implements WatchedEntries {
             try {
                 return write.apply(group);
             } finally {
+                group.releaseExpiry();
                 note(group);
             }
         } finally {

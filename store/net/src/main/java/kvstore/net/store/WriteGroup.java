@@ -39,6 +39,9 @@ final class WriteGroup {
 
     private boolean written;
 
+    /** Keeps readers from finding an entry expired that a write of this group has found live. */
+    private @Nullable Runnable expiryHold;
+
     /** The transactions that have been validated for queued writes. */
     interface Commits {
         /** Removes and returns the transaction that a write commits, or {@code null} for any other write. */
@@ -72,7 +75,11 @@ final class WriteGroup {
     Written add(Write write) throws IOException {
         try (Commit commit = commits.take(write)) {
             check(write);
-            if (WriteEvaluator.isBlind(write)) {
+            boolean blind = WriteEvaluator.isBlind(write);
+            if (expiryHold == null && (commit != null || !blind)) {
+                expiryHold = store.holdExpiry(0); // which deadlines the group depends on is not known yet
+            }
+            if (blind) {
                 return add(write, commit, null);
             }
             // Reads of the store itself would each consult the clock, and a key could expire between two of them.
@@ -90,10 +97,11 @@ final class WriteGroup {
         pending.begin(write, snapshot);
         if (commit != null) {
             commit.checkAgainst(pending.sortedKeys());
-            Conflict conflict = commit.conflict(store::time);
+            Conflict conflict = commit.conflict(store);
             if (conflict != null) {
                 return refused(conflict.read() + 1, null);
             }
+            pending.dependOn(commit.validUntil());
         }
         if (snapshot != null) {
             Refusal<Value> refusal = evaluator.check(write);
@@ -139,6 +147,7 @@ final class WriteGroup {
     }
 
     void write() throws IOException {
+        replaceExpiryHold(pending.validUntil() == Long.MAX_VALUE ? null : store.holdExpiry(pending.validUntil()));
         stamps.begin(changedKeys);
         try {
             store.write(pending.batch());
@@ -146,6 +155,18 @@ final class WriteGroup {
             stamps.end();
         }
         written = true;
+    }
+
+    /** Must be called once the batch is written or abandoned. */
+    void releaseExpiry() {
+        replaceExpiryHold(null);
+    }
+
+    private void replaceExpiryHold(@Nullable Runnable next) {
+        if (expiryHold != null) {
+            expiryHold.run();
+        }
+        expiryHold = next;
     }
 
     /** Returns whether the batch is known to be written. A store can fail after writing it, if no standby confirms. */

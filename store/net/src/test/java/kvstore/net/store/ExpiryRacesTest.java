@@ -144,6 +144,41 @@ class ExpiryRacesTest {
     }
 
     @Test
+    void aKeyThatIsRenewedInTimeIsNeverReadAsExpired() {
+        long version = write(put("lock", 10)).getVersion();
+        write(put("other", 15));
+        byte[] lock = copyFromUtf8("lock").toByteArray();
+
+        byte[] duringCommit = changes.write(group -> {
+            try {
+                var unused = group.add(put("lock", 100)
+                        .addConditions(condition("lock").setVersion(version))
+                        .build());
+                time.sleep(20);
+                byte[] read = store.get(lock);
+                group.write();
+                return read;
+            } catch (IOException e) {
+                throw new AssertionError(e);
+            }
+        });
+
+        assertThat(duringCommit).isNotNull();
+        assertThat(write(put("other", 0).addConditions(condition("other").setAbsent(true)))
+                        .getRefusedCondition())
+                .isZero();
+    }
+
+    @Test
+    void versionsKeepGrowingAcrossARestartAfterAStepBack() {
+        long before = write(put("a", 10)).getVersion();
+        time.sleep(1);
+        time.setForwardMillis = -500_000;
+
+        assertThat(new ServedChanges(store).<Long>write(WriteGroup::revision)).isGreaterThan(before);
+    }
+
+    @Test
     void allConditionsOfAWriteSeeTheSameTime() {
         time.stepMillis = 1;
         for (int ttl = 1; ttl < 20; ttl++) {
