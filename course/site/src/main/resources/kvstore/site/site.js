@@ -46,7 +46,8 @@
     section.place.includes('/glossary.html') && section.title.toLowerCase().split(', ').includes(words.join(' '));
 
   const points = (section, words) => {
-    let sum = defines(section, words) ? 100 : 0;
+    // The heading of a procedure begins with its verb, and so does a search for it.
+    let sum = defines(section, words) ? 100 : section.title.toLowerCase().startsWith(words[0]) ? 8 : 0;
     for (const word of words) {
       const inTitle = section.title.toLowerCase().includes(word);
       const inHeads = section.heads.includes(word);
