@@ -74,7 +74,8 @@ final class DoubleFaultTrial {
     }
 
     private void killVoterBesideAHungLearner() throws IOException, InterruptedException {
-        cluster.start(4, false);
+        cluster.start(3, false);
+        cluster.require("add"); // the first nodes would all be voters
         TrialCluster.Group group = cluster.group();
         int learner = oneOf(nodesOutside(group));
         int dead = oneOf(votersOf(group));
