@@ -239,7 +239,7 @@ final class FileUpdates {
         if (added.size() > MAX_NAMED) {
             notes.accept("Note: " + added.size() + " files were added to " + copy.named() + ".");
         } else {
-            added.forEach(name -> note(name, "was missing, and was added."));
+            added.forEach(name -> note(name, "was added."));
         }
     }
 

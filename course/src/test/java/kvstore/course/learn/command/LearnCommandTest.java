@@ -163,7 +163,7 @@ class LearnCommandTest {
 
         learn("check", "week1", "file-header");
 
-        assertThat(run.output()).contains("FailureLatch.java was missing, and was added.");
+        assertThat(run.output()).contains("FailureLatch.java was added.");
         assertThat(Path.of(copy, LATCH)).hasContent(before);
     }
 
