@@ -86,12 +86,13 @@ public final class StoreContract {
 
     /** Cuts the power after each disk operation, and checks what recovery finds. */
     public void checkPowerCuts() throws IOException {
-        shrinking(
-                script(LONG_SCRIPT, 400),
-                script -> forEachPowerCut(completed(script), 0, 2400, next -> {
-                    next.open();
-                    next.close();
-                }));
+        Check<Trial> recovers = next -> {
+            next.open();
+            next.close();
+        };
+        shrinking(script(LONG_SCRIPT, 400), script -> forEachPowerCut(completed(script), 0, 2400, recovers));
+        // The next stage begins with these power cuts, and its hints would misdirect if one of them failed there first.
+        shrinking(script(SHORT_SCRIPT, 200), script -> forEachPowerCut(completed(script), 0, 500, recovers));
     }
 
     /** Checks that a store that has recovered from a power cut keeps later writes, through a flush too. */
@@ -279,13 +280,24 @@ public final class StoreContract {
             if (states.size() > perPoint) {
                 Collections.shuffle(states.subList(BASIC_STATES, states.size()), new Random(count));
             }
-            for (CrashState state : states.subList(0, Math.min(perPoint, states.size()))) {
-                Trial next = trial.after(state);
-                if (seen.add(next.identity())) {
-                    check.run(next);
+            List<Integer> pending = history.pendingAfter(count);
+            for (int i = 0; i < states.size(); i++) {
+                if (i < perPoint || losesOnlyOneName(history, pending, states.get(i))) {
+                    Trial next = trial.after(states.get(i));
+                    if (seen.add(next.identity())) {
+                        check.run(next);
+                    }
                 }
             }
         }
+    }
+
+    /** Such states are few and never sampled away, because each can expose a missing fsync of the directory. */
+    private static boolean losesOnlyOneName(DiskHistory history, List<Integer> pending, CrashState state) {
+        List<Integer> affected = pending.stream()
+                .filter(i -> !state.fateOf(i).orElse("whole").equals("whole"))
+                .toList();
+        return affected.size() == 1 && history.operations().get(affected.get(0)).kind() != OperationKind.APPEND;
     }
 
     /** Returns all numbers of a closed range, or else a sample that includes both ends, where headers and footers are. */

@@ -2,6 +2,7 @@ package kvstore.simple.check;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +97,10 @@ final class Timeline {
                 Optional<String> fate = fateOf.apply(i);
                 boolean isAffected = fate.isPresent() && !fate.get().equals("whole");
                 if (i >= count - SHOWN_OPERATIONS || (isAffected && affected++ < SHOWN_OPERATIONS / 2)) {
-                    lines.add("      " + (omitted > 0 ? "(" + omitted + " more) " : "") + text(operations.get(i))
+                    if (omitted > 0) {
+                        lines.add("      (" + omitted + " not shown)");
+                    }
+                    lines.add("      " + text(operations.get(i)) + newName(operations, i)
                             + fate.map(left -> "  <- not durable: " + (isAffected ? left : "survives"))
                                     .orElse(""));
                     omitted = 0;
@@ -112,6 +116,29 @@ final class Timeline {
         boolean failed = (operation instanceof DiskOperation.Force force && force.failed())
                 || (operation instanceof DiskOperation.ForceDirectory directory && directory.failed());
         return OperationText.of(operation) + (failed ? " FAILS" : "");
+    }
+
+    /** An open file keeps the name under which it was opened, so this names a file that has been renamed since. */
+    private static String newName(List<DiskOperation> operations, int index) {
+        Path path;
+        if (operations.get(index) instanceof DiskOperation.Append append) {
+            path = append.path();
+        } else if (operations.get(index) instanceof DiskOperation.Force force) {
+            path = force.path();
+        } else {
+            return "";
+        }
+        String name = "";
+        for (DiskOperation before : operations.subList(0, index)) {
+            if (before instanceof DiskOperation.Rename rename && rename.from().equals(path)) {
+                name = " (now " + rename.to().getFileName() + ")";
+            } else if ((before instanceof DiskOperation.Rename onto && onto.to().equals(path))
+                    || (before instanceof DiskOperation.Create create
+                            && create.path().equals(path))) {
+                name = "";
+            }
+        }
+        return name;
     }
 
     /** Lists the names and sizes of a store's files. */
