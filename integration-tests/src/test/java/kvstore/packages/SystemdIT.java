@@ -5,10 +5,12 @@ import static kvstore.packages.Shell.quoted;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import kvstore.programs.ChildProcess;
 import kvstore.programs.PrivateNetwork;
 import kvstore.programs.Programs;
@@ -136,6 +138,33 @@ class SystemdIT {
 
         guest(1).run("rm /etc/kvstore/node.conf; find /var/lib/kvstore -mindepth 1 -delete");
         assertThat(guest(1).run(create)).doesNotContain("root has");
+    }
+
+    @Test
+    void serviceIsRecoveredAndRestoredAsTheBackupPageDescribes() throws Exception {
+        boot(1, CURRENT);
+        String admin = " --connect 10.0.0.1 --certs certs/admin";
+        guest(1).run("kv certs create 10.0.0.1; kv service new --address 10.0.0.1 --certs certs/10.0.0.1");
+        guest(1).run("kv put shop:1 apples" + admin + "; kv backup /backups/shop" + admin);
+        guest(1).run("kv put shop:2 pears" + admin);
+
+        guest(1).run(backupRecipe("kvstore.old"));
+        assertThat(guest(1).run("kv scan" + admin)).contains("apples", "pears");
+
+        guest(1).run("systemctl stop kvstore; rm /etc/kvstore/node.conf; find /var/lib/kvstore -mindepth 1 -delete");
+        guest(1).run(backupRecipe("kv service new --for-restore"));
+        assertThat(guest(1).run("kv scan" + admin)).contains("apples").doesNotContain("pears");
+    }
+
+    /** Returns the block of commands in {@code docs/backup.md} that contains a text. */
+    private static String backupRecipe(String text) throws IOException {
+        return Pattern.compile("```sh\n(.*?)```", Pattern.DOTALL)
+                .matcher(Files.readString(Shell.REPOSITORY.resolve("docs/backup.md")))
+                .results()
+                .map(block -> block.group(1).strip())
+                .filter(block -> block.contains(text))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void assertReloads(Guest guest, String unit, String outcome) throws Exception {
