@@ -65,7 +65,7 @@ final class RootGuard {
             return Optional.ofNullable(flags.data);
         }
         if (List.of("cluster", "users", "backup", "restore", "etcd").contains(command)) {
-            return Optional.of("cluster");
+            return Optional.empty(); // ClusterCommand checks ./cluster, which only some of their calls use
         }
         boolean opensStore = IgnoredFlags.usesLocally(parsed, "--sharded");
         return opensStore && context.environment().variable("KV_CONNECT") == null

@@ -6,9 +6,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.stream.Stream;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.RootAccess;
+import kvstore.ports.FreePorts;
+import kvstore.programs.ChildProcess;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -165,6 +168,20 @@ class RootGuardTest {
 
         assertThat(run.output() + run.errors()).contains(ADVICE);
         assertThat(users).isEmptyDirectory();
+    }
+
+    @Test
+    void workingDirectoryMattersOnlyToCommandsOnALocalCluster() throws IOException {
+        assertThat(inUsersDirectory("cluster", "status")).contains("no server answers");
+        assertThat(inUsersDirectory("cluster", "recover", "--from", roots.toString()))
+                .contains("there is no node");
+        assertThat(inUsersDirectory("cluster", "stop")).contains(ADVICE);
+    }
+
+    private String inUsersDirectory(String... words) throws IOException {
+        ProcessBuilder kv = new ProcessBuilder(ChildProcess.java(Main.class, words)).directory(users.toFile());
+        kv.environment().put("KV_CONNECT", "127.0.0.1:" + FreePorts.firstOf(1));
+        return ChildProcess.run(kv, Duration.ofMinutes(1)).output();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static kvstore.cli.command.FlagGroup.CONNECT;
 import static kvstore.cli.command.FlagGroup.DATA;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import kvstore.cli.cluster.ClusterNodes;
@@ -13,6 +14,7 @@ import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.CommandGroup;
 import kvstore.cli.command.Uses;
+import kvstore.cli.terminal.RootAccess;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -70,6 +72,7 @@ public final class ClusterCommand extends CommandGroup {
         Optional<String> addresses = context.flags().server();
         boolean isLocal = context.flags().connect == null
                 && addresses.isPresent()
+                && Files.exists(directory(context))
                 && of(context).hasNodeAt(addresses.get());
         return isLocal || addresses.isEmpty()
                 ? Optional.empty()
@@ -87,15 +90,19 @@ public final class ClusterCommand extends CommandGroup {
      *
      * @throws IllegalArgumentException if {@code --connect} was given
      */
-    static LocalCluster of(CommandContext context) {
+    static LocalCluster of(CommandContext context) throws IOException {
         if (context.flags().connect != null) {
             throw new IllegalArgumentException("this command needs the nodes' processes or files, so it only works"
                     + " on a local cluster; leave out --connect, or see 'kv node --help'");
         }
-        String data = context.flags().data;
+        RootAccess.checkData(directory(context));
         String javaOptions = context.environment().variable("KV_JAVA_OPTS");
         return new LocalCluster(
-                Path.of(data == null ? "cluster" : data),
-                NodeProcesses.ofThisProgram(javaOptions == null ? "" : javaOptions));
+                directory(context), NodeProcesses.ofThisProgram(javaOptions == null ? "" : javaOptions));
+    }
+
+    private static Path directory(CommandContext context) {
+        String data = context.flags().data;
+        return Path.of(data == null ? "cluster" : data);
     }
 }
