@@ -117,6 +117,11 @@ public abstract class ForwardingStore implements KeyValueStore {
     }
 
     @Override
+    public Instant monotonicTime() {
+        return store.monotonicTime();
+    }
+
+    @Override
     public Runnable holdExpiry(long steadyMillis) {
         return store.holdExpiry(steadyMillis);
     }

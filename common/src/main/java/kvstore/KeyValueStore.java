@@ -177,6 +177,14 @@ public interface KeyValueStore extends Reader, Closeable {
     }
 
     /**
+     * Returns a time from which to derive versions: at least {@link #time}, and no earlier than the results so far. That
+     * also holds across restarts, unless the system clock is set back while the store is closed. May write a file.
+     */
+    default Instant monotonicTime() {
+        return time();
+    }
+
+    /**
      * For layers that validate their own transactions: until the result is run, which must happen exactly once, reads
      * find no entry newly expired whose deadline is at or after the given time. {@link #time} keeps running.
      *

@@ -19,19 +19,22 @@ import kvstore.io.ProductName;
  * </pre>
  *
  * <p>The time is a lower bound for the clock of the next process. Format 2 appends {@code lag} and a number to the second
- * line. It is written only if there is a lag, so that earlier releases open every other store.
+ * line, and may then append {@code lead} and a number. It is written only if one of them is not 0, so that earlier releases
+ * open every other store.
  *
  * @param millis the bound in epoch milliseconds; 0 if there is none
  * @param aheadMillis the maximum by which the bound was in the future when it was written; 0 after a clean close
  * @param lagMillis the machine's time minus the store's, after a step forward
+ * @param leadMillis the greatest lag that versions were derived with
  */
-record ClockFile(long millis, long aheadMillis, long lagMillis) {
-    static final ClockFile NONE = new ClockFile(0, 0, 0);
+record ClockFile(long millis, long aheadMillis, long lagMillis, long leadMillis) {
+    static final ClockFile NONE = new ClockFile(0, 0, 0, 0);
 
     private static final int FORMAT_VERSION = 2;
     private static final int MAX_BYTES = 256;
     private static final Pattern LINES = Pattern.compile(CheckedText.PRODUCT
-            + " clock format ([0-9]{1,9})\ntime ([0-9]{1,18}) ahead ([0-9]{1,9})(?: lag ([0-9]{1,18}))?\n");
+            + " clock format ([0-9]{1,9})\ntime ([0-9]{1,18}) ahead ([0-9]{1,9})"
+            + "(?: lag ([0-9]{1,18})(?: lead ([0-9]{1,18}))?)?\n");
 
     /** Reads the file. Returns a bound of 0 if the file does not exist. */
     static ClockFile read(Disk disk, Path file) throws IOException {
@@ -45,11 +48,18 @@ record ClockFile(long millis, long aheadMillis, long lagMillis) {
             throw new UnsupportedFormatException(file, "clock format", version, FORMAT_VERSION);
         }
         long lag = lines.group(4) == null ? 0 : Long.parseLong(lines.group(4));
-        return new ClockFile(Long.parseLong(lines.group(2)), Long.parseLong(lines.group(3)), lag);
+        long lead = lines.group(5) == null ? 0 : Long.parseLong(lines.group(5));
+        return new ClockFile(Long.parseLong(lines.group(2)), Long.parseLong(lines.group(3)), lag, lead);
+    }
+
+    /** Returns whether the file records a step forward, and so needs format 2. */
+    boolean hasStep() {
+        return lagMillis != 0 || leadMillis != 0;
     }
 
     byte[] encode() {
-        return CheckedText.encode(ProductName.VALUE + " clock format " + (lagMillis == 0 ? 1 : 2) + "\ntime " + millis
-                + " ahead " + aheadMillis + (lagMillis == 0 ? "" : " lag " + lagMillis) + "\n");
+        return CheckedText.encode(ProductName.VALUE + " clock format " + (hasStep() ? 2 : 1) + "\ntime " + millis
+                + " ahead " + aheadMillis + (hasStep() ? " lag " + lagMillis : "")
+                + (leadMillis == 0 ? "" : " lead " + leadMillis) + "\n");
     }
 }

@@ -79,8 +79,7 @@ public final class ClockReset {
     public static boolean isNeeded(Path directory, StoreOptions options) throws IOException {
         return !ahead(directory, options).isZero()
                 || ClockFile.read(options.disk(), directory.resolve(FileNames.CLOCK))
-                                .lagMillis()
-                        > 0;
+                        .hasStep();
     }
 
     private static Duration ahead(ClockFile file, long wallMillis) {
@@ -101,7 +100,7 @@ public final class ClockReset {
             long wallMillis = options.timeSource().wallMillis();
             long lagMillis = Math.max(0, Math.min(file.lagMillis(), wallMillis - file.millis() + file.aheadMillis()));
             Duration ahead = ahead(file, wallMillis).minusMillis(lagMillis);
-            if (ahead.isZero() && file.lagMillis() == 0) {
+            if (ahead.isZero() && !file.hasStep()) {
                 return new Result(ahead, 0, 0);
             }
             long deleted = rewrite(store, (cursor, deadline, batch) -> {

@@ -114,6 +114,11 @@ public final class Expiry implements Closeable {
         return Instant.ofEpochMilli(clock.now() + clock.lagMillis());
     }
 
+    /** Implements {@link kvstore.KeyValueStore#monotonicTime}. */
+    public Instant monotonicTime() {
+        return Instant.ofEpochMilli(clock.monotonicMillis());
+    }
+
     /** Implements {@link kvstore.KeyValueStore#clockLag}. */
     public Duration lag() {
         var unused = clock.now();

@@ -50,6 +50,9 @@ final class StoreClock implements Closeable {
     /** The lag in the file. */
     private volatile long recordedLagMillis;
 
+    /** The greatest lag that {@link #monotonicMillis} has included, in any run. Guarded by {@link #writing}. */
+    private long leadMillis;
+
     /** The last reading of this clock, before pauses, and the monotonic time of that reading. Guarded by this. */
     private long followedMillis;
 
@@ -95,6 +98,7 @@ final class StoreClock implements Closeable {
         this.followedMillis = Math.max(from, source.wallMillis() - file.lagMillis());
         this.lagMillis = file.lagMillis();
         this.recordedLagMillis = file.lagMillis();
+        this.leadMillis = file.leadMillis();
         this.followedNanos = source.steadyNanos();
     }
 
@@ -129,6 +133,18 @@ final class StoreClock implements Closeable {
     /** Returns the machine's time minus this clock's, as of the last call of {@link #now}. */
     long lagMillis() {
         return lagMillis;
+    }
+
+    /** Returns the machine's time or a later one. Never decreases, even if a step forward is undone. */
+    long monotonicMillis() {
+        synchronized (writing) {
+            long now = now();
+            if (lagMillis > leadMillis && !closed) {
+                leadMillis = lagMillis;
+                bestEffort(this::recordTime);
+            }
+            return now + leadMillis;
+        }
     }
 
     private synchronized long lookCloser(long earlierWall) {
@@ -228,12 +244,16 @@ final class StoreClock implements Closeable {
     private void recordLag() throws IOException {
         synchronized (writing) {
             if (lagToRecord() != recordedLagMillis && !closed) {
-                long until = Math.max(promised, said + AHEAD_MILLIS);
-                ahead = true;
-                write(until, AHEAD_MILLIS);
-                promised = until;
+                recordTime();
             }
         }
+    }
+
+    private void recordTime() throws IOException {
+        long until = Math.max(promised, said + AHEAD_MILLIS);
+        ahead = true;
+        write(until, AHEAD_MILLIS);
+        promised = until;
     }
 
     private long lagToRecord() {
@@ -241,7 +261,7 @@ final class StoreClock implements Closeable {
     }
 
     private void write(long boundMillis, long aheadMillis) throws IOException {
-        ClockFile file = new ClockFile(boundMillis, aheadMillis, lagToRecord());
+        ClockFile file = new ClockFile(boundMillis, aheadMillis, lagToRecord(), leadMillis);
         byte[] text = file.encode();
         directory.publish(FileNames.CLOCK, out -> out.append(text, 0, text.length));
         recordedLagMillis = file.lagMillis();

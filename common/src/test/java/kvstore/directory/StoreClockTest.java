@@ -96,7 +96,7 @@ class StoreClockTest {
 
     @Test
     void fileWithoutALagKeepsFormatOne() {
-        assertThat(new String(new ClockFile(1234, 1000, 0).encode(), US_ASCII))
+        assertThat(new String(new ClockFile(1234, 1000, 0, 0).encode(), US_ASCII))
                 .startsWith("kvstore clock format 1\ntime 1234 ahead 1000\n");
     }
 
@@ -236,13 +236,13 @@ class StoreClockTest {
 
     @Test
     void aDamagedFileIsReported() throws IOException {
-        byte[] sound = new ClockFile(1234, 1000, 56).encode();
+        byte[] sound = new ClockFile(1234, 1000, 56, 78).encode();
         for (int at = 0; at < sound.length; at++) {
             byte[] damaged = sound.clone();
             damaged[at] ^= 1;
             assertThatThrownBy(() -> read(damaged)).as("byte %d", at).isInstanceOf(CorruptionException.class);
         }
-        assertThat(read(sound)).isEqualTo(new ClockFile(1234, 1000, 56));
+        assertThat(read(sound)).isEqualTo(new ClockFile(1234, 1000, 56, 78));
     }
 
     @Test

@@ -397,6 +397,12 @@ public final class LsmStore implements LocalStore {
     }
 
     @Override
+    public Instant monotonicTime() {
+        writes.checkOpen();
+        return expiry.monotonicTime();
+    }
+
+    @Override
     public Runnable holdExpiry(long steadyMillis) {
         return expiry.hold(steadyMillis);
     }

@@ -82,4 +82,16 @@ final class DivergenceCheck {
         return Optional.of(
                 Refusal.newBuilder().setReason(reason).setMessage(message).build());
     }
+
+    /** Returns the request that tells an old leader of its successor, which has this lineage and address. */
+    static FetchRequest announcement(Lineage lineage, String address) {
+        return FetchRequest.newBuilder()
+                .setFormat(FORMAT)
+                .setStore(lineage.store())
+                .setReign(lineage.newest().id())
+                .setNewestReign(lineage.newest().id())
+                .setEpoch(lineage.newest().epoch())
+                .setSuccessor(address)
+                .build();
+    }
 }

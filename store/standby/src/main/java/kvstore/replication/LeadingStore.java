@@ -330,15 +330,7 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
      * @param address the address at which the old leader's clients can reach this store
      */
     FetchRequest announcement(String address) throws IOException {
-        Lineage lineage = lineage();
-        return FetchRequest.newBuilder()
-                .setFormat(DivergenceCheck.FORMAT)
-                .setStore(lineage.store())
-                .setReign(lineage.newest().id())
-                .setNewestReign(lineage.newest().id())
-                .setEpoch(lineage.newest().epoch())
-                .setSuccessor(address)
-                .build();
+        return DivergenceCheck.announcement(lineage(), address);
     }
 
     private void abdicate(String successor) throws IOException {
@@ -377,6 +369,11 @@ public final class LeadingStore implements LocalStore, StoreId.Source {
     @Override
     public Duration clockLag() {
         return store.clockLag();
+    }
+
+    @Override
+    public Instant monotonicTime() {
+        return store.monotonicTime();
     }
 
     @Override

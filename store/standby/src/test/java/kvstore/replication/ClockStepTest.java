@@ -133,6 +133,36 @@ class ClockStepTest {
     }
 
     @Test
+    void monotonicTimeSurvivesAnUndoneStepAndACrash() throws IOException {
+        step();
+        Instant before = primary.monotonicTime();
+        assertThat(before).isEqualTo(primary.time());
+        time.wall -= DAY_MILLIS;
+        assertThat(primary.clockLag()).isZero();
+        first.kill();
+
+        try (KeyValueStore store = first.open()) {
+            assertThat(store.monotonicTime()).isAfterOrEqualTo(before);
+        }
+    }
+
+    @Test
+    void resetEndsTheLeadOfAnUndoneStep() throws IOException {
+        step();
+        var unusedTime = primary.monotonicTime();
+        time.wall -= DAY_MILLIS;
+        primary.close();
+        assertThat(ClockReset.isNeeded(Machine.DIRECTORY, first.options())).isTrue();
+
+        var unused = ClockReset.run(StorageEngine.named("map"), Machine.DIRECTORY, first.options());
+
+        try (KeyValueStore store = first.open()) {
+            assertThat(store.monotonicTime()).isEqualTo(store.time());
+            assertLeft(store, HOUR, "before", "after", "absolute");
+        }
+    }
+
+    @Test
     void resetEndsTheLagAndKeepsTheTtls() throws IOException {
         step();
         primary.close();

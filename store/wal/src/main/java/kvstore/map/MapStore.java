@@ -270,6 +270,12 @@ final class MapStore implements KeyValueStore {
     }
 
     @Override
+    public Instant monotonicTime() {
+        checkOpen();
+        return expiry.monotonicTime();
+    }
+
+    @Override
     public Runnable holdExpiry(long steadyMillis) {
         return expiry.hold(steadyMillis);
     }

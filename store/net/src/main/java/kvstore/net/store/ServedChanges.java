@@ -72,8 +72,7 @@ public final class ServedChanges implements WatchedEntries {
 
     public ServedChanges(KeyValueStore store) {
         this.store = store;
-        // After a step back, only the steady time exceeds that of earlier runs.
-        this.revision = TimeUnit.MILLISECONDS.toMicros(Math.max(store.time().toEpochMilli(), Lagged.steadyNow(store)));
+        this.revision = TimeUnit.MILLISECONDS.toMicros(store.monotonicTime().toEpochMilli());
         this.group = "server-" + revision;
         this.versions = new EntryVersions(revision, EXACT_VERSIONS_BYTES);
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -176,6 +177,23 @@ class ExpiryRacesTest {
         time.setForwardMillis = -500_000;
 
         assertThat(new ServedChanges(store).<Long>write(WriteGroup::revision)).isGreaterThan(before);
+    }
+
+    @Test
+    void versionsKeepGrowingIfAServerStartedDuringAStepForwardThatIsThenUndone() throws IOException {
+        StoreOptions options =
+                StoreOptions.defaults().withDisk(new SimulatedDisk()).withTimeSource(time);
+        long before = 0;
+        for (long stepDuringRun : new long[] {86_400_000, 0, 0, 0}) {
+            try (KeyValueStore run = StorageEngine.named("map").open(Path.of("/data"), options)) {
+                long first = new ServedChanges(run).<Long>write(WriteGroup::revision);
+                assertThat(first).isGreaterThan(before);
+                before = first;
+                run.put(new byte[] {1}, new byte[] {1}, Duration.ofHours(1));
+                time.setForwardMillis = stepDuringRun;
+                time.sleep(10);
+            }
+        }
     }
 
     @Test
