@@ -58,8 +58,9 @@ public final class Scenario {
 
     /** Simulates one run per seed, with the profiles in turn. */
     public static void randomRuns(NodeFactory factory, int seeds) {
+        List<Profile> profiles = List.of(Profile.values());
         for (int seed = 1; seed <= seeds; seed++) {
-            Profile profile = Profile.values()[seed % Profile.values().length];
+            Profile profile = profiles.get(seed % profiles.size());
             Played played = profile.play(seed, factory);
             if (played.failure().isPresent()) {
                 throw failure(FailureReport.ofSeed(played, seed, profile));

@@ -70,7 +70,7 @@ public final class NodeTable {
                         : row(
                                 name,
                                 node.address(),
-                                node.role().name().toLowerCase(Locale.ROOT).replace('_', '-'),
+                                RaftCluster.nameOf(node.role()),
                                 node.term(),
                                 node.lastIndex(),
                                 node.committed())));

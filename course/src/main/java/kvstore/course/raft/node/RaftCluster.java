@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ExecutionException;
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.cli.cluster.NodePorts;
@@ -40,7 +42,6 @@ public final class RaftCluster {
     static final String HOST = "127.0.0.1";
 
     static final String LEADS = "leads";
-    static final String ROLE = "role";
     static final String LAST_INDEX = "last_index";
     static final String TERM = "term";
     static final String COMMITTED = "committed";
@@ -67,7 +68,10 @@ public final class RaftCluster {
 
         /** The node's role; a follower if it does not respond. */
         public Role role() {
-            return Role.values()[(int) stat(ROLE)];
+            return Stream.of(Role.values())
+                    .filter(role -> stat(nameOf(role)) == 1)
+                    .findFirst()
+                    .orElse(Role.FOLLOWER);
         }
 
         /** The index of the last entry in the node's log, including those that a snapshot has replaced. */
@@ -99,6 +103,11 @@ public final class RaftCluster {
     private RaftCluster(Path directory, ClusterFile file) {
         this.directory = directory;
         this.file = file;
+    }
+
+    /** Returns the name of a role, which is also the statistic that a node in that role reports. */
+    static String nameOf(Role role) {
+        return role.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** The cluster in a directory, if there is one. */

@@ -190,7 +190,7 @@ final class RaftService implements StoreService {
     private StoreStats stats(Status status) {
         return StoreStats.of(state.stats().value("memtable_size").orElse(0), 0)
                 .with(RaftCluster.LEADS, status.role() == Role.LEADER ? 1 : 0, "")
-                .with(RaftCluster.ROLE, status.role().ordinal(), "")
+                .with(RaftCluster.nameOf(status.role()), 1, "")
                 .with(RaftCluster.LAST_INDEX, status.log().lastIndex(), "entries")
                 .with(RaftCluster.TERM, status.term(), "")
                 .with(RaftCluster.COMMITTED, status.commit(), "entries");

@@ -230,7 +230,7 @@ class RestoreSearchIT {
         }
 
         private void continueAfterInterruption(EtcdCluster cluster) throws Exception {
-            Next next = Next.values()[random.nextInt(Next.values().length)];
+            Next next = List.of(Next.values()).get(random.nextInt(Next.values().length));
             story.add("interrupted, " + next);
             switch (next) {
                 case RESUME -> {}

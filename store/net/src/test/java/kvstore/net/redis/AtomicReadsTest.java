@@ -86,7 +86,7 @@ class AtomicReadsTest {
     void changeThatOnlyTheSnapshotRequiresIsWritten() throws IOException {
         interleaved.add("SET c 1");
 
-        assertThat(reader.ask("DEL c d")).isEqualTo(":1");
+        assertThat(reader.ask("UNLINK c d")).isEqualTo(":1");
         assertThat(reader.ask("EXISTS c")).isEqualTo(":0");
     }
 
