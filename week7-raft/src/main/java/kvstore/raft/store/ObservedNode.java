@@ -65,7 +65,10 @@ final class ObservedNode {
             long covered = log.snapshot().index();
             throw new IllegalStateException(self + " " + action + " " + index + " instead of " + lowest
                     + (lowest == highest ? "" : " to " + highest)
-                    + (covered == 0 ? "" : "; its log begins with a snapshot of entry " + covered));
+                    + (covered == 0
+                            ? ""
+                            : "; its log begins with a snapshot of entry " + covered
+                                    + ", so a node without snapshots needs a new directory"));
         }
     }
 }

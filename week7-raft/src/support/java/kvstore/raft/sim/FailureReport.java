@@ -33,7 +33,7 @@ final class FailureReport {
         Shrinker shrinker = new Shrinker(played, () -> System.nanoTime() - start > SHRINK_NANOS);
         shrinker.shrink();
         Failure failure = shrinker.smallest().failure().orElseThrow();
-        RunTrace trace = TraceRecorder.trace(shrinker.smallest().taken());
+        RunTrace trace = TraceRecorder.traceWithOldTerms(shrinker.smallest().taken());
         return failure.check() + " broken: " + failure.text() + "\nExpected: "
                 + failure.check().sentence() + ".\n" + drawn(trace, trace.frames());
     }
@@ -48,7 +48,7 @@ final class FailureReport {
         int firstOfWait = TraceRecorder.trace(new Run(run.setup(), run.steps().subList(0, waitStart)))
                 .frames()
                 .size();
-        RunTrace trace = TraceRecorder.trace(run);
+        RunTrace trace = TraceRecorder.traceWithOldTerms(run);
         List<Frame> frames = trace.frames();
         List<Frame> shown = new ArrayList<>(frames.subList(0, 1));
         int waitRows = 0;

@@ -23,15 +23,26 @@ import kvstore.raft.trace.RunTrace.Node;
 /** Replays a run and records a trace with one frame per step. */
 final class TraceRecorder {
     private final SimulatedCluster world;
+    private final boolean namesOldTerms;
     private final Set<Rule> rules = EnumSet.noneOf(Rule.class);
     private final List<Frame> frames = new ArrayList<>();
 
-    private TraceRecorder(SimulatedCluster world) {
+    private TraceRecorder(SimulatedCluster world, boolean namesOldTerms) {
         this.world = world;
+        this.namesOldTerms = namesOldTerms;
     }
 
     static RunTrace trace(Run run) {
-        TraceRecorder recorder = new TraceRecorder(new SimulatedCluster(run.setup()));
+        return trace(run, false);
+    }
+
+    /** Also names the term of each outdated message, whose refusal would otherwise look like a mistake. */
+    static RunTrace traceWithOldTerms(Run run) {
+        return trace(run, true);
+    }
+
+    private static RunTrace trace(Run run, boolean namesOldTerms) {
+        TraceRecorder recorder = new TraceRecorder(new SimulatedCluster(run.setup()), namesOldTerms);
         recorder.world.watch(recorder::note);
         recorder.take("", "", "", "", false);
         for (Step step : run.steps()) {
@@ -51,8 +62,11 @@ final class TraceRecorder {
         if (step instanceof Deliver deliver) {
             int place = world.network().find(deliver);
             if (place >= 0) {
-                String label = label(
-                        world.network().inFlight(deliver.from(), deliver.to()).get(place).message);
+                Message message =
+                        world.network().inFlight(deliver.from(), deliver.to()).get(place).message;
+                Status receiver = world.host(deliver.to()).status();
+                boolean isOld = namesOldTerms && receiver != null && message.term() < receiver.term();
+                String label = label(message) + (isOld ? ", sent in t" + message.term() : "");
                 world.step(step);
                 take(text, deliver.from(), deliver.to(), label, deliver.fate() == Step.Fate.LOST);
             }
