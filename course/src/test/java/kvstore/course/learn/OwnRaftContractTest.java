@@ -85,12 +85,16 @@ class OwnRaftContractTest {
             election;    votes.size() > voters.size() / 2;       votes.size() * 2 >= voters.size()
             election;    isCurrent && role == Role.CANDIDATE;    role == Role.CANDIDATE
             election;    !voters.contains(self) || --ticksLeft;  --ticksLeft
+            election;    leader = null;                          leader = leader
             replication; previous + settings.entriesInMessage(); log.size()
             replication; next.get(peer) != before;               false
             replication; termAt(previous), entries, commit;      termAt(previous), entries, 0
+            crashes;     log.add(new Entry(log.size() + 1, term, null, null)); log.size()
             crashes;     this.vote = stored.vote();              this.vote = null
             crashes;     new ArrayList<>(stored.entries());      new ArrayList<>()
             partitions;  index > commit && termAt(index) == term; index > commit
+            partitions;  match.put(peer, 0);                     match.putIfAbsent(peer, 0)
+            partitions;  isCurrent && role == Role.LEADER;       role == Role.LEADER
             partitions;  request, Result.UNKNOWN;                request, Result.NOT_LEADER
             partitions;  request, Result.UNKNOWN;                request, Result.DONE
             partitions;  out.add(new Answer(request, Result.UNKNOWN)); request.number()

@@ -33,6 +33,12 @@ final class ContractChecker {
     /** The requests in the log by index, as far as any node has applied it. Shared by all nodes. */
     private final List<String> committed;
 
+    /** The leader of each term in which the node has led or heard a leader since its start. */
+    private final Map<Long, String> leaders = new TreeMap<>();
+
+    /** The message that the node is handling, if it is from an older term. */
+    private @Nullable Message outdated;
+
     private long applied;
     private long savedTerm;
     private @Nullable String savedVote;
@@ -49,8 +55,15 @@ final class ContractChecker {
     }
 
     void received(Event event) {
+        outdated = null;
         if (event instanceof Event.Write write) {
             isAppended.put(key(write.command().request()), false);
+        } else if (event instanceof Event.Received received) {
+            Message message = received.message();
+            outdated = message.term() < savedTerm ? message : null;
+            if (message instanceof Message.Append || message instanceof Message.Install) {
+                leaders.put(message.term(), message.from());
+            }
         }
     }
 
@@ -74,9 +87,19 @@ final class ContractChecker {
     /** Called after the host has performed all effects of an event. */
     void stepped() {
         Status status = host.status();
-        if (status != null && status.role() == Role.LEADER) {
+        if (status == null) {
+            return;
+        }
+        String leader = status.leader();
+        if (status.role() == Role.LEADER) {
             require(host.name().equals(savedVote), "leads, but has not saved its term with a vote for itself");
-            require(host.name().equals(status.leader()), "leads, but its leader() is " + status.leader());
+            require(host.name().equals(leader), "leads, but its leader() is " + leader);
+            leaders.put(savedTerm, host.name());
+        } else if (leader != null) {
+            require(
+                    leader.equals(leaders.get(savedTerm)),
+                    "returns " + leader + " from leader(), but has not seen it lead its saved term " + savedTerm);
+            require(status.role() != Role.CANDIDATE, "stays a candidate, although " + leader + " leads its term");
         }
     }
 
@@ -100,6 +123,7 @@ final class ContractChecker {
         if (message instanceof Message.Vote vote && !vote.pre()) {
             require(isSaved(vote.term(), host.name()), "requests votes before it has saved its term and its own vote");
         } else if (message instanceof Message.Voted voted && voted.granted() && !voted.pre()) {
+            require(!(outdated instanceof Message.Vote), "grants a RequestVote of an older term");
             require(isSaved(voted.term(), to), "grants " + to + " a vote that it has not saved");
         } else if (message instanceof Message.Append append) {
             int count = append.entries().size();
@@ -107,6 +131,7 @@ final class ContractChecker {
                     count <= setup.entries(),
                     "sends " + count + " entries, but entriesInMessage is " + setup.entries());
         } else if (message instanceof Message.Appended response && response.accepted()) {
+            require(!(outdated instanceof Message.Append), "accepts an AppendEntries of an older term");
             require(savedTerm >= response.term(), "accepts a request of term " + response.term() + " before saving it");
             require(
                     response.index() <= host.disk().lastIndex(),

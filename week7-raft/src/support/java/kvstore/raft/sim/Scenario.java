@@ -181,6 +181,11 @@ public final class Scenario {
     /** Steers a node into leadership with the votes of {@code voters}. Its first messages as leader stay in flight. */
     public void elect(String node, String... voters) {
         play(node + " crash", node + " start");
+        electWithoutRestart(node, voters);
+    }
+
+    /** Like {@link #elect}, for a node that does not lead now. It keeps what it remembers from earlier terms. */
+    public void electWithoutRestart(String node, String... voters) {
         for (String voter : voters) { // a node may refuse to vote while it has a leader, and just after its start
             play(voter + " crash", voter + " start", voter + " tick " + SimulatedCluster.ELECTION_TICKS);
             setup.nodes().forEach(other -> deliver(voter, other, Fate.LOST));

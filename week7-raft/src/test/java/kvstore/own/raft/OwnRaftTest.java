@@ -244,6 +244,20 @@ class OwnRaftTest {
     }
 
     @Test
+    void newLeaderCommitsWithoutAWrite() {
+        Scenario cluster = cluster("timeouts 12");
+        String leader = cluster.awaitLeader(THREE);
+        cluster.await(
+                leader + " applies an entry of its own without a write",
+                () -> cluster.status(leader).commit() > 0);
+        cluster.complete("c1 put x=1", leader);
+
+        THREE.forEach(node -> cluster.play(node + " crash", node + " start"));
+
+        awaitOnAll(cluster, "x=1");
+    }
+
+    @Test
     void voteSurvivesARestart() {
         Scenario cluster = cluster();
         steerToCandidacy(cluster, "n1", "n2");
@@ -320,6 +334,61 @@ class OwnRaftTest {
         cluster.elect("n3", "n2");
 
         cluster.play("calm without n1");
+    }
+
+    @Test
+    void responseOfAnEarlierTermDoesNotCount() {
+        leadAgainWithAnotherLog(false);
+        leadAgainWithAnotherLog(true);
+    }
+
+    /** n2 acknowledges entries that n1 later replaces. When n1 leads again, its new entry reaches only n4. */
+    private static void leadAgainWithAnotherLog(boolean isResponseDelayed) {
+        Scenario cluster = cluster(FIVE);
+        cluster.elect("n1", "n2", "n3");
+        IntStream.rangeClosed(1, 4).forEach(value -> cluster.request("c1 put x=" + value, "n1"));
+        cluster.steer("n1", List.of("n2"), () -> cluster.status("n2").log().lastIndex() >= 4);
+        if (!isResponseDelayed) {
+            cluster.deliver("n2", "n1", Fate.ARRIVES);
+        }
+        Stream.of("n3", "n4", "n5").forEach(other -> cluster.deliver("n1", other, Fate.LOST));
+
+        cluster.elect("n3", "n4", "n5");
+        cluster.request("c2 put y=1", "n3");
+        steerToOwnEntry(cluster, "n3", "n1");
+        cluster.electWithoutRestart("n1", "n4", "n5");
+        cluster.request("c3 put z=1", "n1");
+        steerToOwnEntry(cluster, "n1", "n4");
+
+        cluster.deliver("n2", "n1", Fate.ARRIVES);
+        cluster.deliver("n4", "n1", Fate.ARRIVES);
+        cluster.play("n1 tick 3", "calm");
+    }
+
+    private static void steerToOwnEntry(Scenario cluster, String leader, String follower) {
+        long term = cluster.status(leader).term();
+        cluster.steer(
+                leader, List.of(follower), () -> cluster.status(follower).log().lastTerm() == term);
+    }
+
+    @Test
+    void followerAppliesOnlyEntriesThatMatchTheLeaders() {
+        for (int seed = 1; seed <= 20; seed++) {
+            Scenario cluster = cluster("timeouts " + seed, "entries 1");
+            String old = cluster.awaitLeader(THREE);
+            cluster.complete("c1 put x=1", old);
+            awaitOnAll(cluster, "x=1");
+            isolate(cluster, old);
+            cluster.request("c1 put x=2", old);
+            String leader = cluster.awaitLeader(without(old));
+            cluster.complete("c2 put y=1", leader);
+            cluster.play(leader + " crash", leader + " start"); // the next leader must search for the common entries
+            cluster.complete("c2 put y=2", cluster.awaitLeader(without(old)));
+
+            cluster.play("heal");
+
+            cluster.passUnreliably(12, seed);
+        }
     }
 
     @Test

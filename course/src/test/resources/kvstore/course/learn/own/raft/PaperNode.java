@@ -27,7 +27,7 @@ import kvstore.raft.store.Node;
 
 /**
  * A design that shares as few decisions as possible with the chapters' node. It is one class. A write waits for the next
- * heartbeat, and so does its commit. The leader backs up one entry at a time, and appends nothing when it is elected.
+ * heartbeat, and so does its commit. The leader backs up one entry at a time.
  * Reads go through the log. Each save rewrites the whole log. There are no pre-votes, stickiness, quorum checks,
  * snapshots or membership changes.
  */
@@ -135,6 +135,8 @@ final class PaperNode implements Node {
             ticksLeft = 1;
             peers().forEach(peer -> next.put(peer, log.size() + 1));
             peers().forEach(peer -> match.put(peer, 0));
+            log.add(new Entry(log.size() + 1, term, null, null));
+            dirty = true;
         }
     }
 
