@@ -7,9 +7,12 @@ import static kvstore.simple.check.Fixtures.tombstone;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -101,6 +104,27 @@ class FsyncBudgetTest {
         } finally {
             threads.shutdown();
         }
+    }
+
+    /** The JVM counts each sleep and each wait of a thread. A design with a thread of its own must make callers wait. */
+    @Test
+    void loneWriterDoesNotWaitForOthers() throws IOException {
+        Thread caller = Thread.currentThread();
+        List<Long> waits = new CopyOnWriteArrayList<>();
+        BatchWriter writer = GroupCommit.around(batch -> {
+            if (Thread.currentThread().equals(caller)) {
+                waits.add(ManagementFactory.getThreadMXBean()
+                        .getThreadInfo(caller.getId())
+                        .getWaitedCount());
+            }
+        });
+
+        writer.write(List.of(put("a", "1")));
+        writer.write(List.of(put("a", "2")));
+
+        assertThat(Set.copyOf(waits).size())
+                .withFailMessage("a writer slept or waited between two writes, although no other thread was writing")
+                .isLessThanOrEqualTo(1);
     }
 
     @Test
