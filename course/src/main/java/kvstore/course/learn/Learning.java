@@ -371,12 +371,7 @@ public final class Learning {
                 kept.add(task.name());
                 continue;
             }
-            SolutionInserter inserter = new SolutionInserter(exercises, copy);
-            if (copy.isUnchanged(exercises, task)) {
-                inserter.of(task);
-            } else {
-                lines.addAll(inserter.of(task));
-            }
+            lines.addAll(new SolutionInserter(exercises, copy).filled(task));
             inserted.add(task.name());
         }
         if (!inserted.isEmpty()) {

@@ -21,16 +21,21 @@ final class SolutionInserter {
 
     /** Inserts the reference solution. Returns one message per changed file. */
     List<String> of(Task task) throws IOException {
-        return replaced(task, false);
+        return replaced(task, false, true);
+    }
+
+    /** Like {@link #of}, but backs up and reports only the files in which the student has changed the task's stub. */
+    List<String> filled(Task task) throws IOException {
+        return replaced(task, false, false);
     }
 
     /** Replaces the task's code with a stub. Returns one message per changed file. */
     List<String> taken(Task task) throws IOException {
-        return replaced(task, true);
+        return replaced(task, true, true);
     }
 
     /** Validates the markers in all files before writing any of them. */
-    private List<String> replaced(Task task, boolean taken) throws IOException {
+    private List<String> replaced(Task task, boolean taken, boolean keepsStubs) throws IOException {
         List<String> files = exercises.files(task);
         List<String> texts = new ArrayList<>();
         for (String file : files) {
@@ -39,14 +44,20 @@ final class SolutionInserter {
         List<String> done = new ArrayList<>();
         for (int i = 0; i < files.size(); i++) {
             Path path = copy.file(files.get(i));
-            Path kept = free(path);
-            Files.copy(path, kept);
+            if (keepsStubs || !hasBareStub(files.get(i), task)) {
+                Path kept = Files.copy(path, free(path));
+                done.add(copy.shown(files.get(i)) + (taken ? " has the stub again" : " has our solution")
+                        + "; your version is in " + kept.getFileName());
+            }
             AtomicFile.install(path, texts.get(i).getBytes(UTF_8));
-            done.add(copy.shown(files.get(i)) + (taken ? " has the stub again" : " has our solution")
-                    + "; your version is in " + kept.getFileName());
         }
         Authorship.record(copy, task, taken ? Authorship.Event.STUB : Authorship.Event.PUT);
         return done;
+    }
+
+    private boolean hasBareStub(String file, Task task) throws IOException {
+        String text = Files.readString(copy.file(file));
+        return text.equals(replaced(file, text, task, true));
     }
 
     /** Returns the text of a file with the reference solution of a task. */

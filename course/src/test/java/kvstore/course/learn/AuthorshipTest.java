@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -63,6 +64,24 @@ class AuthorshipTest {
         assertThat(student.source(WEEK1, STORE)).content().contains("// mine");
         for (Task task : exercises.required(Track.MAIN)) {
             assertThat(stateOf(task.name())).isNotEqualTo(WorkingCopy.State.STUB);
+        }
+    }
+
+    @Test
+    void fillingInAWeekBacksUpOnlyABegunExercise() throws IOException {
+        Path source = student.source(WEEK1, STORE);
+        Files.writeString(source, Files.readString(source).replaceFirst("throw new Unsupported", "int begun; $0"));
+
+        assertThat(learning.putAll(student.copy(WEEK1)))
+                .filteredOn(line -> line.contains("your version is in"))
+                .singleElement()
+                .asString()
+                .endsWith("NaiveStore.java.mine");
+
+        try (Stream<Path> files = Files.walk(student.copy(WEEK1))) {
+            assertThat(files.filter(file -> file.toString().contains(".java.mine")))
+                    .singleElement()
+                    .satisfies(backup -> assertThat(backup).content().contains("int begun;"));
         }
     }
 
