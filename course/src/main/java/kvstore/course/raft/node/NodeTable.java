@@ -63,7 +63,7 @@ public final class NodeTable {
     }
 
     private List<String> lines() {
-        List<String> lines = new ArrayList<>(List.of(row("node", "address", "role", "term", "log", "commit")));
+        List<String> lines = new ArrayList<>(List.of(row("node", "kv --connect", "role", "term", "log", "commit")));
         nodes.forEach((name, node) -> lines.add(
                 node.stats().isEmpty()
                         ? row(name, node.address(), node.pid().isEmpty() ? "not running" : "no answer", "", "", "")
