@@ -12,7 +12,7 @@ import kvstore.simple.lsm.SSTable;
 /** The simple engine of week 3. */
 public final class SimpleLeveledEngine extends SimpleEngine {
     public SimpleLeveledEngine() {
-        super(new SimpleLeveledFactory(), "Teaching Leveled LSM", 3);
+        super(new SimpleLeveledFactory(), "Teaching LSM with Levels", 3);
     }
 
     @Override
