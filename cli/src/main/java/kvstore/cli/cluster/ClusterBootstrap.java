@@ -32,7 +32,11 @@ public final class ClusterBootstrap {
         in(directory, name, place, false);
     }
 
-    /** @param forRestore whether a new cluster serves no clients until a backup has been restored into it */
+    /**
+     * Creates the first node of a new cluster in a directory, unless it exists already.
+     *
+     * @param forRestore whether a new cluster serves no clients until a backup has been restored into it
+     */
     public static void in(Path directory, Optional<String> name, Member place, boolean forRestore) throws IOException {
         if (ClusterNode.isNode(directory, RealDisk.instance())) {
             String there = NodeName.of(

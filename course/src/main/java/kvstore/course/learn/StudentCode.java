@@ -71,7 +71,11 @@ public final class StudentCode {
         return Engines.isOwnDesign(engine) ? engine : "my-" + engine;
     }
 
-    /** @param name the value of {@code --engine}; {@code null} for the latest week's own design, or else its simple engine */
+    /**
+     * Returns the engine that {@code --mine} runs.
+     *
+     * @param name the value of {@code --engine}; {@code null} for the latest week's own design, or else its simple engine
+     */
     public Choice choose(@Nullable String name) throws IOException {
         if (name == null) {
             return ownDesignFor(latest()).orElse(versionOf(latest()));

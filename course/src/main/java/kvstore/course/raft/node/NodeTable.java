@@ -14,7 +14,6 @@ import kvstore.cli.terminal.Output;
 
 /** The role, term, log length and commit index of each node, as the node itself reports them. */
 public final class NodeTable {
-    private static final String ROW = "%-5s %-16s %-14s %5s %8s %8s";
     private static final DateTimeFormatter TIME = DateTimeFormatter.ofPattern("HH:mm:ss.S", Locale.ROOT);
     private static final long POLL_MILLIS = 200;
 
@@ -78,7 +77,7 @@ public final class NodeTable {
     }
 
     private static String row(Object name, Object address, Object role, Object term, Object log, Object commit) {
-        return String.format(Locale.ROOT, ROW, name, address, role, term, log, commit)
+        return String.format(Locale.ROOT, "%-5s %-16s %-14s %5s %8s %8s", name, address, role, term, log, commit)
                 .stripTrailing();
     }
 }

@@ -110,7 +110,11 @@ public final class BackupRun {
         return run(addresses, login, backups, keep, options, true);
     }
 
-    /** @param rereads whether to verify the tables of earlier backups before this one reuses them */
+    /**
+     * Makes one backup of a cluster.
+     *
+     * @param rereads whether to verify the tables of earlier backups before this one reuses them
+     */
     public static Result run(
             String addresses, Login login, BackupTarget backups, int keep, StoreOptions options, boolean rereads)
             throws IOException {
