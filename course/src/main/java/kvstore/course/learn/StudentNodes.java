@@ -41,7 +41,7 @@ public final class StudentNodes implements Closeable {
     private static final Duration SHRINK_TIMEOUT = Duration.ofSeconds(10);
 
     private static final String SAVED_RUN = "failure.run";
-    private static final String REPLAY_TEST = "kvstore.raft.sim.ReplayTest#savedRunBreaksNoCheck";
+    private static final String REPLAY_TEST = "kvstore.raft.sim.LastRun#savedRunBreaksNoCheck";
 
     private final Exercises exercises;
     private final WorkingCopy copy;

@@ -146,8 +146,8 @@ class StudentNodesTest {
 
         Learning.Report report = learning.check(copy.named(), "debug-node", collecting(new ArrayList<>()));
 
-        assertThat(report.lines()).anyMatch(line -> line.matches("  debug  .*ReplayTest.java:\\d+"));
-        List<String> replay = List.of("kvstore.raft.sim.ReplayTest");
+        assertThat(report.lines()).anyMatch(line -> line.matches("  debug  .*LastRun.java:\\d+"));
+        List<String> replay = List.of("kvstore.raft.sim.LastRun");
         Path classes = copy.module().resolve("target/test-classes");
         assertThat(copy.compile(List.of(replay.get(0), "kvstore.debug.raft.BrokenNodeTest"), List.of(), classes))
                 .isEmpty();
