@@ -63,6 +63,7 @@ class MetricsIT {
                         "disk_size_bytes",
                         "store_bytes",
                         "replicas_differ",
+                        "restore_phase",
                         "replica_damaged",
                         "replica_repairs_total",
                         "scrubbed_bytes_total",
