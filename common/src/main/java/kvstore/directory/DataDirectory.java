@@ -83,27 +83,12 @@ public final class DataDirectory implements Closeable {
         });
     }
 
-    /**
-     * Locks an existing directory of the engine without modifying it. Reads its small metadata files to detect
-     * corruption.
-     */
-    public static DataDirectory openExisting(Path path, String engine, Disk disk) throws IOException {
-        if (!disk.isDirectory(path)) {
-            throw new FileSystemException(path.toString(), null, "there is no such directory");
-        }
-        return locked(path, disk, directory -> {
-            directory.checkOwner(
-                    storeFile(path, disk).orElseThrow(() -> missing(directory.file(FileNames.STORE))), engine);
-            ClockFile.read(disk, directory.file(FileNames.CLOCK));
-        });
-    }
-
     /** Returns the name of the engine that owns a directory, or empty if there is none yet. Takes no lock. */
     public static Optional<String> engineOf(Path path, Disk disk) throws IOException {
         return storeFile(path, disk).map(StoreFile::engine);
     }
 
-    private static Optional<StoreFile> storeFile(Path path, Disk disk) throws IOException {
+    static Optional<StoreFile> storeFile(Path path, Disk disk) throws IOException {
         Path file = path.resolve(FileNames.STORE);
         return disk.exists(file) ? Optional.of(StoreFile.read(disk, file)) : Optional.empty();
     }
@@ -260,7 +245,7 @@ public final class DataDirectory implements Closeable {
         return new CorruptionException(file, 0, "the file", "no such file");
     }
 
-    private static DataDirectory locked(Path path, Disk disk, Step first) throws IOException {
+    static DataDirectory locked(Path path, Disk disk, Step first) throws IOException {
         Closeable lock;
         try {
             lock = disk.lock(path.resolve(FileNames.LOCK));
@@ -282,7 +267,7 @@ public final class DataDirectory implements Closeable {
         return disk.exists(lock) && disk.size(lock) > 1;
     }
 
-    private void checkOwner(StoreFile owner, String engine) throws WrongEngineException {
+    void checkOwner(StoreFile owner, String engine) throws WrongEngineException {
         if (!owner.engine().equals(engine)) {
             throw new WrongEngineException(path, owner.engine(), engine);
         }

@@ -69,7 +69,7 @@ class DataDirectoryTest {
         try (DataDirectory directory = open("lsm", disk)) {
             assertThat(directory.path()).isEqualTo(PATH);
             assertThatThrownBy(() -> open("lsm", disk)).isInstanceOf(StoreLockedException.class);
-            assertThatThrownBy(() -> DataDirectory.openExisting(PATH, "lsm", disk))
+            assertThatThrownBy(() -> ExistingDirectory.open(PATH, "lsm", disk))
                     .isInstanceOf(StoreLockedException.class);
         }
 
@@ -93,7 +93,7 @@ class DataDirectoryTest {
         open("lsm", disk).close();
         write("CLOCK", "kvstore clock format 1\ntime 1 ahead 0\ncrc32c 0x00000000\n");
 
-        assertThatThrownBy(() -> DataDirectory.openExisting(PATH, "lsm", disk))
+        assertThatThrownBy(() -> ExistingDirectory.open(PATH, "lsm", disk))
                 .asInstanceOf(type(CorruptionException.class))
                 .satisfies(e -> assertThat(e.file()).isEqualTo(PATH.resolve("CLOCK")));
     }
@@ -121,7 +121,7 @@ class DataDirectoryTest {
     void verifyRejectsADirectoryWithoutAStore() throws IOException {
         disk.createDirectories(PATH);
 
-        assertThatThrownBy(() -> DataDirectory.openExisting(PATH, "lsm", disk))
+        assertThatThrownBy(() -> ExistingDirectory.open(PATH, "lsm", disk))
                 .isInstanceOf(CorruptionException.class)
                 .hasMessageContaining("STORE");
     }
@@ -153,7 +153,7 @@ class DataDirectoryTest {
 
     @Test
     void openingAnExistingDirectoryChangesNothing() throws IOException {
-        assertThatThrownBy(() -> DataDirectory.openExisting(PATH, "lsm", disk))
+        assertThatThrownBy(() -> ExistingDirectory.open(PATH, "lsm", disk))
                 .isInstanceOf(FileSystemException.class)
                 .hasMessageContaining("no such directory");
         assertThat(disk.exists(PATH)).isFalse();
@@ -161,7 +161,7 @@ class DataDirectoryTest {
         write("wal.log.tmp", "half");
         List<String> before = describe();
 
-        DataDirectory.openExisting(PATH, "lsm", disk).close();
+        ExistingDirectory.open(PATH, "lsm", disk).close();
 
         assertThat(describe()).isEqualTo(before);
     }

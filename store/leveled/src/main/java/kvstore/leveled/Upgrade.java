@@ -8,6 +8,7 @@ import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.directory.DataDirectory;
+import kvstore.directory.ExistingDirectory;
 import kvstore.directory.FileNames;
 import kvstore.sstable.SsTable;
 import kvstore.wal.LogReader;
@@ -27,7 +28,7 @@ final class Upgrade {
 
     /** @throws kvstore.WrongEngineException if the directory belongs to another engine */
     static void run(Path path, StoreOptions options) throws IOException {
-        try (DataDirectory directory = DataDirectory.openExisting(path, FROM, options.disk())) { // must exist already
+        try (DataDirectory directory = ExistingDirectory.open(path, FROM, options.disk())) { // must exist already
             if (directory.disk().exists(directory.file(FileNames.MANIFEST))) {
                 Manifest.open(directory); // accepts a crashed upgrade's manifest; throws on a foreign file
             }
@@ -35,7 +36,7 @@ final class Upgrade {
         try (KeyValueStore store = StorageEngine.named(FROM).open(path, options)) {
             store.flush(); // moves recovered data from sealed logs into tables and leaves the last log empty
         }
-        try (DataDirectory directory = DataDirectory.openExisting(path, FROM, options.disk())) {
+        try (DataDirectory directory = ExistingDirectory.open(path, FROM, options.disk())) {
             Manifest.create(path, options.disk(), stateOf(directory));
             DataDirectory.claim(path, LeveledEngine.NAME, options.disk());
         }

@@ -25,6 +25,7 @@ import kvstore.WriteBatchInternal;
 import kvstore.codec.Operations;
 import kvstore.directory.CheckpointDirectory;
 import kvstore.directory.DataDirectory;
+import kvstore.directory.ExistingDirectory;
 import kvstore.directory.Expiry;
 import kvstore.directory.GuardedDirectory;
 import kvstore.directory.ReadTime;
@@ -156,7 +157,7 @@ public final class LsmStore implements LocalStore {
 
     /** Verifies every byte of a store directory; see {@link kvstore.StorageEngine#verify}. */
     public static VerifyReport verify(Path path, StoreOptions options, TableLayout layout) throws IOException {
-        try (DataDirectory directory = DataDirectory.openExisting(path, layout.engine(), options.disk())) {
+        try (DataDirectory directory = ExistingDirectory.open(path, layout.engine(), options.disk())) {
             return new LsmVerifier(directory, options, layout).verify();
         }
     }

@@ -9,6 +9,7 @@ import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.VerifyReport;
 import kvstore.directory.DataDirectory;
+import kvstore.directory.ExistingDirectory;
 import kvstore.directory.FileNames;
 import kvstore.directory.Inventory;
 import kvstore.directory.ReadOnlyStore;
@@ -46,7 +47,7 @@ public final class MapEngine implements StorageEngine {
     @Override
     public VerifyReport verify(Path path, StoreOptions options) throws IOException {
         List<VerifyReport.FileReport> files = new ArrayList<>();
-        try (DataDirectory directory = DataDirectory.openExisting(path, NAME, options.disk())) {
+        try (DataDirectory directory = ExistingDirectory.open(path, NAME, options.disk())) {
             Inventory inventory = Inventory.read(directory.disk(), path);
             files.add(LogVerifier.verify(directory.disk(), directory.file(FileNames.LOG), inventory.lastOperation()));
         }

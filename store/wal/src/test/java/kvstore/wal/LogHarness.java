@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import kvstore.codec.Operations;
 import kvstore.directory.DataDirectory;
+import kvstore.directory.ExistingDirectory;
 import kvstore.directory.FileNames;
 import kvstore.directory.GuardedDirectory;
 import kvstore.io.sim.SimulatedDisk;
@@ -51,7 +52,7 @@ final class LogHarness {
     /** Simulates a process kill and resumes the log in a new process. The log must end in a mark. */
     LogHarness resumedAfterKill(long nextSequence) throws IOException {
         SimulatedDisk sameFiles = disk.killed();
-        DataDirectory sameDirectory = DataDirectory.openExisting(DIRECTORY, "test", sameFiles);
+        DataDirectory sameDirectory = ExistingDirectory.open(DIRECTORY, "test", sameFiles);
         return new LogHarness(
                 sameFiles,
                 sameDirectory,

@@ -12,6 +12,7 @@ import kvstore.StoreOptions;
 import kvstore.VerifyReport;
 import kvstore.VerifyReport.FileReport;
 import kvstore.directory.DataDirectory;
+import kvstore.directory.ExistingDirectory;
 import kvstore.directory.FileNames;
 import kvstore.directory.GuardedDirectory;
 import kvstore.directory.ReadOnlyStore;
@@ -79,7 +80,7 @@ public abstract class SimpleEngine implements StorageEngine, StoreFactory {
 
     @Override
     public VerifyReport verify(Path path, StoreOptions options) throws IOException {
-        try (DataDirectory directory = DataDirectory.openExisting(path, name(), options.disk())) {
+        try (DataDirectory directory = ExistingDirectory.open(path, name(), options.disk())) {
             List<FileReport> files = new ArrayList<>(verifyTables(directory));
             files.add(verifyFile(directory, FileNames.LOG, "log", () -> ManagedStore.countOperations(directory)));
             return new VerifyReport(files);
