@@ -48,6 +48,7 @@ class NodeOptionsIT {
             entry("--experiments", "turns a protection off: it lets a client partition the node"),
             entry("--cut-off", "an injected fault must not outlast its experiment"),
             entry("--new", "a one-time action, whose result is the node's identity"),
+            entry("--for-restore", "a one-time action; the cluster replicates its restore phase instead"),
             entry("--join", "a one-time action; the node records the current members instead"),
             entry("--replaces", "a one-time action; repeating it could remove a later node of that name"),
             entry("--without", "a one-time action that overrides the quorum"),
