@@ -17,6 +17,9 @@ class WrongBodyFileTest {
         Exercises exercises = Exercises.of(week, StarterHarness.root());
 
         for (Task task : exercises.tasks()) {
+            if (task.track() == Track.OWN) {
+                continue; // these change the second solution, in OwnEnginesTest
+            }
             var reference = exercises.solution(task);
             assertThat(WrongBodyFile.of(week, task))
                     .as("wrong solutions of %s", task.name())
