@@ -79,7 +79,7 @@ class FiguresTest {
                 new Statement(
                         "docs/formats/cluster.md",
                         "records or %s with each",
-                        mebi(constant(groupStore, "EXPIRED_BYTES_AT_ONCE")) + " MiB"),
+                        mebi(constant("kvstore.cluster.state.ExpiryIndex$Step", "MAX_BYTES")) + " MiB"),
                 new Statement(
                         "docs/cluster-shards.md",
                         "or [2 to %s]",

@@ -117,7 +117,8 @@ class Week8ExamplesTest {
         Snapshot snapshot = new Snapshot(index, term, Members.of(NODES), new byte[0]);
 
         assertSnapshot(
-                "Install of index " + index + ", term " + term, new Event.Received(new Install("n3", 3, 1, snapshot)));
+                "InstallSnapshot of index " + index + ", term " + term,
+                new Event.Received(new Install("n3", 3, 1, snapshot)));
     }
 
     private void assertReads(String event, List<Effect> effects) throws IOException {

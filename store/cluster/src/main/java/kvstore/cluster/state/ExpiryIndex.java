@@ -32,8 +32,10 @@ final class ExpiryIndex {
 
     /** Limits the expiry work per log entry, so that a million keys with the same deadline do not stall the group. */
     record Step(int records, long bytes) {
+        private static final int MAX_BYTES = 4 << 20;
+
         /** Takes only a few milliseconds. */
-        static final Step DEFAULT = new Step(GroupStore.EXPIRED_RECORDS_AT_ONCE, 4 << 20);
+        static final Step DEFAULT = new Step(GroupStore.EXPIRED_RECORDS_AT_ONCE, MAX_BYTES);
     }
 
     private final KeyValueStore store;
