@@ -163,7 +163,8 @@ final class RestoreGroups {
             if (!state.getFinished()) {
                 throw overtaken();
             }
-            keys += state.getKeys();
+            // Shards that were split off after the restore have inherited the count of the first group.
+            keys = group.equals(firstGroup) && state.getKeys() > 0 ? state.getKeys() : keys + state.getKeys();
         }
         return keys;
     }

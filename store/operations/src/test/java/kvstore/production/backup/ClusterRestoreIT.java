@@ -282,6 +282,16 @@ class ClusterRestoreIT {
     }
 
     @Test
+    void restoreThatIsRepeatedAfterShardingCountsEachKeyOnce() throws Exception {
+        cluster = TestCluster.started(3, directory, TestCluster.STABLE);
+        var unused = restore(backup, progress -> {});
+        cluster.add("n4");
+        shard(cluster, 2);
+
+        assertThat(restore(backup, progress -> {})).isEqualTo(new ClusterRestore.Result(KEYS, List.of(), true));
+    }
+
+    @Test
     void waitingClusterIsShardedAndThenTakesAnotherRestoreAfterAnAbandonedOne() throws Exception {
         cluster = TestCluster.awaitingRestore(directory);
         for (String name : List.of("n2", "n3", "n4")) {
