@@ -192,6 +192,8 @@ class ServiceIT {
         ProcessHandle process = machine.process().orElseThrow();
 
         assertDone(machine, machine.setUp("new"), "n1 runs at");
+        assertThat(machine.setUp("new", "--for-restore")).isEqualTo(ExitStatus.USAGE);
+        assertThat(machine.run().errors()).contains("--for-restore needs a new cluster");
         assertThat(machine.setUp("new", "--zone", "north")).isEqualTo(ExitStatus.IO_ERROR);
         assertThat(machine.run().errors()).contains("a node is already running on this machine");
         assertThat(machine.process()).contains(process);

@@ -81,6 +81,35 @@ class RestoreIT {
                 .isZero();
     }
 
+    @Test
+    void localClusterForARestoreServesNoClientUntilItIsFilled() throws Exception {
+        succeed("cluster", "start", "1", "--port", Integer.toString(FreePorts.firstOf(PORTS)), "--data", "old");
+        succeed("put", "city", "Oslo", "--connect", cluster("old").node("n1").address());
+        succeed("backup", "backups", "--data", "old");
+        KvProcess.Ended existing = new KvProcess(directory).kv("cluster", "start", "--for-restore", "--data", "old");
+        assertThat(existing.status()).isEqualTo(2);
+        assertThat(existing.err()).contains("already existed");
+        succeed("cluster", "stop", "--data", "old");
+        int port = FreePorts.firstOf(PORTS);
+        String address = "127.0.0.1:" + port;
+
+        String started =
+                succeed("cluster", "start", "--for-restore", "--port", Integer.toString(port), "--data", "new");
+
+        assertThat(started)
+                .contains("restore DIR --into-empty --connect " + address)
+                .doesNotContain("ready");
+        assertThat(new KvProcess(directory)
+                        .kv("put", "city", "Rome", "--connect", address)
+                        .err())
+                .contains("being restored");
+        succeed("restore", "backups", "--into-empty", "--connect", address);
+        assertThat(succeed("get", "city", "--connect", address)).contains("Oslo");
+        assertThat(succeed("cluster", "start", "--for-restore", "--data", "new"))
+                .contains("ready");
+        succeed("cluster", "check", "--data", "new");
+    }
+
     /** Starts a sharded cluster, and returns the address of a node. */
     private String start(String name, int shards) throws IOException, InterruptedException {
         int port = FreePorts.firstOf(PORTS);

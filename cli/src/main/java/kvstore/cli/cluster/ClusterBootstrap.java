@@ -12,6 +12,7 @@ import kvstore.cluster.node.ClusterNode;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.Member;
+import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.RealDisk;
 
 /** Bootstraps the first node of a cluster. Idempotent, because a service requests it on every start. */
@@ -56,6 +57,18 @@ public final class ClusterBootstrap {
             requireNoData(directory);
             ClusterNode.create(
                     directory, UUID.randomUUID(), UUID.randomUUID(), self, List.of(self), RealDisk.instance());
+        }
+    }
+
+    /**
+     * Throws unless a node's cluster awaits a restore or has had one, so that {@code --for-restore} can be repeated.
+     *
+     * @param remedy how to get a new cluster
+     */
+    public static void requireForRestore(NodeStatus node, String remedy) {
+        if (!node.getGroups(0).hasRestore()) {
+            throw new IllegalArgumentException(
+                    "--for-restore needs a new cluster, but this one already existed, and is running; " + remedy);
         }
     }
 

@@ -9,9 +9,12 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import kvstore.StoreOptions;
 import kvstore.cli.command.TuningFlags;
 import kvstore.cli.process.ProcessState;
+import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.node.ClusterNode;
+import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeName;
 import kvstore.cluster.v1.Checksum;
 import kvstore.cluster.v1.GroupStatus;
@@ -130,15 +133,20 @@ public final class LocalCluster implements ClusterNodes {
     /**
      * Like {@link #create}, but first checks that the ports are free, so that a port conflict leaves no files behind.
      *
+     * @param forRestore whether the cluster serves no clients until a backup has been restored into it
      * @throws IOException if a port is in use
      */
-    public void createAtFreePorts(int count, int firstPort) throws IOException {
+    public void createAtFreePorts(int count, int firstPort, boolean forRestore) throws IOException {
         NodePorts.requireFor(count, firstPort);
-        create(count, firstPort);
+        create(count, firstPort, forRestore);
     }
 
     /** Creates the directories of a new cluster whose nodes listen on consecutive ports. */
     public void create(int count, int firstPort) throws IOException {
+        create(count, firstPort, false);
+    }
+
+    private void create(int count, int firstPort, boolean forRestore) throws IOException {
         List<Member> members = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             members.add(member("n" + (i + 1), firstPort + i));
@@ -147,7 +155,12 @@ public final class LocalCluster implements ClusterNodes {
         UUID group = UUID.randomUUID();
         for (Member member : members) {
             Path node = directory.resolve(NodeName.of(member.getId()));
-            ClusterNode.create(node, cluster, group, member, members, RealDisk.instance());
+            if (forRestore) {
+                ContinuedCluster.awaitingRestore(
+                        node, new NodeIdentity(cluster, group, member, members), StoreOptions.defaults());
+            } else {
+                ClusterNode.create(node, cluster, group, member, members, RealDisk.instance());
+            }
         }
     }
 

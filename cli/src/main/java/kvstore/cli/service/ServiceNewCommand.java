@@ -3,6 +3,7 @@ package kvstore.cli.service;
 import static kvstore.cli.command.FlagGroup.LISTENER;
 
 import java.io.IOException;
+import kvstore.cli.cluster.ClusterBootstrap;
 import kvstore.cli.command.CommandContext;
 import kvstore.cli.command.Subcommand;
 import kvstore.cli.command.Uses;
@@ -39,6 +40,10 @@ final class ServiceNewCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         NodePlan plan = node.plan(context.flags());
         NodeStatus status = NodeService.of(context.environment(), context::note).begin(plan, forRestore);
+        if (forRestore) {
+            ClusterBootstrap.requireForRestore(
+                    status, "run 'systemctl disable --now kvstore', and move its data and node.conf away");
+        }
         context.printDone(NodeName.of(status.getNode()) + " runs at " + status.getAddress());
         return ExitStatus.DONE;
     }

@@ -22,7 +22,7 @@ class ElectionTimeoutTest {
     @Test
     void localClusterPassesItsValueToEachNode() throws IOException {
         LocalCluster cluster = new LocalCluster(directory, new NodeProcesses(List.of()));
-        cluster.createAtFreePorts(1, FreePorts.firstOf(LocalCluster.LOG_PORT_DISTANCE + 1));
+        cluster.createAtFreePorts(1, FreePorts.firstOf(LocalCluster.LOG_PORT_DISTANCE + 1), false);
 
         cluster.remember(Map.of(PersistentOption.ELECTION_TIMEOUT, "2s"));
 

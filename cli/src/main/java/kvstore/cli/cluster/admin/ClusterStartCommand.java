@@ -9,9 +9,11 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import kvstore.cli.cluster.ClusterBootstrap;
 import kvstore.cli.cluster.ElectionTimeout;
 import kvstore.cli.cluster.LocalCluster;
 import kvstore.cli.cluster.LocalNode;
@@ -24,6 +26,7 @@ import kvstore.cli.command.Uses;
 import kvstore.cli.launch.Launcher;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
+import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.net.Address;
 import kvstore.production.settings.SettingsClient;
@@ -104,6 +107,9 @@ final class ClusterStartCommand extends Subcommand {
                     "Create certificates in the directory certs, next to the nodes, and require TLS from now" + " on.")
     boolean secure;
 
+    @Option(names = "--for-restore", description = "Serve no clients until 'kv restore --into-empty' is complete.")
+    boolean forRestore;
+
     @Option(names = ElectionTimeout.OPTION, paramLabel = "TIME", description = ElectionTimeout.DESCRIPTION)
     @Nullable
     String electionTimeout;
@@ -128,7 +134,7 @@ final class ClusterStartCommand extends Subcommand {
             checkEtcdPorts(known, checkedFirst("--etcd-port", firstEtcdPort));
         }
         if (known.isEmpty()) {
-            cluster.createAtFreePorts(checkedSize(), checkedPort());
+            cluster.createAtFreePorts(checkedSize(), checkedPort(), forRestore);
         } else {
             requireSame(known);
         }
@@ -149,21 +155,44 @@ final class ClusterStartCommand extends Subcommand {
         List<LocalNode> nodes = cluster.nodes();
         context.noteDone("Starting " + nodes.size() + (nodes.size() == 1 ? " node" : " nodes") + " …");
         cluster.start(nodes);
-        List<String> etcdUrls = cluster.servesEtcd() ? enableEtcd(cluster) : List.of();
+        report(cluster, nodes, cluster.servesEtcd() ? enableEtcd(cluster) : List.of());
+        return ExitStatus.DONE;
+    }
+
+    private void report(LocalCluster cluster, List<LocalNode> nodes, List<String> etcdUrls) throws IOException {
+        Optional<NodeStatus> status =
+                nodes.stream().flatMap(node -> node.status().stream()).findFirst();
+        if (forRestore) {
+            status.ifPresent(node -> ClusterBootstrap.requireForRestore(node, "create another one with --data DIR"));
+        }
         String addresses = nodes.stream().map(LocalNode::address).collect(Collectors.joining(", "));
         Style style = context.flags().style();
-        context.out().println(style.clusterReady(nodes.size(), addresses));
-        context.out().println(style.hint(nextSteps(cluster, nodes.get(0))));
+        if (status.filter(node -> RestoreApplier.isClosed(node.getGroups(0).getRestore()))
+                .isPresent()) {
+            context.printDone(
+                    "The cluster runs at " + addresses + ", and serves no clients until a restore is complete");
+            context.out()
+                    .println(style.hint("Next: " + Launcher.command() + " restore DIR --into-empty"
+                            + connectOptions(cluster, nodes.get(0))));
+        } else {
+            context.out().println(style.clusterReady(nodes.size(), addresses));
+            context.out().println(style.hint(nextSteps(cluster, nodes.get(0))));
+        }
         if (!etcdUrls.isEmpty()) {
             context.out().println(style.hint("etcd endpoints: " + String.join(",", etcdUrls)));
         }
-        return ExitStatus.DONE;
+    }
+
+    private static String connectOptions(LocalCluster cluster, LocalNode first) throws IOException {
+        return " --connect " + first.address()
+                + (cluster.certificates().exist()
+                        ? " --certs " + cluster.certificates().ofAdmin()
+                        : "");
     }
 
     private String nextSteps(LocalCluster cluster, LocalNode first) throws IOException {
         boolean isSecure = cluster.certificates().exist();
-        String connect = " --connect " + first.address()
-                + (isSecure ? " --certs " + cluster.certificates().ofAdmin() : "");
+        String connect = connectOptions(cluster, first);
         String kv = Launcher.command();
         String status = kv + " cluster status" + (context.flags().data == null ? "" : connect);
         return "Try: " + kv + connect + (isSecure ? "" : redisHint(first)) + "      " + status;

@@ -47,7 +47,7 @@ public final class ContinuedCluster implements Closeable {
             List.of(CERTS, FileNames.temporary(CERTS), NodeIdentity.TEMPORARY_FILE);
 
     private final Path directory;
-    private final Member self;
+    private final NodeIdentity identity;
     private final Disk disk;
     private final UUID group;
     private final RestoredData data;
@@ -56,11 +56,11 @@ public final class ContinuedCluster implements Closeable {
     private boolean isProtected;
     private boolean finished;
 
-    private ContinuedCluster(Path directory, Member self, Disk disk, UUID group, RestoredData data, Closeable lock) {
+    private ContinuedCluster(Path directory, NodeIdentity identity, Disk disk, RestoredData data, Closeable lock) {
         this.directory = directory;
-        this.self = self;
+        this.identity = identity;
         this.disk = disk;
-        this.group = group;
+        this.group = identity.group();
         this.data = data;
         this.lock = lock;
     }
@@ -71,19 +71,28 @@ public final class ContinuedCluster implements Closeable {
      * @param self the new node, with a new id
      */
     public static ContinuedCluster begin(Path directory, Member self, StoreOptions options) throws IOException {
+        return begin(directory, alone(self), options);
+    }
+
+    private static NodeIdentity alone(Member self) {
+        return new NodeIdentity(UUID.randomUUID(), UUID.randomUUID(), self, List.of(self));
+    }
+
+    private static ContinuedCluster begin(Path directory, NodeIdentity identity, StoreOptions options)
+            throws IOException {
         Disk disk = options.disk();
         requireNothing(directory, disk);
         for (String interrupted : unfinishedGroups(directory, disk)) {
             discard(directory, interrupted, lockUnfinished(directory, interrupted, disk), disk);
         }
-        UUID group = UUID.randomUUID();
+        UUID group = identity.group();
         disk.createDirectories(directory);
         Closeable lock = disk.lock(directory.resolve(MARKER_PREFIX + group));
         try {
             disk.forceDirectory(directory); // the marker must be durable before the data that it covers
             Path store =
                     new StateDirectories(directory.resolve(group.toString()).resolve("data"), disk).current();
-            return new ContinuedCluster(directory, self, disk, group, RestoredData.in(store, options), lock);
+            return new ContinuedCluster(directory, identity, disk, RestoredData.in(store, options), lock);
         } catch (IOException | RuntimeException | Error e) {
             Closing.after(e, () -> discard(directory, group.toString(), lock, disk));
             throw e;
@@ -92,7 +101,12 @@ public final class ContinuedCluster implements Closeable {
 
     /** Creates the first node of an empty cluster that serves no clients until a backup has been restored into it. */
     public static void awaitingRestore(Path directory, Member self, StoreOptions options) throws IOException {
-        try (ContinuedCluster next = begin(directory, self, options)) {
+        awaitingRestore(directory, alone(self), options);
+    }
+
+    /** Creates one of the initial members of such a cluster. All start from the same store. */
+    public static void awaitingRestore(Path directory, NodeIdentity identity, StoreOptions options) throws IOException {
+        try (ContinuedCluster next = begin(directory, identity, options)) {
             next.data.awaitRestore();
             var unused = next.finish();
         }
@@ -201,7 +215,6 @@ public final class ContinuedCluster implements Closeable {
     /** Turns the directory into that of a node, ready to start. Returns the number of keys. */
     public long finish() throws IOException {
         data.finish();
-        NodeIdentity identity = new NodeIdentity(UUID.randomUUID(), group, self, List.of(self));
         data.close();
         if (isProtected) {
             new SettingFile(directory, CERTS, disk).write("\n");
