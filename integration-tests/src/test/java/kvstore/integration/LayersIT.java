@@ -124,7 +124,7 @@ class LayersIT {
             .optionalLayer("sorted")
             .definedBy("kvstore.sorted..")
             .optionalLayer("simple")
-            .definedBy("kvstore.simple..")
+            .definedBy("kvstore.simple..", "kvstore.own.map", "kvstore.own.lsm")
             .optionalLayer("map")
             .definedBy("kvstore.map..")
             .optionalLayer("wal")
@@ -363,6 +363,8 @@ class LayersIT {
     static final ArchRule sameEventsHaveTheSameEffects = noClasses()
             .that()
             .resideInAPackage("kvstore.raft..")
+            .and()
+            .doNotHaveSimpleName("FailureReport") // limits the time for shrinking a run that has already failed
             .should()
             .dependOnClassesThat(describe("are unpredictable", type -> UNPREDICTABLE.contains(type.getName())))
             .orShould()

@@ -16,8 +16,8 @@ import kvstore.cli.command.Engines;
 import kvstore.cli.command.TuningFlags;
 import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.Suggestion;
-import kvstore.course.launch.Watchdog;
 import kvstore.course.learn.StudentCode;
+import kvstore.course.learn.Watchdog;
 
 /** Parses the engine specifications of {@code kv compare}: an engine name, plus overrides of the store options. */
 final class Contenders {

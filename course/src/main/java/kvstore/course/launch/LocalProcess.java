@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import kvstore.cli.cluster.NodeProcesses;
+import kvstore.course.learn.Watchdog;
 import kvstore.course.standalone.ServiceProcess;
 import kvstore.directory.FileNames;
 import kvstore.io.RealDisk;

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import kvstore.cli.cluster.NodeProcesses;
 import kvstore.cli.terminal.Environment;
 import kvstore.course.learn.StudentCode;
+import kvstore.course.learn.Watchdog;
 import kvstore.course.learn.Week;
 import org.jspecify.annotations.Nullable;
 

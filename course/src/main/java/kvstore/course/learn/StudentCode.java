@@ -11,7 +11,6 @@ import kvstore.cli.command.Engines;
 import kvstore.cli.command.StudentEngine;
 import kvstore.cli.terminal.Environment;
 import kvstore.cli.terminal.Escaping;
-import kvstore.course.launch.Watchdog;
 import kvstore.lab.bugs.SourceTree;
 import org.jspecify.annotations.Nullable;
 

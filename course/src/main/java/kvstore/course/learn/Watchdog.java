@@ -1,4 +1,4 @@
-package kvstore.course.launch;
+package kvstore.course.learn;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -31,10 +31,10 @@ import kvstore.cli.terminal.Failures;
  */
 public final class Watchdog {
     /** Begins the report in the log of a terminated process. */
-    static final String FATAL = "FATAL: ";
+    public static final String FATAL = "FATAL: ";
 
     /** The system property with the seconds of CPU time that a thread may use without blocking or doing I/O. */
-    static final String LOOP_SECONDS = "kv.loop.seconds";
+    private static final String LOOP_SECONDS = "kv.loop.seconds";
 
     private static final long SAMPLE_MILLIS = 20;
     private static final int MAX_LOG_BYTES = 4 << 20;
