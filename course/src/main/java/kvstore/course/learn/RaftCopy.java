@@ -13,7 +13,7 @@ final class RaftCopy {
 
     /** Week 8 has all files with exercises of week 7, because it takes over their solutions. */
     private static final Pattern BOTH_WEEKS = Pattern.compile(
-            "main/java/kvstore/(naive/|debug/|raft/[^/]+$|raft/store/LogStore\\.)|/(NodeHarness|RandomRuns|ReplayTest)\\.java");
+            "main/java/kvstore/(naive/|debug/|raft/[^/]+$|raft/store/LogStore\\.)|/(NodeHarness|RandomRuns|LastRun)\\.java");
 
     private static final Pattern WEEK7 = Pattern.compile("test/java/kvstore/naive/");
     private static final Pattern WEEK8 = Pattern.compile("main/java/kvstore/(raft/store/|simple/raft/RaftServer\\.)");

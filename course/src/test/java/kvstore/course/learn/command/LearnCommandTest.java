@@ -337,7 +337,7 @@ class LearnCommandTest {
         assertThat(learn("check", "week7", "compare-logs")).isEqualTo(1);
 
         assertThat(run.output())
-                .contains("The mistake is in vote", "Next: vote, ", "./kv learn hint week7 vote")
+                .contains("The mistake is in vote/terms", "Next: vote/terms, ", "./kv learn hint week7 vote/terms")
                 .doesNotContain("isLogOlder");
     }
 
