@@ -21,6 +21,7 @@ import kvstore.raft.Members;
 import kvstore.raft.Message;
 import kvstore.raft.Role;
 import kvstore.raft.Status;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts week 7's Raft node to a group member, adding learners and leadership transfer.
@@ -37,6 +38,9 @@ final class LessonMember<E, R> implements Consensus<E, R> {
 
     /** The log index that each peer has acknowledged since this member began to wait for it. */
     private final Map<String, Long> confirmed = new TreeMap<>();
+
+    /** The index that each peer named in a rejection, until the next heartbeat asks about it. */
+    private final Map<String, Long> rejected = new TreeMap<>();
 
     /** Peers that receive the log but are not members yet. */
     private List<Peer> invited = List.of();
@@ -64,18 +68,24 @@ final class LessonMember<E, R> implements Consensus<E, R> {
     private void greetLearners() {
         Status status = driver.status();
         Log log = status.log();
-        Message heartbeat =
-                new Message.Append(self, status.term(), 0, log.lastIndex(), log.lastTerm(), List.of(), status.commit());
         Stream.concat(MembershipAtIndex.all(configuration()), invited.stream())
                 .map(Peer::id)
                 .filter(id -> !id.equals(self) && !log.members().contains(id))
                 .distinct()
-                .forEach(id -> surroundings.send(id, heartbeat));
+                .forEach(id -> surroundings.send(id, heartbeat(status, rejected.remove(id))));
+    }
+
+    /** The node may delay entries until it knows the match index, so a rejection is followed by a probe of its index. */
+    private Message heartbeat(Status status, @Nullable Long probe) {
+        Log log = status.log();
+        long previous =
+                probe == null || probe < log.snapshot().index() ? log.lastIndex() : Math.min(probe, log.lastIndex());
+        return new Message.Append(self, status.term(), 0, previous, log.termAt(previous), List.of(), status.commit());
     }
 
     void receive(Peer from, Message message) throws IOException {
-        if (message instanceof Message.Appended answer && answer.accepted() && answer.term() == term()) {
-            confirmed.merge(from.id(), answer.index(), Math::max);
+        if (message instanceof Message.Appended answer && answer.term() == term()) {
+            (answer.accepted() ? confirmed : rejected).merge(from.id(), answer.index(), Math::max);
         }
         driver.receive(from, message);
     }
