@@ -73,6 +73,9 @@ class LearnerJourneyIT {
         for (Week week : List.of(WEEK1, WEEK6)) {
             Version07.restore(week, earlier);
             Version07.addOwnTest(week, earlier);
+            if (week == WEEK1) { // version 0.7 did not have this exercise
+                kv(clone, "solution", "week1", "fsync-budget", "--put", "--into=" + earlier.copy(week));
+            }
             kv(clone, "check", week.toString(), "--into=" + earlier.copy(week));
             assertThat(mavenTest(clone, earlier.copy(week))).contains("MyLibraryTest", "kvstore.simple.");
         }

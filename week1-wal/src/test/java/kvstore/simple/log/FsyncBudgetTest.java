@@ -111,16 +111,19 @@ class FsyncBudgetTest {
     void loneWriterDoesNotWaitForOthers() throws IOException {
         Thread caller = Thread.currentThread();
         List<Long> waits = new CopyOnWriteArrayList<>();
-        BatchWriter writer = GroupCommit.around(batch -> {
-            if (Thread.currentThread().equals(caller)) {
-                waits.add(ManagementFactory.getThreadMXBean()
-                        .getThreadInfo(caller.getId())
-                        .getWaitedCount());
-            }
-        });
+        try (ManagedStore store = open(disk)) {
+            BatchWriter writer = GroupCommit.around(batch -> {
+                store.write(batch);
+                if (Thread.currentThread().equals(caller)) {
+                    waits.add(ManagementFactory.getThreadMXBean()
+                            .getThreadInfo(caller.getId())
+                            .getWaitedCount());
+                }
+            });
 
-        writer.write(List.of(put("a", "1")));
-        writer.write(List.of(put("a", "2")));
+            writer.write(List.of(put("a", "1")));
+            writer.write(List.of(put("a", "2")));
+        }
 
         assertThat(Set.copyOf(waits).size())
                 .withFailMessage("a writer slept or waited between two writes, although no other thread was writing")
