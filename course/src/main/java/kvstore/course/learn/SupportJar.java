@@ -51,7 +51,9 @@ final class SupportJar {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
             for (String name : names) {
-                zip.putNextEntry(new ZipEntry(name));
+                ZipEntry entry = new ZipEntry(name);
+                entry.setTime(Files.getLastModifiedTime(classes.resolve(name)).toMillis());
+                zip.putNextEntry(entry);
                 Files.copy(classes.resolve(name), zip);
             }
         }
