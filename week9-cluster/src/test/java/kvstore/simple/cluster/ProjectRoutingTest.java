@@ -1,5 +1,6 @@
 package kvstore.simple.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static kvstore.simple.cluster.TestCluster.keyOf;
 import static kvstore.simple.cluster.TestCluster.name;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -130,6 +131,9 @@ class ProjectRoutingTest {
                 boolean isNew = tried.add(tail.name() + "/" + tail.arguments());
                 if (isNew && catchThrowable(() -> oneServer.handle(tail)) != null) {
                     cluster.expectFailure(tail.words().toArray());
+                    cluster.expectFailure(tail.words().stream()
+                            .map(ProjectRoutingTest::raised)
+                            .toArray());
                 }
             }
         }
@@ -138,6 +142,14 @@ class ProjectRoutingTest {
         cluster.restartRouter();
         cluster.assertContents();
         cluster.assertPlacement(1, 2);
+    }
+
+    /** Raises a number, so that a group cannot reject the command merely because it is outdated. */
+    private static byte[] raised(byte[] word) {
+        String text = new String(word, UTF_8);
+        return text.matches("\\d{1,15}")
+                ? Long.toString(Long.parseLong(text) + 1_000).getBytes(UTF_8)
+                : word;
     }
 
     @Test
