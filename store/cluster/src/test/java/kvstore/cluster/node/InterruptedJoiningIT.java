@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.GroupStatus;
 import kvstore.cluster.v1.JoinReply;
 import kvstore.cluster.v1.JoinRequest;
@@ -90,7 +91,10 @@ class InterruptedJoiningIT {
     /** Ignores the outcome, because the node is lost meanwhile. */
     private static void join(Member self, String through) {
         try (NodeClient cluster = new NodeClient(through)) {
-            var unused = cluster.join(JoinRequest.newBuilder().setMember(self).build());
+            var unused = cluster.join(JoinRequest.newBuilder()
+                    .setLogVersion(ClusterVersion.NEWEST)
+                    .setMember(self)
+                    .build());
         } catch (IOException lost) {
             assertThat(lost).isNotNull();
         }
