@@ -18,6 +18,7 @@ import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.TestCluster;
 import kvstore.io.RealDisk;
 import kvstore.net.KvClient;
+import kvstore.net.Login;
 import kvstore.production.s3.Bucket;
 import kvstore.production.s3.MockStore;
 import kvstore.repeat.LongTest;
@@ -91,15 +92,20 @@ class BackupBucketIT {
     }
 
     @Test
-    void theNextOneNeitherSendsNorFetchesTheOldTables() throws Exception {
+    void theNextOneSendsNoOldTablesAndFetchesThemOnlyToRereadThem() throws Exception {
         long half = backUp(BackupRun.KEEP_ALL).bytes() / 2;
 
         Eventually.isTrue(
                 () -> { // retry, because a node may compact its tables at any time
-                    long before = store.sentBytes();
                     client.put(key(KEYS), new byte[1]);
-                    return backUp(BackupRun.KEEP_ALL).newBytes() < half && store.sentBytes() - before < half;
+                    return backUp(BackupRun.KEEP_ALL).newBytes() < half;
                 });
+        Eventually.isTrue(() -> {
+            long before = store.sentBytes();
+            BackupRun.Result done = BackupRun.run(
+                    cluster.address("n1"), Login.NONE, backups(), BackupRun.KEEP_ALL, TestCluster.options(), false);
+            return done.newBytes() < half && store.sentBytes() - before < half;
+        });
 
         assertThat(check().entries()).isEqualTo(KEYS + 1);
     }
