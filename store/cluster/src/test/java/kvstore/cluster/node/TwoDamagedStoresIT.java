@@ -23,6 +23,9 @@ class TwoDamagedStoresIT {
     private static final int KEYS = 20;
     private static final int VALUE_BYTES = 500_000;
 
+    /** So large that the values do not cause an idle flush. */
+    private static final int MEMTABLE_BYTES = 512 << 20;
+
     @Test
     void intactStoreAndLongestLogsRepairTheClusterAfterAnOutage(@TempDir Path directory) throws Exception {
         try (TestCluster cluster = TestCluster.started(3, directory, TestCluster.STABLE)) {
@@ -31,7 +34,8 @@ class TwoDamagedStoresIT {
             FailingDisk disk = new FailingDisk();
             cluster.stop(intact);
             cluster.start(
-                    intact, TestCluster.options().withMemtableBytes(64 << 20).withDisk(disk.disk()));
+                    intact,
+                    TestCluster.options().withMemtableBytes(MEMTABLE_BYTES).withDisk(disk.disk()));
             try (KvClient client = cluster.client(damaged.get(0))) {
                 purgeLogs(cluster, damaged, client);
                 crash(cluster, intact, disk);
