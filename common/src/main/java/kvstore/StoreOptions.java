@@ -2,6 +2,7 @@ package kvstore;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
@@ -50,6 +51,7 @@ public final class StoreOptions {
         private StoreListener listener = StoreListener.NONE;
         private @Nullable StoreResources resources;
         private KeyFilter keyFilter = KeyFilter.ALL;
+        private @Nullable BooleanSupplier partitioning;
         private TimeSource timeSource = TimeSource.SYSTEM;
 
         /** Returns a shallow copy. Unlike a list of assignments, cloning cannot miss a new field. */
@@ -94,7 +96,10 @@ public final class StoreOptions {
         return with(draft -> draft.memtableBytes = bytes);
     }
 
-    /** The size of the block cache. Default 256 MiB. Engines without a cache ignore it. */
+    /**
+     * The size of the block cache, which also holds indexes and filters. Default 256 MiB. Engines without a cache
+     * ignore it.
+     */
     public StoreOptions withBlockCacheBytes(long bytes) {
         return with(draft -> draft.blockCacheBytes = bytes);
     }
@@ -145,6 +150,14 @@ public final class StoreOptions {
         return with(draft -> draft.keyFilter = Objects.requireNonNull(keyFilter, "keyFilter"));
     }
 
+    /**
+     * For cluster nodes: whether a new table may have format 3, which release 0.7.0 cannot read. The engine asks for
+     * each table. By default it may.
+     */
+    public StoreOptions withPartitioning(BooleanSupplier allowed) {
+        return with(draft -> draft.partitioning = Objects.requireNonNull(allowed, "allowed"));
+    }
+
     /** The clocks used for TTL expiry. Defaults to the system clocks; tests use controllable ones. */
     public StoreOptions withTimeSource(TimeSource timeSource) {
         return with(draft -> draft.timeSource = Objects.requireNonNull(timeSource, "timeSource"));
@@ -188,6 +201,10 @@ public final class StoreOptions {
 
     public KeyFilter keyFilter() {
         return values.keyFilter;
+    }
+
+    public Optional<BooleanSupplier> partitioning() {
+        return Optional.ofNullable(values.partitioning);
     }
 
     public TimeSource timeSource() {

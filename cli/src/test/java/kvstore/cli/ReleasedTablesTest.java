@@ -7,17 +7,22 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import kvstore.CompactionStrategy;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
 import kvstore.TableOptions;
+import kvstore.io.ReadFile;
+import kvstore.table.BlockTable;
+import kvstore.watch.StorePicture.TablePart;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -49,6 +54,37 @@ class ReleasedTablesTest {
     void tablesPassVerification() throws IOException {
         assertThat(StorageEngine.named("leveled").verify(directory, OPTIONS).sound())
                 .isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void compactionConvertsTheTables(CompactionStrategy strategy) throws IOException {
+        assertThat(compact(OPTIONS.withCompaction(strategy))).containsOnly(true);
+    }
+
+    @Test
+    void tablesKeepTheirFormatUntilPartitionsAreAllowed() throws IOException {
+        assertThat(compact(OPTIONS.withPartitioning(() -> false))).containsOnly(false);
+        assertThat(compact(OPTIONS)).as("a single table on the last level").containsOnly(true);
+    }
+
+    /** Returns whether each table is partitioned afterwards. */
+    private List<Boolean> compact(StoreOptions options) throws IOException {
+        try (KeyValueStore store = open(options)) {
+            store.compact(KeyRange.all());
+            assertHasAll(store);
+            return arePartitioned(store);
+        }
+    }
+
+    private List<Boolean> arePartitioned(KeyValueStore store) throws IOException {
+        List<Boolean> partitioned = new ArrayList<>();
+        for (TablePart table : store.picture().tables()) {
+            try (ReadFile file = OPTIONS.disk().openRead(directory.resolve(table.name()))) {
+                partitioned.add(BlockTable.isPartitioned(file));
+            }
+        }
+        return partitioned;
     }
 
     private KeyValueStore open(StoreOptions options) throws IOException {

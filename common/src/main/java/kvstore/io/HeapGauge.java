@@ -3,11 +3,11 @@ package kvstore.io;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A gauge of heap usage that no store option limits. The engines report it, and a server acts on it. The constants add
+ * A gauge of heap usage. The engines report it, and a server shows it or acts on it. The constants add
  * up all stores of the process, because those share one heap. Thread-safe.
  */
 public final class HeapGauge {
-    /** The indexes and filters of open tables. */
+    /** The indexes and filters that are in memory, cached or pinned. */
     public static final HeapGauge INDEXES = new HeapGauge();
 
     /** The flushed memtables, and the indexes of compacted tables, that open snapshots and cursors retain. */

@@ -17,6 +17,7 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.TableOptions;
 import kvstore.cli.inspect.FileKind;
 import kvstore.directory.FileNames;
 import kvstore.fields.Verdict;
@@ -26,6 +27,7 @@ import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.LongTest;
 import kvstore.repeat.Sample;
 import kvstore.repeat.Setting;
+import kvstore.table.BlockTableWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -85,6 +87,33 @@ class FieldsTest {
                     Cut.of(file.getKey(), Arrays.copyOf(file.getValue(), random.nextInt(1 + file.getValue().length)));
                 }
             }
+        }
+    }
+
+    @Test
+    void partitionedTableIsCutIntoFieldsWhicheverByteChanges() throws IOException {
+        SimulatedDisk disk = new SimulatedDisk();
+        disk.createDirectories(RandomFiles.DIRECTORY);
+        String name = FileNames.table(0);
+        try (AppendFile file = disk.create(RandomFiles.DIRECTORY.resolve(name))) {
+            TableOptions options = TableOptions.DEFAULTS.withBlockBytes(TableOptions.MIN_BLOCK_BYTES);
+            BlockTableWriter writer = new BlockTableWriter(file, options, 300, 2_000, null); // two groups
+            for (int i = 0; i < 300; i++) {
+                byte[] key = {(byte) (i >> 8), (byte) i};
+                writer.add(key, 0, key.length, new byte[options.blockBytes()], 0, options.blockBytes());
+            }
+            writer.finish();
+        }
+        byte[] table = disk.bytesOf(RandomFiles.DIRECTORY.resolve(name));
+
+        assertThat(Cut.of(name, table).all()).contains("directory_crc", "page_crc");
+        assertThat(Cut.of(name, table).fields.worst()).isEqualTo(Verdict.Kind.SOUND);
+        for (int fromEnd = 5; fromEnd < table.length; fromEnd += fromEnd < 250 ? 4 : 211) {
+            byte[] bytes = table.clone();
+            bytes[bytes.length - fromEnd] ^= 1;
+            assertThat(Cut.of(name, bytes).fields.worst())
+                    .as("byte -%d", fromEnd)
+                    .isEqualTo(Verdict.Kind.DAMAGED);
         }
     }
 

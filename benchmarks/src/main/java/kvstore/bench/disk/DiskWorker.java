@@ -139,7 +139,7 @@ public final class DiskWorker {
         gets(store);
     }
 
-    /** With a tiny memtable and cache, nearly all of the heap holds indexes and filters. */
+    /** With a tiny memtable and cache, the heap shows what the open tables pin. */
     private void heap(Subject store) throws Exception {
         read(store, Workload.READRANDOM, MANY_THREADS, 1);
         MemoryMXBean memory = ManagementFactory.getMemoryMXBean();

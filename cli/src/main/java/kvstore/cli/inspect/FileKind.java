@@ -17,6 +17,7 @@ import kvstore.net.resp.CommandFields;
 import kvstore.net.resp.ReplyFields;
 import kvstore.sstable.SsTableFields;
 import kvstore.sstable.SsTableInspector;
+import kvstore.table.BlockTable;
 import kvstore.table.BlockTableFields;
 import kvstore.table.BlockTableInspector;
 import kvstore.wal.LogFields;
@@ -43,7 +44,12 @@ public enum FileKind {
             SsTableFields::cut),
     TABLE_2(
             "sorted table, format 2",
-            (disk, path, file) -> BlockTableInspector.recognises(disk, path),
+            (disk, path, file) -> BlockTableInspector.recognises(disk, path) && !BlockTable.isPartitioned(file),
+            name -> false,
+            BlockTableFields::cut),
+    TABLE_3(
+            "sorted table, format 3",
+            (disk, path, file) -> BlockTable.isPartitioned(file),
             name -> false,
             BlockTableFields::cut),
     STORE(

@@ -163,7 +163,7 @@ public final class InspectCommand extends Subcommand {
                     SsTableInspector.describe(disk, path, lines);
                     SsTableVerifier.verify(disk, path);
                 }
-                case TABLE_2 -> {
+                case TABLE_2, TABLE_3 -> {
                     BlockTableInspector.describe(disk, path, lines);
                     BlockTableVerifier.verify(disk, path);
                 }

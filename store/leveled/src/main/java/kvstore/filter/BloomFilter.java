@@ -44,10 +44,28 @@ public final class BloomFilter {
             throw new DataFormatException("a filter of " + length + " bytes");
         }
         int probes = bytes[offset + length - 1];
-        if (probes < 1 || probes > Probes.MAX_PROBES) {
+        if (!supports(probes)) {
             throw new DataFormatException("a filter with " + (probes & 0xFF) + " probes");
         }
         return new BloomFilter(bytes, offset, (length - 1) * 8L, probes);
+    }
+
+    /**
+     * Returns a view of a bit array that is not followed by its number of probes.
+     *
+     * @param probes a number that the caller has {@linkplain #supports checked}
+     */
+    public static BloomFilter ofBits(byte[] bits, int length, int probes) {
+        return new BloomFilter(bits, 0, length * 8L, probes);
+    }
+
+    public static boolean supports(int probes) {
+        return probes >= 1 && probes <= Probes.MAX_PROBES;
+    }
+
+    /** Returns which of a filter's pages has the bits of a key with this {@link KeyHash}. */
+    public static int pageOf(long hash, int pages) {
+        return (int) Probes.position(hash * Probes.PAGE_FACTOR, pages);
     }
 
     /** Returns whether the key may have been added. */

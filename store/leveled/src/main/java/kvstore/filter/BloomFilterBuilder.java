@@ -115,6 +115,31 @@ public final class BloomFilterBuilder {
         return filter;
     }
 
+    /**
+     * Returns the bits of a filter that is divided into pages of equal size, and removes all keys. All bits of a key
+     * are in {@linkplain BloomFilter#pageOf one page}.
+     *
+     * @throws IllegalStateException if the builder no longer has the hashes, because there were too many
+     */
+    public byte[][] takePages(int maxPageBytes) {
+        if (large != null) {
+            throw new IllegalStateException("pages need the hashes of all keys: count=" + count);
+        }
+        long bytes = bytesFor(count);
+        int pageCount = Math.toIntExact((bytes + maxPageBytes - 1) / maxPageBytes);
+        int pageBytes = (int) ((bytes + pageCount - 1) / pageCount);
+        byte[][] pages = new byte[pageCount][pageBytes];
+        for (int i = 0; i < count; i++) {
+            set(pages[BloomFilter.pageOf(hashes[i], pageCount)], pageBytes * (long) Byte.SIZE, hashes[i], probes);
+        }
+        count = 0;
+        return pages;
+    }
+
+    public int probes() {
+        return probes;
+    }
+
     private void setAll(byte[] filter, int bytes) {
         for (int i = 0; i < count; i++) {
             set(filter, bytes * (long) Byte.SIZE, hashes[i], probes);

@@ -22,6 +22,9 @@ final class Probes {
 
     static final int MAX_PROBES = 30;
 
+    /** Mixes the hash before it selects a page. Otherwise the keys of a page would share their first probe. */
+    static final long PAGE_FACTOR = 0x9E3779B97F4A7C15L;
+
     private static final int TURN = 9;
 
     private Probes() {}

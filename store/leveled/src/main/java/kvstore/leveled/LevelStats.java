@@ -38,6 +38,8 @@ final class LevelStats {
                 .with("cache_size", cache.usedBytes(), "bytes")
                 .with("cache_pinned", cache.pinnedBytes(), "bytes")
                 .with("cache_limit", cache.maxBytes(), "bytes")
+                .with("index_size", cache.indexBytes(), "bytes")
+                .with("index_misses", cache.indexMisses(), "times")
                 .with("compactions", counters.compactions(), "times")
                 .with("compaction_moves", counters.moves(), "times")
                 .with("compactions_given_up", counters.givenUp(), "times")

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
 import kvstore.StoreOptions;
@@ -38,7 +39,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Manages a store's table files. Reads both table formats and writes format 2.
+ * Manages a store's table files. Reads all table formats, and writes formats 2 and 3.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -47,6 +48,8 @@ final class TableFiles {
 
     private final DataDirectory directory;
     private final TableOptions options;
+    private final BooleanSupplier partitioning;
+    private final long groupBytes;
     private final BlockCache cache;
     private final LevelCounters counters;
     private final AtomicLong nextNumber;
@@ -64,6 +67,8 @@ final class TableFiles {
     TableFiles(DataDirectory directory, StoreOptions options, LevelCounters counters) throws IOException {
         this.directory = directory;
         this.options = options.tables();
+        this.partitioning = options.partitioning().orElse(() -> true);
+        this.groupBytes = options.memtableBytes() / 4; // one group for a usual table, and bounded for a tiered one
         this.cache = options.resources()
                 .map(shared -> shared.cache(BlockCache.class, BlockCache::shared))
                 .orElseGet(() -> new BlockCache(options.blockCacheBytes()));
@@ -129,7 +134,8 @@ final class TableFiles {
     }
 
     private boolean isOutdated(SortedTable table) {
-        return !(table instanceof BlockTable blocks && blocks.isWrittenWith(options));
+        return !(table instanceof BlockTable blocks && blocks.isWrittenWith(options))
+                || (blocks.lacksPartitions() && partitioning.getAsBoolean());
     }
 
     private Levels levels(List<TableInfo> tables) throws CorruptionException {
@@ -206,7 +212,12 @@ final class TableFiles {
         TableHandle handle = null;
         try {
             directory.publish(FileNames.table(number), file -> {
-                BlockTableWriter writer = new BlockTableWriter(file, options, maxEntries, blocks);
+                BlockTableWriter writer = new BlockTableWriter(
+                        file,
+                        options,
+                        maxEntries,
+                        partitioning.getAsBoolean() ? groupBytes : BlockTableWriter.UNPARTITIONED,
+                        blocks);
                 content.writeTo(writer);
                 writer.finish();
             });

@@ -3,32 +3,22 @@ package kvstore.table;
 import java.io.IOException;
 import kvstore.sorted.EntryCursor;
 import kvstore.sorted.ReadCounts;
+import org.jspecify.annotations.Nullable;
 
 /** A forward cursor over a key range of one table. Reads the table block by block. */
 final class AscendingCursor extends EntryCursor {
-    private final TableBlocks blocks;
-    private final BlockRange range;
     private final BlockReads reads;
     private final BlockIterator iterator = new BlockIterator();
-
-    /** The current block; one less than the first block until iteration starts. */
-    private int block;
-
     private boolean inBlock;
 
-    /**
-     * Whether the current block may contain keys past the end of the range, so that each key must be compared with it.
-     */
-    private boolean compares;
+    /** The end of the range, if the current block may reach it, so that each key must be compared with it. */
+    private byte @Nullable [] to;
 
     private boolean ended;
     private boolean closed;
 
-    AscendingCursor(TableBlocks blocks, BlockRange range) {
-        this.blocks = blocks;
-        this.range = range;
-        this.reads = new BlockReads(blocks, range.first, range.last);
-        this.block = range.first - 1;
+    AscendingCursor(BlockRange range) {
+        this.reads = new BlockReads(range);
     }
 
     @Override
@@ -57,21 +47,19 @@ final class AscendingCursor extends EntryCursor {
             throw new IllegalStateException("the cursor is closed");
         }
         if (inBlock && iterator.malformed()) {
-            throw blocks.malformed(block);
+            throw reads.malformed();
         }
         inBlock = false;
-        while (!ended && block < range.last) {
-            reads.forward(block + 1);
-            block++;
+        while (!ended && reads.next()) {
             inBlock = true;
-            compares = range.to != null && block == range.last;
+            to = reads.to();
             iterator.begin(reads.bytes(), reads.start(), reads.end());
-            byte[] from = block == range.first ? range.from : null;
+            byte[] from = reads.from();
             if (from == null ? iterator.next() : iterator.seek(from)) {
                 return show();
             }
             if (iterator.malformed()) {
-                throw blocks.malformed(block);
+                throw reads.malformed();
             }
             inBlock = false;
         }
@@ -80,8 +68,7 @@ final class AscendingCursor extends EntryCursor {
     }
 
     private boolean show() {
-        byte[] to = range.to;
-        if (compares && to != null && iterator.compareKey(to) >= 0) {
+        if (to != null && iterator.compareKey(to) >= 0) {
             ended = true;
             inBlock = false;
             return false;

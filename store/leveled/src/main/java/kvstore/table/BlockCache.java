@@ -3,6 +3,8 @@ package kvstore.table;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.RemovalCause;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,7 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A cache of uncompressed data blocks, with one memory budget shared by all tables of a store.
+ * A cache of uncompressed data blocks and of the partitions of indexes and pages of filters, with one memory budget
+ * shared by all tables of a store.
  *
  * <p>Eviction uses Caffeine's W-TinyLFU policy (Einziger, Friedman, Manes: TinyLFU: A Highly Efficient Cache Admission
  * Policy, 2017). A new block can displace a more frequently used block only briefly, so a long scan does not evict hot
@@ -32,7 +35,12 @@ import org.slf4j.LoggerFactory;
  *
  * <p>New tables bypass admission while the cache has free space: see {@link CachePrepopulation}.
  *
- * <p>The indexes and filters of open tables are pinned in memory and count against the budget.
+ * <p>A partition or page is admitted whenever the cache has free space, and otherwise by sampling too. Each use of a
+ * block is also a use of its partition, so the policy prefers partitions. A partition holds the references to its
+ * cached blocks, which therefore leave the cache with it.
+ *
+ * <p>The {@linkplain TableRoot roots} of open tables are pinned in memory and count against the budget, up to half of
+ * it: the large roots of format 2 must leave room for the partitions of newer tables.
  *
  * <p><b>Threads.</b> Thread-safe.
  */
@@ -41,6 +49,15 @@ public final class BlockCache {
 
     /** Per-block overhead: the array header, the key and the Caffeine entry. */
     static final int ENTRY_BYTES = 160;
+
+    /** The overhead of a partition: its objects, their array headers, and its Caffeine entry. */
+    static final int PARTITION_BYTES = 512;
+
+    /** What an open table needs besides its root: its file, its properties, and the store's records of it. */
+    static final int OPEN_TABLE_BYTES = 4 << 10;
+
+    /** The size of a reference. */
+    static final int SLOT_BYTES = 8;
 
     static final int SAMPLE = 16;
 
@@ -57,6 +74,8 @@ public final class BlockCache {
     private static final int MISSES = 1;
     private static final int EVICTIONS = 2;
     private static final int ASKED = 3;
+    private static final int INDEX_HITS = 4;
+    private static final int INDEX_MISSES = 5;
 
     /**
      * Avoids the common pool, which could deadlock: writers may occupy all its threads while they wait for a compaction
@@ -71,7 +90,7 @@ public final class BlockCache {
     private final MetadataPool metadata;
 
     /** Null until the first table is opened, or if initialization failed. */
-    private volatile @Nullable Cache<BlockKey, byte[]> blocks;
+    private volatile @Nullable Cache<Key, Object> blocks;
 
     /** Initializes Caffeine. This takes 50 ms, so it runs in the background while the first table opens. */
     private final FutureTask<@Nullable Void> start = new FutureTask<>(this::start, null);
@@ -80,12 +99,22 @@ public final class BlockCache {
 
     private final StripedCounters counters = new StripedCounters();
     private final AtomicLong pinned = new AtomicLong();
+    private final AtomicLong largeTables = new AtomicLong();
+
+    /** The part of the used space that partitions and pages take. */
+    private final AtomicLong indexBytes = new AtomicLong();
+
+    /** The blocks of partitions that have left the cache. Caffeine's listener must not remove them itself. */
+    private final Queue<CacheSlots<?>> orphans = new ConcurrentLinkedQueue<>();
 
     /** The space set aside for the blocks of tables that are being written. */
     private final AtomicLong reserved = new AtomicLong();
 
-    /** The space that all blocks of all open tables would need. */
+    /** The space that all blocks, partitions and pages of all open tables would need. */
     private final AtomicLong tableBytes = new AtomicLong();
+
+    /** Whether the open tables exceed the budget. Written under this object's lock. */
+    private volatile boolean mayEvict;
 
     /** Whether a block was evicted since the last explicit removal. */
     private volatile boolean full;
@@ -134,7 +163,7 @@ public final class BlockCache {
         }
     }
 
-    private @Nullable Cache<BlockKey, byte[]> blocks() {
+    private @Nullable Cache<Key, Object> blocks() {
         if (blocks == null) {
             start.run(); // runs on this thread unless another thread has already started it
             BackgroundThreads.resultOf(start);
@@ -150,12 +179,18 @@ public final class BlockCache {
                 pinned.get(),
                 counters.sum(HITS),
                 counters.sum(MISSES),
-                counters.sum(EVICTIONS));
+                counters.sum(EVICTIONS),
+                pinned.get() + indexBytes.get(),
+                counters.sum(INDEX_MISSES));
     }
 
     /** Returns whether a block of this size is eligible for caching. */
     boolean keeps(int bytes) {
-        return isEnabled() && bytes <= (maxBytes - pinned.get()) / LARGEST_PART;
+        return isEnabled() && bytes <= unpinnedBytes() / LARGEST_PART;
+    }
+
+    private long unpinnedBytes() {
+        return maxBytes - Math.min(pinned.get() + largeTables.get() * OPEN_TABLE_BYTES, maxBytes / 2);
     }
 
     /** Returns whether the cache has a non-zero budget. */
@@ -181,6 +216,21 @@ public final class BlockCache {
         return before < TAKEN_AT_FIRST || (lasting && !full) || isDrawn(before, LOTS);
     }
 
+    /** Returns a cached partition or page, or null. */
+    <T> @Nullable T findIndex(CacheSlots<T> slots, int slot) {
+        T entry = slots.getAcquire(slot);
+        if (entry != null && mayEvict && isDrawn(counters.add(INDEX_HITS, 1), SAMPLE)) {
+            recordUse(slots, slot);
+        }
+        return entry;
+    }
+
+    /** Counts a partition or page that was read from its file, and returns whether to cache it. */
+    boolean admitsIndex(long bytes) {
+        long before = counters.add(INDEX_MISSES, 1);
+        return bytes <= unpinnedBytes() / 2 && (!full || isDrawn(before, LOTS));
+    }
+
     /**
      * Returns true for one in {@code lots} numbers, whatever the stride of the inputs. {@code lots} is a power of two.
      */
@@ -192,30 +242,81 @@ public final class BlockCache {
      * Reports a sampled hit to Caffeine. It also represents the hits that were not sampled. While all blocks fit, there
      * is no eviction to inform, so readers save this work.
      */
-    void recordUse(TableBlocks table, int block) {
-        boolean mayEvict = isEnabled() && tableBytes.get() + reserved.get() > prepopulationLimit();
-        Cache<BlockKey, byte[]> cache = mayEvict ? blocks() : null;
+    void recordUse(CacheSlots<?> slots, int slot) {
+        Cache<Key, Object> cache = mayEvict ? blocks() : null;
         if (cache != null) {
-            var unused = cache.getIfPresent(new BlockKey(table, block));
+            var unused = cache.getIfPresent(new Key(slots, slot));
         }
     }
 
-    /** Adds a block, which may be evicted before this method returns. */
-    void put(TableBlocks table, int block, byte[] bytes) {
-        Cache<BlockKey, byte[]> cache = isEnabled() ? blocks() : null;
-        if (cache != null) {
-            cache.put(new BlockKey(table, block), bytes);
-        } else {
-            table.evicted(block, bytes);
-        }
+    /** Adds a block that is in its slot. It may be evicted before this method returns. */
+    void put(TableBlocks partition, int block, byte[] bytes) {
+        put(partition.slots(), block, bytes);
     }
 
-    /** Removes a block. */
-    void remove(TableBlocks table, int block) {
-        Cache<BlockKey, byte[]> cache = isEnabled() ? blocks() : null;
+    /** Adds an entry that is in its slot. It may be evicted before this method returns. */
+    void put(CacheSlots<?> slots, int slot, Object entry) {
+        countIndex(slots, weight(entry));
+        Cache<Key, Object> cache = isEnabled() && !slots.isClosed() ? blocks() : null;
         if (cache != null) {
+            cache.put(new Key(slots, slot), entry);
+        }
+        if (cache == null || slots.isClosed()) { // a concurrent removal may have passed this slot already
+            remove(slots, slot, entry);
+        }
+        removeOrphans();
+    }
+
+    /** Removes the entries of a table that is closed. */
+    void removeAll(CacheSlots<?> slots) {
+        slots.close();
+        if (removeEntries(slots)) {
             full = false;
-            cache.invalidate(new BlockKey(table, block));
+        }
+        removeOrphans();
+    }
+
+    /** Returns whether there was an entry. */
+    private boolean removeEntries(CacheSlots<?> slots) {
+        boolean found = false;
+        for (int slot = 0; slot < slots.length(); slot++) {
+            Object entry = slots.get(slot);
+            if (entry != null) {
+                remove(slots, slot, entry);
+                found = true;
+            }
+        }
+        return found;
+    }
+
+    private void remove(CacheSlots<?> slots, int slot, Object entry) {
+        Cache<Key, Object> cache = blocks;
+        if (cache != null) {
+            cache.asMap().remove(new Key(slots, slot), entry);
+        }
+        clearSlot(slots, slot, entry);
+    }
+
+    private void clearSlot(CacheSlots<?> slots, int slot, Object entry) {
+        if (slots.clear(slot, entry)) {
+            countIndex(slots, -weight(entry));
+            if (entry instanceof TableBlocks partition) {
+                partition.slots().close();
+                orphans.add(partition.slots());
+            }
+        }
+    }
+
+    private void removeOrphans() {
+        for (CacheSlots<?> slots; (slots = orphans.poll()) != null; ) {
+            var unused = removeEntries(slots);
+        }
+    }
+
+    private void countIndex(CacheSlots<?> slots, long bytes) {
+        if (slots.holdsIndex()) {
+            indexBytes.addAndGet(bytes);
+            HeapGauge.INDEXES.add(bytes);
         }
     }
 
@@ -230,7 +331,7 @@ public final class BlockCache {
     }
 
     private long prepopulationLimit() {
-        return maxBytes - maxBytes / HEADROOM_PART - pinned.get();
+        return unpinnedBytes() - maxBytes / HEADROOM_PART;
     }
 
     /** Sets free space aside. Returns false if there is too little. */
@@ -252,7 +353,7 @@ public final class BlockCache {
      * Accounts for a table that is opened or, with negative amounts, closed.
      *
      * @param pinnedBytes the memory that the table pins
-     * @param blockBytes the space that all its blocks would need
+     * @param blockBytes the space that all its blocks, partitions and pages would need
      */
     void account(long pinnedBytes, long blockBytes) {
         pinned.addAndGet(pinnedBytes);
@@ -264,16 +365,27 @@ public final class BlockCache {
         resize();
     }
 
+    /**
+     * Counts tables of format 3 that are opened or closed, whose own memory reduces the budget like a root. A large
+     * store in a small heap has thousands.
+     */
+    void countLargeTables(int change) {
+        largeTables.addAndGet(change);
+        resize();
+    }
+
     private synchronized void resize() {
-        Cache<BlockKey, byte[]> cache = blocks;
+        mayEvict = isEnabled() && tableBytes.get() + reserved.get() > prepopulationLimit();
+        Cache<Key, Object> cache = blocks;
         if (cache != null) {
-            long left = Math.max(0, maxBytes - pinned.get() - reserved.get());
+            long left = Math.max(0, unpinnedBytes() - reserved.get());
             cache.policy().eviction().ifPresent(eviction -> eviction.setMaximum(left));
+            removeOrphans();
         }
     }
 
     private long usedBytes() {
-        Cache<BlockKey, byte[]> cache = blocks;
+        Cache<Key, Object> cache = blocks;
         return cache == null
                 ? 0
                 : cache.policy()
@@ -285,43 +397,50 @@ public final class BlockCache {
     /**
      * Creates the Caffeine cache. Maintenance runs on the inserting threads, so the budget is exceeded only briefly.
      */
-    private Cache<BlockKey, byte[]> create(long bytes) {
+    private Cache<Key, Object> create(long bytes) {
         return Caffeine.newBuilder()
                 .maximumWeight(bytes)
-                .weigher((BlockKey key, byte[] block) -> block.length + ENTRY_BYTES)
+                .weigher((Key key, Object entry) -> weight(entry))
                 .executor(Runnable::run)
                 .evictionListener(this::evicted)
                 .build();
     }
 
-    private void evicted(@Nullable BlockKey key, byte @Nullable [] block, RemovalCause cause) {
-        if (key != null && block != null) {
+    private static int weight(Object entry) {
+        return entry instanceof byte[] block
+                ? block.length + ENTRY_BYTES
+                : (int) Math.min(Integer.MAX_VALUE, ((TableBlocks) entry).memoryBytes());
+    }
+
+    private void evicted(@Nullable Key key, @Nullable Object entry, RemovalCause cause) {
+        if (key != null && entry != null) {
             counters.add(EVICTIONS, 1);
             full = true;
-            key.table.evicted(key.block, block);
+            clearSlot(key.slots, key.slot, entry);
         }
     }
 
     /**
-     * Identifies a block. The hash is stable, so an evicted block keeps its frequency estimate when it is loaded again.
+     * Identifies an entry. The hash is stable, so an evicted entry keeps its frequency estimate when it is loaded
+     * again.
      */
-    private static final class BlockKey {
-        final TableBlocks table;
-        final int block;
+    private static final class Key {
+        final CacheSlots<?> slots;
+        final int slot;
 
-        BlockKey(TableBlocks table, int block) {
-            this.table = table;
-            this.block = block;
+        Key(CacheSlots<?> slots, int slot) {
+            this.slots = slots;
+            this.slot = slot;
         }
 
         @Override
         public boolean equals(@Nullable Object other) {
-            return other instanceof BlockKey key && key.table == table && key.block == block;
+            return other instanceof Key key && key.slots == slots && key.slot == slot;
         }
 
         @Override
         public int hashCode() {
-            return (int) (((System.identityHashCode(table) * 31L + block) * GOLDEN) >>> Integer.SIZE);
+            return (int) ((slots.id(slot) * GOLDEN) >>> Integer.SIZE);
         }
     }
 }

@@ -6,13 +6,15 @@ import kvstore.sorted.KeyPrefix;
 import kvstore.sorted.TableSteps;
 
 /**
- * The in-memory index of a table, which maps keys to blocks and blocks to file offsets. Uses about 28 bytes per block,
- * plus the separators.
+ * The in-memory index of a partition, which maps keys to blocks and blocks to file offsets. Uses about 28 bytes per
+ * block, plus the separators.
  *
  * <p>A separator is the shortest prefix of a block's first key that distinguishes it from the previous key. Most
  * comparisons use only eight bytes of each separator, stored contiguously as longs. A radix table (the landmarks) first
  * narrows the binary search to one bucket of those longs, which is a single step if keys are evenly distributed. This
- * halves the search time in a table of 16,000 blocks.
+ * halves the search time among 16,000 blocks.
+ *
+ * <p>The top-level index of a table is a {@code BlockIndex} too, whose blocks are the partitions.
  */
 final class BlockIndex {
     private static final int GROUP_BITS = 4;
@@ -68,7 +70,7 @@ final class BlockIndex {
     /** Returns the file offset of a block, or the end of the last block if {@code block} equals the block count. */
     long offset(int block) {
         if (block == 0) {
-            return 0;
+            return groupStarts.length == 0 ? 0 : groupStarts[0];
         }
         return groupStarts[(block - 1) >>> GROUP_BITS] + ends[block - 1];
     }
@@ -145,19 +147,33 @@ final class BlockIndex {
      * inclusive.
      */
     private int search(byte[] key, long prefix, int from, int to) {
-        int low = from;
-        int high = to;
+        int above = firstAbove(prefix, from, to);
+        if (above == from || prefixes[above - 1] != prefix) {
+            return above;
+        }
+        int low = prefix == leastPrefix ? from : firstAbove(prefix - 1, from, above);
+        int high = above;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            int order = Long.compareUnsigned(prefixes[middle], prefix);
-            if (order == 0) {
-                order = compareSeparator(middle, key);
-            }
-            if (order <= 0) {
+            if (compareSeparator(middle, key) <= 0) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
+        }
+        return low;
+    }
+
+    /**
+     * Returns the first index in a range whose prefix is greater, or {@code to}. Computes each step instead of
+     * branching, because the processor would mispredict half of those branches.
+     */
+    private int firstAbove(long prefix, int from, int to) {
+        int low = from;
+        for (int count = to - from; count > 0; count >>>= 1) {
+            long other = prefixes[low + (count >>> 1)];
+            int isAbove = (int) (((~prefix & other) | (~(prefix ^ other) & (prefix - other))) >> 63); // the borrow
+            low += ((count + 1) >>> 1) & ~isAbove;
         }
         return low;
     }
@@ -205,12 +221,11 @@ final class BlockIndex {
      * follows them, and 0 if it starts with the prefix.
      */
     private int compareCommon(byte[] key) {
-        int start = separatorEnds[0];
-        int mismatch = Arrays.mismatch(key, 0, Math.min(key.length, common), separators, start, start + common);
+        int mismatch = Arrays.mismatch(key, 0, Math.min(key.length, common), separators, 0, common);
         if (mismatch < 0) {
             return 0;
         }
-        return mismatch == key.length ? -1 : Byte.compareUnsigned(key[mismatch], separators[start + mismatch]);
+        return mismatch == key.length ? -1 : Byte.compareUnsigned(key[mismatch], separators[mismatch]);
     }
 
     /** Builds an index from separators and block sizes, added in block order. */
@@ -222,7 +237,9 @@ final class BlockIndex {
         private int blocks;
         private long end;
 
-        Builder(int blocks) {
+        /** @param start the file offset of the first block */
+        Builder(int blocks, long start) {
+            end = start;
             separatorEnds = new int[blocks];
             ends = new int[blocks];
             groupStarts = new long[(blocks + (1 << GROUP_BITS) - 1) >>> GROUP_BITS];

@@ -1,6 +1,8 @@
 package kvstore.table;
 
 import java.io.IOException;
+import java.util.Objects;
+import kvstore.CorruptionException;
 import kvstore.sorted.ReadCounts;
 import kvstore.sorted.ScanBuffers;
 import org.jspecify.annotations.Nullable;
@@ -37,13 +39,15 @@ final class BlockReads {
 
     private static final byte[] NOTHING = new byte[0];
 
-    private final TableBlocks blocks;
-    private final BlockIndex index;
+    private final BlockRange range;
 
-    /** The first block that the cursor may visit; {@link #last} is the last. */
-    private final int first;
+    /** The current partition. Null before the first one, and after {@link #clear}. */
+    private @Nullable TableBlocks partition;
 
-    private final int last;
+    /** The block to load next. If it is outside the range, the partition has no more. */
+    private int next;
+
+    private int current;
 
     /** Created on the first readahead, which most scans never reach. */
     private @Nullable StoredBlock reader;
@@ -55,8 +59,8 @@ final class BlockReads {
     private long bytesCached;
 
     /**
-     * The readahead buffer, with the on-disk bytes of blocks {@link #pieceFirst} up to {@link #pieceEnd}. Initially
-     * empty.
+     * The readahead buffer, with the on-disk bytes of blocks {@link #pieceFirst} up to {@link #pieceEnd} of the
+     * current partition. Initially empty.
      */
     private byte[] piece = NOTHING;
 
@@ -69,11 +73,8 @@ final class BlockReads {
     private int start;
     private int end;
 
-    BlockReads(TableBlocks blocks, int first, int last) {
-        this.blocks = blocks;
-        this.index = blocks.index();
-        this.first = first;
-        this.last = last;
+    BlockReads(BlockRange range) {
+        this.range = range;
     }
 
     /** Returns the array that contains the current block. */
@@ -91,14 +92,37 @@ final class BlockReads {
         return end;
     }
 
-    /** Loads a block as the current block of a forward scan. */
-    void forward(int block) throws IOException {
-        load(block, true);
+    /** Returns the start of the range if the current block may have smaller keys. */
+    byte @Nullable [] from() {
+        return range.startIn(current);
     }
 
-    /** Loads a block as the current block of a reverse scan. */
-    void backward(int block) throws IOException {
-        load(block, false);
+    /** Returns the end of the range if the current block may reach it. */
+    byte @Nullable [] to() {
+        return range.endIn(current);
+    }
+
+    /** Loads the next block in the direction of the scan. Returns false if there is none. */
+    boolean next() throws IOException {
+        TableBlocks blocks = partition;
+        while (blocks == null || next < range.first || next > range.last) {
+            blocks = range.nextPartition();
+            if (blocks == null) {
+                return false;
+            }
+            partition = blocks;
+            pieceEnd = pieceFirst;
+            next = range.step > 0 ? range.first : range.last;
+        }
+        load(blocks, next);
+        current = next;
+        next += range.step;
+        return true;
+    }
+
+    /** Returns the exception for a current block with undecodable entries. */
+    CorruptionException malformed() {
+        return Objects.requireNonNull(partition).malformed(current);
     }
 
     /** Returns the read statistics so far. */
@@ -106,8 +130,10 @@ final class BlockReads {
         return new ReadCounts(blocksRead, fromCache, bytesRead, bytesCached);
     }
 
-    /** Releases the buffers. */
+    /** Ends the scan, and releases the buffers. */
     void clear() {
+        range.end();
+        partition = null;
         byte[] used = piece;
         piece = NOTHING;
         unpacked = NOTHING;
@@ -116,7 +142,8 @@ final class BlockReads {
         ScanBuffers.putBack(used);
     }
 
-    private void load(int block, boolean forward) throws IOException {
+    private void load(TableBlocks blocks, int block) throws IOException {
+        BlockIndex index = blocks.index();
         if (block < pieceFirst || block >= pieceEnd) {
             byte[] cached = loaded < FROM_CACHE || blocks.areCompressed() ? blocks.cached(block) : null;
             if (cached != null) {
@@ -133,13 +160,14 @@ final class BlockReads {
                 show(cached, 0, cached.length - TableFormat.TRAILER_BYTES);
                 return;
             }
-            readPiece(block, forward);
+            readPiece(blocks, block);
         }
         loaded++;
-        useFromPiece(block);
+        useFromPiece(blocks, block);
     }
 
-    private void useFromPiece(int block) throws IOException {
+    private void useFromPiece(TableBlocks blocks, int block) throws IOException {
+        BlockIndex index = blocks.index();
         TableFile file = blocks.file();
         StoredBlock own = reader == null ? new StoredBlock() : reader;
         reader = own;
@@ -156,15 +184,16 @@ final class BlockReads {
         }
     }
 
-    private void readPiece(int block, boolean forward) throws IOException {
+    private void readPiece(TableBlocks blocks, int block) throws IOException {
+        BlockIndex index = blocks.index();
         int from = block;
         int to = block + 1;
-        if (forward) {
-            while (to <= last && index.offset(to + 1) - index.offset(from) <= pieceBytes) {
+        if (range.step > 0) {
+            while (to <= range.last && index.offset(to + 1) - index.offset(from) <= pieceBytes) {
                 to++;
             }
         } else {
-            while (from > first && index.offset(to) - index.offset(from - 1) <= pieceBytes) {
+            while (from > range.first && index.offset(to) - index.offset(from - 1) <= pieceBytes) {
                 from--;
             }
         }

@@ -11,7 +11,7 @@ import kvstore.TableOptions;
 import kvstore.codec.LittleEndian;
 import kvstore.explain.Place;
 import kvstore.explain.Trace;
-import kvstore.filter.BloomFilter;
+import kvstore.filter.KeyHash;
 import kvstore.io.Closing;
 import kvstore.io.Disk;
 import kvstore.io.ReadFile;
@@ -20,29 +20,35 @@ import kvstore.sorted.SortedTable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A reader for a block-based SSTable (table format 2).
+ * A reader for a block-based SSTable (table format 2 or 3).
  *
- * <p><b>Format.</b> See {@code docs/formats/table.md}. Opening a table loads the footer, properties, index and filter,
- * which stay in memory. A block is verified whenever it is read from the file, but not on a cache hit.
+ * <p><b>Format.</b> See {@code docs/formats/table.md}. Opening a table reads the footer, the properties, and at most
+ * {@value #EAGER_ROOT_BYTES} bytes more. Blocks, partitions and pages are verified whenever they are read from the
+ * file, but not on a cache hit.
  *
  * <p><b>Hard links.</b> If another link to the file is open with the same {@linkplain BlockCache#shared shared cache}, the
- * table uses that index and filter. It then caches no blocks, because even its empty slots would take memory per block.
+ * table uses that link's {@link TableRoot}. In format 2 it then caches no blocks, because even its empty slots would
+ * take memory per block.
  *
  * <p><b>Threads.</b> Immutable and thread-safe without locking, until closed. Interrupting one reader does not affect
  * other readers.
  *
- * <p><b>Errors.</b> Invalid data causes a {@link CorruptionException}: for data blocks when they are read, and for all
- * other sections on open. A table of a newer version causes an {@link kvstore.UnsupportedFormatException}. Any other
- * {@code IOException} comes from the disk, and the call may be retried.
+ * <p><b>Errors.</b> Invalid data causes a {@link CorruptionException}: for each part of the file when it is read. A
+ * table of a newer version causes an {@link kvstore.UnsupportedFormatException}. Any other {@code IOException} comes
+ * from the disk, and the call may be retried.
  *
  * <p><b>Lifecycle.</b> The caller of {@link #open} must close the table after all reads and cursors have finished.
  */
 public final class BlockTable implements SortedTable {
+    /** A root up to this size is read on open, where it costs little, and reveals corruption early. */
+    static final int EAGER_ROOT_BYTES = 4 << 10;
+
+    /** Roughly what the index and the slots of a partition need for each block. */
+    private static final int INDEX_BYTES_A_BLOCK = 48;
+
     private final TableFile file;
     private final TableProperties properties;
-    private final BlockIndex index;
-    private final TableBlocks blocks;
-    private final @Nullable BloomFilter filter;
+    private final TablePartitions partitions;
     private final BlockCache cache;
     private final MetadataPool pool;
     private final MetadataPool.Reference metadata;
@@ -56,11 +62,9 @@ public final class BlockTable implements SortedTable {
         this.metadata = metadata;
         this.pool = cache.metadata();
         this.properties = metadata.metadata().properties();
-        this.index = metadata.metadata().index();
-        this.filter = metadata.metadata().filter();
-        this.cache = metadata.isFirst() ? cache : new BlockCache(0);
-        this.blocks = new TableBlocks(file, index, properties.compression, this.cache, counters);
-        this.cache.account(blocks.memoryBytes(), cacheableBytes());
+        this.cache = metadata.isFirst() || file.footer().isPartitioned() ? cache : new BlockCache(0);
+        this.partitions = new TablePartitions(file, metadata.metadata(), this.cache, counters);
+        account(1);
     }
 
     /**
@@ -77,7 +81,14 @@ public final class BlockTable implements SortedTable {
             MetadataPool.Reference metadata = null;
             try {
                 metadata = cache.metadata().acquire(disk, once);
-                return new BlockTable(file, metadata, cache, counters);
+                TableFooter footer = once.footer();
+                boolean eager = footer.propertiesOffset() - footer.filterOffset() <= EAGER_ROOT_BYTES;
+                TableRoot root = eager ? metadata.metadata().root(once) : null;
+                BlockTable table = new BlockTable(file, metadata, cache, counters);
+                if (root != null) {
+                    table.partitions.createSlots(root);
+                }
+                return table;
             } catch (IOException | RuntimeException | Error e) {
                 if (metadata != null) {
                     cache.metadata().release(metadata);
@@ -98,11 +109,16 @@ public final class BlockTable implements SortedTable {
         }
     }
 
+    /** Returns whether a file ends with the magic number and version of format 3. The file may still be corrupt. */
+    public static boolean isPartitioned(ReadFile file) throws IOException {
+        return TableFooter.isThere(file) && TableFooter.readUnchecked(file).isPartitioned();
+    }
+
     /** Caches the blocks that this table's writer offered. Call it before sharing the table with other threads. */
-    public void prepopulate(CachePrepopulation written) {
+    public void prepopulate(CachePrepopulation written) throws IOException {
         if (metadata.isFirst()) {
             prepopulation = written;
-            written.transferTo(blocks);
+            written.transferTo(partitions);
         } else {
             written.release();
         }
@@ -116,7 +132,7 @@ public final class BlockTable implements SortedTable {
     /** Reads the blocks that {@link #prepopulate} skipped into the cache. Only one thread may call this. */
     public void resumePrepopulation(BooleanSupplier cancelled) throws IOException {
         if (prepopulation != null) {
-            prepopulation.resume(blocks, cancelled);
+            prepopulation.resume(partitions, cancelled);
         }
     }
 
@@ -125,6 +141,11 @@ public final class BlockTable implements SortedTable {
         return properties.blockBytes == options.blockBytes()
                 && properties.compression == options.compression()
                 && properties.filterBits == options.filterBitsPerKey();
+    }
+
+    /** Returns whether the table has one index and filter, although it is large enough for several partitions. */
+    public boolean lacksPartitions() {
+        return !file.footer().isPartitioned() && properties.blocks > TableFormat.PARTITION_BLOCKS;
     }
 
     @Override
@@ -136,27 +157,42 @@ public final class BlockTable implements SortedTable {
             LookupSteps.outOfRange(trace, key, properties);
             return null;
         }
-        if (!mayContain(key)) {
-            blocks.counters().ruledOut();
+        TableRoot root = partitions.root();
+        Group group = root.groupOf(key);
+        boolean filtered = group.pages() > 0;
+        if (filtered && !mayContain(root, group, key)) {
+            partitions.counters().ruledOut();
             LookupSteps.ruledOut(trace);
             return null;
         }
-        LookupSteps.letThrough(trace, filter != null);
-        int block = index.blockOf(key);
-        LookupSteps.indexed(trace, index, block, key);
+        LookupSteps.letThrough(trace, filtered);
+        TableBlocks blocks = partitions.get(root, root.partitionOf(key));
+        int block = blocks.index().blockOf(key);
+        LookupSteps.indexed(trace, root, blocks.partition(), block, key);
         byte[] answer = blocks.get(block, key, trace);
-        blocks.counters().letThrough(filter != null, answer != null);
+        blocks.counters().letThrough(filtered, answer != null);
         return answer;
+    }
+
+    private boolean mayContain(TableRoot root, Group group, byte[] key) throws IOException {
+        long hash = KeyHash.hash(key, 0, key.length);
+        return group.mayContain(partitions.page(root, group, group.pageOf(hash)), hash);
     }
 
     @Override
     public EntryCursor ascending(KeyRange range) {
-        return new AscendingCursor(blocks, BlockRange.of(range, this));
+        return new AscendingCursor(blocksIn(range, true));
     }
 
     @Override
     public EntryCursor descending(KeyRange range) {
-        return new DescendingCursor(blocks, BlockRange.of(range, this));
+        return new DescendingCursor(blocksIn(range, false));
+    }
+
+    private BlockRange blocksIn(KeyRange range, boolean forward) {
+        byte[] from = range.from();
+        byte[] to = range.to();
+        return new BlockRange(partitions, from, to, forward, misses(from, to));
     }
 
     @Override
@@ -168,7 +204,7 @@ public final class BlockTable implements SortedTable {
      * Redirects subsequent read statistics to other counters, such as those of the level to which the table has moved.
      */
     public void countFor(ReadCounters others) {
-        blocks.countFor(others);
+        partitions.countFor(others);
     }
 
     /**
@@ -176,7 +212,7 @@ public final class BlockTable implements SortedTable {
      * {@link Long#MAX_VALUE} if they never do. Reads a sample of the blocks.
      */
     public long medianDeadline() throws IOException {
-        return DeadlineSample.median(blocks);
+        return DeadlineSample.median(file, partitions.root(), properties.blocks);
     }
 
     /** Returns the number of tombstones. */
@@ -191,7 +227,9 @@ public final class BlockTable implements SortedTable {
 
     @Override
     public long memoryBytes() {
-        return metadata.isFirst() ? metadata.metadata().memoryBytes() + blocks.memoryBytes() : 0; // links count once
+        return metadata.isFirst()
+                ? metadata.metadata().memoryBytes() + partitions.memoryBytes()
+                : 0; // links count once
     }
 
     @Override
@@ -219,12 +257,12 @@ public final class BlockTable implements SortedTable {
         return file.path();
     }
 
-    /** Closes the file and removes the table's blocks from the cache. Idempotent. */
+    /** Closes the file and removes the table's entries from the cache. Idempotent. */
     @Override
     public void close() throws IOException {
         if (closed.compareAndSet(false, true)) {
-            blocks.clear();
-            cache.account(-blocks.memoryBytes(), -cacheableBytes());
+            partitions.clear();
+            account(-1);
             pool.release(metadata);
             if (prepopulation != null) {
                 prepopulation.release();
@@ -237,21 +275,16 @@ public final class BlockTable implements SortedTable {
         return file;
     }
 
-    BlockIndex index() {
-        return index;
+    TableRoot root() throws IOException {
+        return partitions.root();
     }
 
     TableProperties properties() {
         return properties;
     }
 
-    /** Returns false if the Bloom filter rules the key out. */
-    boolean mayContain(byte[] key) {
-        return filter == null || filter.mayContain(key);
-    }
-
     /** Returns whether a range lies entirely before the table's first key or after its last key. */
-    boolean misses(byte @Nullable [] from, byte @Nullable [] to) {
+    private boolean misses(byte @Nullable [] from, byte @Nullable [] to) {
         return properties.entries == 0
                 || (from != null && Arrays.compareUnsigned(from, properties.largest) > 0)
                 || (to != null && Arrays.compareUnsigned(to, properties.smallest) <= 0);
@@ -263,7 +296,19 @@ public final class BlockTable implements SortedTable {
                 || Arrays.compareUnsigned(key, properties.smallest) < 0;
     }
 
+    /** @param sign 1 when the table is opened, and -1 when it is closed */
+    private void account(int sign) {
+        cache.account(0, sign * cacheableBytes());
+        if (file.footer().isPartitioned()) {
+            cache.countLargeTables(sign);
+        }
+    }
+
     private long cacheableBytes() {
-        return properties.contentBytes + (long) index.blocks() * (TableFormat.TRAILER_BYTES + BlockCache.ENTRY_BYTES);
+        long blocks = properties.blocks;
+        long partitionBytes = file.footer().isPartitioned()
+                ? properties.entries * properties.filterBits / Byte.SIZE + blocks * INDEX_BYTES_A_BLOCK
+                : 0;
+        return properties.contentBytes + blocks * (TableFormat.TRAILER_BYTES + BlockCache.ENTRY_BYTES) + partitionBytes;
     }
 }

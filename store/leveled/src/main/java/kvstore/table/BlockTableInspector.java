@@ -41,7 +41,6 @@ public final class BlockTableInspector {
     }
 
     private void describe() throws IOException {
-        lines.accept("sorted table, format 2");
         describeFooter();
         describeVerdict();
         try (TableFile file = TableFile.open(disk, path)) {
@@ -57,6 +56,7 @@ public final class BlockTableInspector {
     private void describeFooter() throws IOException {
         try (ReadFile file = disk.openRead(path)) {
             long size = file.size();
+            lines.accept("sorted table, format " + (BlockTable.isPartitioned(file) ? 3 : 2));
             lines.accept("size: " + size + " bytes");
             if (size < TableFormat.FOOTER_BYTES) {
                 lines.accept("footer: none, the file is too short");
@@ -70,7 +70,7 @@ public final class BlockTableInspector {
             int magic = LittleEndian.getInt(bytes, TableFormat.FOOTER_MAGIC);
             lines.accept("footer: at offset " + start + ", version " + Integer.toUnsignedString(version)
                     + String.format(Locale.ROOT, ", magic 0x%08X", magic));
-            describePart("filter", footer.filterOffset(), footer.indexOffset());
+            describePart(footer.isPartitioned() ? "directory" : "filter", footer.filterOffset(), footer.indexOffset());
             describePart("index", footer.indexOffset(), footer.propertiesOffset());
             describePart("properties", footer.propertiesOffset(), start);
         }
@@ -109,10 +109,33 @@ public final class BlockTableInspector {
     }
 
     private void describeBlocks(TableFile file) throws IOException {
+        if (!file.footer().isPartitioned()) {
+            describeBlocks(file, PartitionHandle.ofWhole(file.footer(), 0));
+            return;
+        }
+        PartitionDirectory directory;
         try {
-            byte[] index = file.readIndex();
-            IndexSection section = new IndexSection(
-                    path, file.footer().indexOffset(), index, file.footer().filterOffset());
+            directory = PartitionDirectory.read(file);
+        } catch (CorruptionException e) {
+            lines.accept("blocks: cannot be found, since the directory or its index is damaged " + where(e));
+            return;
+        }
+        for (Group group : directory.groups()) {
+            lines.accept("group: filter at offset " + directory.pageOffset(group, group.firstPage()) + ", "
+                    + group.pages() + " pages of " + group.pageBytes() + " bytes");
+            for (int number = group.firstPartition(); number < group.endPartition(); number++) {
+                PartitionHandle partition = directory.handle(number);
+                lines.accept(
+                        "partition: at offset " + partition.offset() + ", " + (partition.end() - partition.offset())
+                                + " bytes of index for " + partition.blocks() + " blocks");
+                describeBlocks(file, partition);
+            }
+        }
+    }
+
+    private void describeBlocks(TableFile file, PartitionHandle partition) throws IOException {
+        try {
+            IndexSection section = IndexSection.of(path, partition, file.readIndex(partition));
             while (section.next()) {
                 describeBlock(file, section.blockOffset(), section.storedBytes());
             }

@@ -7,6 +7,7 @@ import java.util.function.IntConsumer;
 import kvstore.CorruptionException;
 import kvstore.codec.Crc32c;
 import kvstore.codec.Printable;
+import kvstore.filter.KeyHash;
 import kvstore.io.Disk;
 
 /**
@@ -18,14 +19,21 @@ public final class BlockTableVerifier {
     private static final int READ_AHEAD_BYTES = 256 << 10;
 
     private final BlockTable table;
+    private final TableRoot root;
     private final Path path;
     private final StoredBlock reader = new StoredBlock();
     private final BlockIterator iterator = new BlockIterator();
     private final Crc32c blocksChecksum = new Crc32c();
     private final TableProperties.Totals totals = new TableProperties.Totals();
+    private Group group;
+    private byte[][] pages = new byte[0][];
+    private byte[] stored = new byte[0];
+    private byte[] unpacked = new byte[0];
     private byte[] lastKey = new byte[0];
 
-    private BlockTableVerifier(BlockTable table) {
+    private BlockTableVerifier(BlockTable table) throws IOException {
+        this.root = table.root();
+        this.group = root.groupOf(0);
         this.table = table;
         this.path = table.path();
     }
@@ -51,33 +59,62 @@ public final class BlockTableVerifier {
      */
     public static void verifyChecksums(Disk disk, Path path, IntConsumer progress) throws IOException {
         try (TableFile file = TableFile.open(disk, path)) {
-            TableProperties properties = file.readProperties();
-            BlockIndex index = IndexSection.load(path, file.footer(), file.readIndex(), properties.blocks);
-            progress.accept(file.readFilter().length);
+            TableRoot root = TableRoot.read(file, file.readProperties());
             StoredBlock reader = new StoredBlock();
             byte[] run = new byte[0];
             long runStart = 0;
             long runEnd = 0;
-            for (int block = 0; block < index.blocks(); block++) {
-                long offset = index.offset(block);
-                int length = index.storedBytes(block);
-                if (offset + length > runEnd) {
-                    int runBytes = (int) Math.min(Math.max(length, READ_AHEAD_BYTES), file.sizeBytes() - offset);
-                    run = run.length >= runBytes ? run : new byte[runBytes];
-                    file.readUnchecked(offset, run, 0, runBytes);
-                    runStart = offset;
-                    runEnd = offset + runBytes;
+            for (int number = 0; number < root.partitions(); number++) {
+                Group group = root.groupOf(number);
+                for (int page = 0; number == group.firstPartition() && page < group.pages(); page++) {
+                    progress.accept(root.page(file, group, group.firstPage() + page).length);
                 }
-                reader.check(file, offset, run, (int) (offset - runStart), length);
-                progress.accept(length);
+                BlockIndex index = root.partition(file, number).index();
+                for (int block = 0; block < index.blocks(); block++) {
+                    long offset = index.offset(block);
+                    int length = index.storedBytes(block);
+                    if (offset + length > runEnd) {
+                        int runBytes = (int) Math.min(Math.max(length, READ_AHEAD_BYTES), file.sizeBytes() - offset);
+                        run = run.length >= runBytes ? run : new byte[runBytes];
+                        file.readUnchecked(offset, run, 0, runBytes);
+                        runStart = offset;
+                        runEnd = offset + runBytes;
+                    }
+                    reader.check(file, offset, run, (int) (offset - runStart), length);
+                    progress.accept(length);
+                }
             }
         }
     }
 
     private long verify() throws IOException {
-        byte[] stored = new byte[0];
-        byte[] unpacked = new byte[0];
-        BlockIndex index = table.index();
+        for (int number = 0; number < root.partitions(); number++) {
+            if (number == 0 || number == group.endPartition()) {
+                readFilter(root.groupOf(number));
+            }
+            byte[] first = verifyPartition(root.partition(table.file(), number));
+            require(
+                    root.partitionOf(first) == number && root.partitionOf(lastKey) == number,
+                    table.file().footer().indexOffset(),
+                    "separators around the keys of partition " + number,
+                    first);
+        }
+        verifyProperties();
+        return totals.entries;
+    }
+
+    private void readFilter(Group next) throws IOException {
+        group = next;
+        pages = new byte[group.pages()][];
+        for (int page = 0; page < pages.length; page++) {
+            pages[page] = root.page(table.file(), group, group.firstPage() + page);
+        }
+    }
+
+    /** Returns the partition's first key. */
+    private byte[] verifyPartition(Partition partition) throws IOException {
+        byte[] firstKey = new byte[0];
+        BlockIndex index = partition.index();
         for (int block = 0; block < index.blocks(); block++) {
             long offset = index.offset(block);
             int length = index.storedBytes(block);
@@ -85,19 +122,21 @@ public final class BlockTableVerifier {
             table.file().readUnchecked(offset, stored, 0, length);
             reader.check(table.file(), offset, stored, 0, length);
             blocksChecksum.update(stored, length - TableFormat.CHECKSUM_BYTES, TableFormat.CHECKSUM_BYTES);
+            byte[] first;
             if (StoredBlock.isCompressed(stored, length)) {
                 unpacked = reader.unpack(table.file(), offset, stored, 0, length, unpacked);
-                verifyBlock(block, unpacked, reader.contentBytes());
+                first = verifyBlock(partition, block, unpacked, reader.contentBytes());
             } else {
-                verifyBlock(block, stored, length - TableFormat.TRAILER_BYTES);
+                first = verifyBlock(partition, block, stored, length - TableFormat.TRAILER_BYTES);
             }
+            firstKey = block == 0 ? first : firstKey;
         }
-        verifyProperties();
-        return totals.entries;
+        return firstKey;
     }
 
-    private void verifyBlock(int block, byte[] bytes, int end) throws IOException {
-        long offset = table.index().offset(block);
+    /** Returns the block's first key. */
+    private byte[] verifyBlock(Partition partition, int block, byte[] bytes, int end) throws IOException {
+        long offset = partition.index().offset(block);
         iterator.begin(bytes, 0, end);
         verifyHeads(offset, bytes);
         byte[] first = new byte[0];
@@ -105,7 +144,7 @@ public final class BlockTableVerifier {
         while (iterator.next()) {
             if (totals.entries == before) {
                 first = iterator.keyCopy();
-                verifySeparator(block, first);
+                verifySeparator(partition, block, first);
             }
             verifyEntry(offset);
         }
@@ -119,6 +158,7 @@ public final class BlockTableVerifier {
         require(common == BlockContent.common(bytes, 0), offset, "as many common bytes as the block says", common);
         totals.blocks++;
         totals.contentBytes += end;
+        return first;
     }
 
     private void verifyEntry(long offset) throws IOException {
@@ -130,7 +170,12 @@ public final class BlockTableVerifier {
                     "keys that ascend, and a key above " + Printable.of(lastKey),
                     "the key " + Printable.of(key));
         }
-        require(table.mayContain(key), table.file().footer().filterOffset(), "a filter with every key", key);
+        if (pages.length > 0) {
+            long hash = KeyHash.hash(key, 0, key.length);
+            int page = group.pageOf(hash);
+            boolean passes = group.mayContain(pages[page - group.firstPage()], hash);
+            require(passes, root.pageOffset(group, page), "a filter with every key", key);
+        }
         totals.entries++;
         totals.tombstones += iterator.isTombstone() ? 1 : 0;
         totals.keyBytes += key.length;
@@ -141,11 +186,15 @@ public final class BlockTableVerifier {
     /**
      * Checks that the block's separator is greater than all earlier keys and not greater than the block's first key.
      */
-    private void verifySeparator(int block, byte[] first) throws IOException {
-        boolean right = table.index().compareSeparator(block, first) <= 0
-                && (block == 0 || table.index().compareSeparator(block, lastKey) > 0);
-        long indexOffset = table.file().footer().indexOffset();
-        require(right, indexOffset, "a separator before block " + block + " and after the one before", first);
+    private void verifySeparator(Partition partition, int block, byte[] first) throws IOException {
+        boolean right = partition.index().compareSeparator(block, first) <= 0
+                && (block == 0 || partition.index().compareSeparator(block, lastKey) > 0);
+        PartitionHandle handle = partition.handle();
+        require(
+                right,
+                handle.offset(),
+                "a separator before block " + (handle.firstBlock() + block) + " and after the one before",
+                first);
     }
 
     /** Checks that each restart point is an entry with a complete key, and that its head matches that key. */

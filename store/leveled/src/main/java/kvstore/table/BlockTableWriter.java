@@ -11,7 +11,7 @@ import kvstore.io.AppendFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A streaming writer for a block-based SSTable (table format 2). Entries must be added in key order.
+ * A streaming writer for a block-based SSTable (table format 2 or 3). Entries must be added in key order.
  *
  * <p><b>Format.</b> See {@code docs/formats/table.md}. The file is not a valid table until {@link #finish} returns.
  *
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * a failed write, the file's contents are unknown and the writer rejects all further writes.
  *
  * <p><b>Threads.</b> Not thread-safe. The writer holds one block, an output buffer (initially 64 KiB), the index and
- * the filter builder in memory.
+ * the key hashes of one group, and the directory in memory.
  */
 public final class BlockTableWriter {
     private enum State {
@@ -30,16 +30,21 @@ public final class BlockTableWriter {
         FAILED
     }
 
+    /** Selects format 2 whatever the size of the table, which release 0.7.0 can read. */
+    public static final long UNPARTITIONED = 0;
+
+    /** Enough for two million keys. Even with a last partition, the filter builder then keeps all hashes. */
+    static final long MAX_GROUP_BYTES = 16 << 20;
+
     private static final long MAX_FILTER_BYTES = TableFormat.MAX_SECTION_BYTES - (4 << 10);
 
     private final TableOutput out;
     private final TableOptions options;
     private final BlockWriter blocks;
-    private final @Nullable BloomFilterBuilder filter;
+    private final PartitionWriter partitions;
     private final long maxEntries;
     private final @Nullable CachePrepopulation prepopulation;
     private final BlockBuilder block = new BlockBuilder();
-    private final IndexBuilder index = new IndexBuilder();
     private final TableProperties.Totals totals = new TableProperties.Totals();
     private byte[] firstKey = new byte[0];
     private byte[] lastKey = new byte[64];
@@ -51,12 +56,20 @@ public final class BlockTableWriter {
      * @param mostEntries the maximum number of entries, which bounds the memory needed for the filter
      */
     public BlockTableWriter(AppendFile file, TableOptions options, long mostEntries) {
-        this(file, options, mostEntries, null);
+        this(file, options, mostEntries, MAX_GROUP_BYTES, null);
     }
 
-    /** Creates a writer that also offers each block to {@code prepopulation}, unless that is null. */
+    /**
+     * @param groupBytes about how much memory the writer may use for the index and the filter, or {@link
+     *     #UNPARTITIONED}
+     * @param prepopulation is offered each block, unless it is null
+     */
     public BlockTableWriter(
-            AppendFile file, TableOptions options, long mostEntries, @Nullable CachePrepopulation prepopulation) {
+            AppendFile file,
+            TableOptions options,
+            long mostEntries,
+            long groupBytes,
+            @Nullable CachePrepopulation prepopulation) {
         if (file.size() != 0) {
             throw new IllegalArgumentException("a table begins at the start of its file: sizeBytes=" + file.size());
         }
@@ -66,7 +79,10 @@ public final class BlockTableWriter {
         this.blocks = new BlockWriter(out, options.compression());
         int bits = options.filterBitsPerKey();
         this.maxEntries = bits == 0 ? mostEntries : Math.min(mostEntries, MAX_FILTER_BYTES * Byte.SIZE / bits);
-        this.filter = bits == 0 ? null : new BloomFilterBuilder(bits, maxEntries);
+        this.partitions = new PartitionWriter(
+                out,
+                bits == 0 ? null : new BloomFilterBuilder(bits, maxEntries),
+                Math.min(groupBytes, MAX_GROUP_BYTES));
     }
 
     /**
@@ -112,18 +128,7 @@ public final class BlockTableWriter {
         state = State.FAILED;
         endBlock();
         totals.blocksChecksum = blocks.blocksChecksum();
-        long filterOffset = out.position();
-        byte[] filterBytes = filter == null || filter.count() == 0 ? new byte[0] : filter.build();
-        int filterChecksum = writeSection(filterBytes, filterBytes.length);
-        long indexOffset = out.position();
-        int indexChecksum = writeSection(index.array(), index.byteSize());
-        long propertiesOffset = out.position();
-        byte[] properties = properties().encode();
-        int propertiesChecksum = writeSection(properties, properties.length);
-        byte[] footer = new TableFooter(
-                        filterOffset, indexOffset, propertiesOffset, filterChecksum, indexChecksum, propertiesChecksum)
-                .encode();
-        out.write(footer, 0, footer.length);
+        partitions.finish(properties().encode());
         out.flush();
         state = State.FINISHED;
     }
@@ -139,13 +144,7 @@ public final class BlockTableWriter {
             return out.position();
         }
         int pending = block.isEmpty() ? 0 : block.contentBytes();
-        return out.position() + pending + index.byteSize() + (filter == null ? 0 : filter.byteSize());
-    }
-
-    private int writeSection(byte[] bytes, int length) throws IOException {
-        out.begin();
-        out.write(bytes, 0, length);
-        return out.checksum();
+        return out.position() + pending + partitions.byteSize();
     }
 
     private TableProperties properties() {
@@ -168,16 +167,14 @@ public final class BlockTableWriter {
         remember(key, offset, length, shared);
     }
 
-    private void beginEntry(byte[] key, int offset, int length, int shared) {
+    private void beginEntry(byte[] key, int offset, int length, int shared) throws IOException {
         if (block.isEmpty()) {
-            index.begin(key, offset, totals.entries == 0 ? 0 : shared + 1);
+            partitions.beginBlock(key, offset, totals.entries == 0 ? 0 : shared + 1);
         }
         if (totals.entries == 0) {
             firstKey = Arrays.copyOfRange(key, offset, offset + length);
         }
-        if (filter != null) {
-            filter.add(key, offset, length);
-        }
+        partitions.addKey(key, offset, length);
         totals.entries++;
         totals.keyBytes += length;
     }
@@ -197,7 +194,7 @@ public final class BlockTableWriter {
         block.finish(lastKey, lastKeyLength);
         totals.blocks++;
         totals.contentBytes += block.contentBytes();
-        index.end(blocks.write(block));
+        partitions.endBlock(blocks.write(block), block.contentBytes());
         if (prepopulation != null) {
             prepopulation.offer(block);
         }
@@ -229,7 +226,7 @@ public final class BlockTableWriter {
             throw new IllegalArgumentException("keys must be strictly ascending: last="
                     + Printable.of(lastKey, 0, lastKeyLength) + ", key=" + Printable.of(key, offset, length));
         }
-        if (totals.entries == maxEntries || !index.hasRoom()) {
+        if (totals.entries == maxEntries || totals.blocks >= Integer.MAX_VALUE - 1 || !partitions.hasRoom()) {
             throw new IllegalArgumentException("the table is full: entries=" + totals.entries);
         }
         return shared;

@@ -103,14 +103,18 @@ public final class CachePrepopulation {
         }
     }
 
-    /** Moves the copies into the cache. */
-    void transferTo(TableBlocks table) {
+    /** Moves the copies into the cache, with their partitions. */
+    void transferTo(TablePartitions table) throws IOException {
         unreserve();
-        for (int block = 0; block < copies.size(); block++) {
-            byte[] copy = copies.get(block);
-            if (copy != null && !table.cacheIfFree(block, copy)) {
-                suspended = true;
-                break;
+        int moved = 0;
+        for (int partition = 0; moved < copies.size(); partition++) {
+            TableBlocks blocks = table.prefetch(table.root(), partition);
+            for (int block = 0; block < blocks.index().blocks() && moved < copies.size(); block++) {
+                byte[] copy = copies.get(moved++);
+                if (copy != null && !blocks.cacheIfFree(block, copy)) {
+                    suspended = true;
+                    moved = copies.size();
+                }
             }
         }
         copies = List.of();
@@ -122,16 +126,29 @@ public final class CachePrepopulation {
     }
 
     /** Reads the uncached blocks from the file into free cache space. This is attempted only once. */
-    void resume(TableBlocks table, BooleanSupplier cancelled) throws IOException {
+    void resume(TablePartitions table, BooleanSupplier cancelled) throws IOException {
         suspended = false;
-        for (int block = 0; block < table.index().blocks() && !cancelled.getAsBoolean(); block++) {
-            if (!table.isCached(block) && cache.keeps(table.index().storedBytes(block))) {
-                byte[] bytes = table.read(block);
-                if (cache.keeps(bytes.length) && !(takeHeap(bytes.length) && table.cacheIfFree(block, bytes))) {
-                    return;
+        TableRoot root = table.root();
+        boolean more = true;
+        for (int partition = 0; partition < root.partitions() && more; partition++) {
+            more = resume(table.prefetch(root, partition), cancelled);
+        }
+    }
+
+    /** Returns false if it stopped before the end of the partition. */
+    private boolean resume(TableBlocks blocks, BooleanSupplier cancelled) throws IOException {
+        for (int block = 0; block < blocks.index().blocks(); block++) {
+            if (cancelled.getAsBoolean()) {
+                return false;
+            }
+            if (!blocks.isCached(block) && cache.keeps(blocks.index().storedBytes(block))) {
+                byte[] bytes = blocks.read(block);
+                if (cache.keeps(bytes.length) && !(takeHeap(bytes.length) && blocks.cacheIfFree(block, bytes))) {
+                    return false;
                 }
             }
         }
+        return true;
     }
 
     /** Returns the reserved cache space and the share of the heap. Idempotent. */

@@ -12,16 +12,22 @@ final class DeadlineSample {
     private DeadlineSample() {}
 
     /** Returns the deadline by which more than half of the sampled bytes have expired. */
-    static long median(TableBlocks blocks) throws IOException {
-        BlockIndex index = blocks.index();
+    static long median(TableFile file, TableRoot root, int blocks) throws IOException {
         Map<Long, Long> bytesByDeadline = new TreeMap<>();
         StoredBlock reader = new StoredBlock();
         BlockIterator entries = new BlockIterator();
         long total = 0;
-        int count = Math.min(BLOCKS, index.blocks());
+        int count = Math.min(BLOCKS, blocks);
+        int partition = 0;
         for (int i = 0; i < count; i++) {
-            int block = (int) ((long) i * index.blocks() / count);
-            byte[] content = reader.readOnce(blocks.file(), index.offset(block), index.storedBytes(block));
+            int inTable = (int) ((long) i * blocks / count);
+            while (partition + 1 < root.partitions()
+                    && root.handle(partition + 1).firstBlock() <= inTable) {
+                partition++;
+            }
+            int block = inTable - root.handle(partition).firstBlock();
+            BlockIndex index = root.partition(file, partition).index();
+            byte[] content = reader.readOnce(file, index.offset(block), index.storedBytes(block));
             entries.begin(content, 0, reader.contentBytes());
             while (entries.next()) {
                 long bytes = entries.keyLength() + (entries.isTombstone() ? 0L : entries.valueLength());

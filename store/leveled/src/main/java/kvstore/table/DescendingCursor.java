@@ -4,20 +4,20 @@ import java.io.IOException;
 import java.util.Arrays;
 import kvstore.sorted.EntryCursor;
 import kvstore.sorted.ReadCounts;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A reverse cursor over a key range of one table. Prefix-compressed entries can only be decoded forward, so the cursor
  * buffers all entries of one restart interval and then returns them in reverse.
  */
 final class DescendingCursor extends EntryCursor {
-    private final TableBlocks blocks;
-    private final BlockRange range;
     private final BlockReads reads;
     private final BlockIterator iterator = new BlockIterator();
 
-    /** The current block. {@link #restart} is the lowest restart point of that block decoded so far. */
-    private int block;
+    /** The start of the range, if the current block may have smaller keys. */
+    private byte @Nullable [] from;
 
+    /** The lowest restart point of the current block decoded so far. */
     private int restart;
 
     /** The number of buffered entries not yet returned. The arrays below locate their keys and values. */
@@ -32,11 +32,8 @@ final class DescendingCursor extends EntryCursor {
 
     private boolean closed;
 
-    DescendingCursor(TableBlocks blocks, BlockRange range) {
-        this.blocks = blocks;
-        this.range = range;
-        this.reads = new BlockReads(blocks, range.first, range.last);
-        this.block = range.last + 1;
+    DescendingCursor(BlockRange range) {
+        this.reads = new BlockReads(range);
     }
 
     @Override
@@ -51,10 +48,7 @@ final class DescendingCursor extends EntryCursor {
         }
         int entry = --count;
         int keyStart = entry == 0 ? 0 : keyEnds[entry - 1];
-        byte[] from = range.from;
-        if (from != null
-                && block == range.first
-                && Arrays.compareUnsigned(keys, keyStart, keyEnds[entry], from, 0, from.length) < 0) {
+        if (from != null && Arrays.compareUnsigned(keys, keyStart, keyEnds[entry], from, 0, from.length) < 0) {
             count = 0;
             restart = 0;
             return false;
@@ -78,18 +72,16 @@ final class DescendingCursor extends EntryCursor {
         closed = true;
         count = 0;
         restart = 0;
-        block = range.first;
         reads.clear();
     }
 
     /** Buffers the entries of the previous restart interval. Returns false if there is none. */
     private boolean moreEntries() throws IOException {
         while (restart == 0) {
-            if (block <= range.first) {
+            if (!reads.next()) {
                 return false;
             }
-            reads.backward(block - 1);
-            block--;
+            from = reads.from();
             iterator.begin(reads.bytes(), reads.start(), reads.end());
             restart = lastRestart() + 1;
         }
@@ -100,8 +92,8 @@ final class DescendingCursor extends EntryCursor {
 
     /** Returns the last restart point whose interval may overlap the range, or -1 if there is none. */
     private int lastRestart() throws IOException {
-        byte[] to = range.to;
-        if (to == null || block != range.last) {
+        byte[] to = reads.to();
+        if (to == null) {
             return iterator.restarts() - 1;
         }
         boolean found = iterator.seek(to);
@@ -111,12 +103,12 @@ final class DescendingCursor extends EntryCursor {
                 : iterator.restarts() - 1;
     }
 
-    private void assemble(int from) throws IOException {
-        byte[] to = block == range.last ? range.to : null;
+    private void assemble(int first) throws IOException {
+        byte[] to = reads.to();
         int restarts = iterator.restarts();
         int found = 0;
-        iterator.beginRestart(from);
-        while ((from + 1 == restarts || !iterator.isAt(from + 1)) && iterator.next()) {
+        iterator.beginRestart(first);
+        while ((first + 1 == restarts || !iterator.isAt(first + 1)) && iterator.next()) {
             if (to != null && iterator.compareKey(to) >= 0) {
                 break;
             }
@@ -145,7 +137,7 @@ final class DescendingCursor extends EntryCursor {
 
     private void checkScan() throws IOException {
         if (iterator.malformed()) {
-            throw blocks.malformed(block);
+            throw reads.malformed();
         }
     }
 }

@@ -8,7 +8,7 @@ import kvstore.Limits;
 import kvstore.codec.Printable;
 import kvstore.codec.Varint;
 
-/** Decodes and validates the on-disk index section of a table, one entry at a time. */
+/** Decodes and validates an on-disk index, one entry at a time. A top-level index has partitions for blocks. */
 final class IndexSection {
     /** The minimum on-disk size of a block. */
     private static final int MIN_BLOCK_BYTES = TableFormat.TRAILER_BYTES + 1;
@@ -28,30 +28,39 @@ final class IndexSection {
 
     /**
      * @param fileOffset the file offset of the index
+     * @param dataStart the file offset of the first block
      * @param dataEnd the file offset at which the last block ends
      */
-    IndexSection(Path path, long fileOffset, byte[] bytes, long dataEnd) {
+    IndexSection(Path path, long fileOffset, byte[] bytes, long dataStart, long dataEnd) {
         this.path = path;
         this.fileOffset = fileOffset;
         this.bytes = bytes;
+        this.blockOffset = dataStart;
         this.dataEnd = dataEnd;
     }
 
-    /** Decodes the whole index into its in-memory form. */
-    static BlockIndex load(Path path, TableFooter footer, byte[] bytes, int blocks) throws IOException {
-        if (blocks > bytes.length / 3) {
+    static IndexSection of(Path path, PartitionHandle partition, byte[] bytes) {
+        return new IndexSection(path, partition.offset(), bytes, partition.blocksOffset(), partition.blocksEnd());
+    }
+
+    /**
+     * Decodes the whole index into its in-memory form.
+     *
+     * @param source the file offset at which the number of blocks is stated
+     */
+    BlockIndex load(int promised, long source) throws IOException {
+        if (promised > bytes.length / 3) {
             throw new CorruptionException(
                     path,
-                    footer.propertiesOffset(),
+                    source,
                     "at most " + bytes.length / 3 + " blocks, for which there is room in the index",
-                    blocks + " blocks");
+                    promised + " blocks");
         }
-        IndexSection section = new IndexSection(path, footer.indexOffset(), bytes, footer.filterOffset());
-        BlockIndex.Builder builder = new BlockIndex.Builder(blocks);
-        for (int i = 0; i < blocks && section.next(); i++) {
-            builder.add(section.separator, section.separatorLength, section.storedBytes);
+        BlockIndex.Builder builder = new BlockIndex.Builder(promised, blockOffset);
+        while (blocks < promised && next()) {
+            builder.add(separator, separatorLength, storedBytes);
         }
-        section.checkEnd(blocks);
+        checkEnd(promised);
         return builder.build();
     }
 

@@ -30,9 +30,14 @@ final class LookupSteps {
         }
     }
 
-    static void indexed(@Nullable Trace trace, BlockIndex index, int block, byte[] key) {
+    static void indexed(@Nullable Trace trace, TableRoot root, Partition partition, int block, byte[] key) {
         if (trace != null) {
-            TableSteps.indexed(trace, block, index.blocks(), index.steps(block, key));
+            PartitionHandle last = root.handle(root.partitions() - 1);
+            TableSteps.indexed(
+                    trace,
+                    partition.handle().firstBlock() + block,
+                    last.firstBlock() + last.blocks(),
+                    root.steps(key) + partition.index().steps(block, key));
         }
     }
 

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The reference-counted {@link TableMetadata} of the tables that use one {@link BlockCache}. Hard links to one file share
- * an instance, so stores that start as checkpoints of one store need its indexes and filters only once.
+ * an instance, so stores that start as checkpoints of one store need the roots of its tables only once.
  *
  * <p><b>Threads.</b> Thread-safe. No lock is held during disk I/O.
  */
@@ -49,7 +49,7 @@ final class MetadataPool {
         // The footer has the checksums of the shared sections, in case a file system's identities are not unique.
         Object key = findsLinks ? List.of(disk.identity(file.path()), file.footer()) : new Object();
         Reference existing = retain(key);
-        return existing != null ? existing : add(key, TableMetadata.read(file));
+        return existing != null ? existing : add(key, new TableMetadata(file.readProperties(), usage));
     }
 
     private synchronized @Nullable Reference retain(Object key) {
@@ -67,7 +67,6 @@ final class MetadataPool {
             return concurrent;
         }
         open.put(key, new Shared(metadata));
-        usage.accept(metadata.memoryBytes());
         return new Reference(key, metadata, true);
     }
 
@@ -75,7 +74,7 @@ final class MetadataPool {
         Shared shared = open.get(reference.key());
         if (shared != null && --shared.references == 0) {
             open.remove(reference.key());
-            usage.accept(-shared.metadata.memoryBytes());
+            shared.metadata.clear();
         }
     }
 }

@@ -3,7 +3,6 @@ package kvstore.table;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import kvstore.Compression;
 import kvstore.CorruptionException;
 import kvstore.explain.Trace;
@@ -11,10 +10,7 @@ import kvstore.sorted.Tombstone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the blocks of one table, from the block cache or else from the file.
- *
- * <p>A block is stored in this object's array first and then added to the cache, and eviction clears its array slot.
- * The array therefore never retains a block that the cache does not account for.
+ * Provides the blocks of one partition, from the block cache or else from the file.
  *
  * <p><b>Threads.</b> Thread-safe. Two threads that miss the same block may both read it; only one copy is cached.
  */
@@ -25,26 +21,38 @@ final class TableBlocks {
     static final int MISSES_A_BLOCK = 4;
 
     private final TableFile file;
+    private final Partition partition;
     private final BlockIndex index;
     private final BlockCache cache;
     /** Not volatile: concurrent readers may briefly keep updating the previous counters after a replacement. */
     private ReadCounters counters;
 
     private final Compression compression;
-    private final AtomicReferenceArray<byte[]> kept;
+    private final CacheSlots<byte[]> kept;
 
-    /**
-     * Cache misses of gets, counted until {@link #lasts} is true. Approximate, because updates are not synchronized.
-     */
-    private int missed;
-
-    TableBlocks(TableFile file, BlockIndex index, Compression compression, BlockCache cache, ReadCounters counters) {
+    /** @param kept a slot for each block, or none if the cache is disabled */
+    TableBlocks(
+            TableFile file,
+            Partition partition,
+            CacheSlots<byte[]> kept,
+            Compression compression,
+            BlockCache cache,
+            ReadCounters counters) {
         this.file = file;
-        this.index = index;
+        this.partition = partition;
+        this.index = partition.index();
+        this.kept = kept;
         this.compression = compression;
         this.cache = cache;
         this.counters = counters;
-        this.kept = new AtomicReferenceArray<>(cache.isEnabled() ? index.blocks() : 0);
+    }
+
+    Partition partition() {
+        return partition;
+    }
+
+    CacheSlots<byte[]> slots() {
+        return kept;
     }
 
     TableFile file() {
@@ -68,9 +76,9 @@ final class TableBlocks {
         counters = others;
     }
 
-    /** Returns the memory usage of this object, excluding the blocks. */
+    /** Returns the space that the partition needs in the cache, excluding its blocks. */
     long memoryBytes() {
-        return 8L * kept.length();
+        return index.memoryBytes() + (long) BlockCache.SLOT_BYTES * kept.length() + BlockCache.PARTITION_BYTES;
     }
 
     /** Looks up a key in the only block that can contain it. See {@link BlockTable#get}. */
@@ -80,7 +88,8 @@ final class TableBlocks {
             return LookupSteps.searched(trace, 0, find(bytes, bytes.length - TableFormat.TRAILER_BYTES, block, key));
         }
         int stored = index.storedBytes(block);
-        if (cache.keeps(stored) && cache.admits(lasts())) {
+        // A table that has been read this often is probably long-lived.
+        if (cache.keeps(stored) && !kept.isClosed() && cache.admits(kept.haveMissed(MISSES_A_BLOCK))) {
             bytes = load(block);
             byte[] answer = find(bytes, bytes.length - TableFormat.TRAILER_BYTES, block, key);
             return LookupSteps.searched(trace, stored, answer);
@@ -89,15 +98,6 @@ final class TableBlocks {
         bytes = reader.readOnce(file, index.offset(block), stored);
         counters.read(1, stored);
         return LookupSteps.searched(trace, stored, find(bytes, reader.contentBytes(), block, key));
-    }
-
-    /** Counts a miss, and returns whether the table has been read so often that it is probably long-lived. */
-    private boolean lasts() {
-        if (missed / MISSES_A_BLOCK < kept.length()) {
-            missed++;
-            return false;
-        }
-        return true;
     }
 
     private byte @Nullable [] find(byte[] bytes, int end, int block, byte[] key) throws IOException {
@@ -131,7 +131,7 @@ final class TableBlocks {
         if (bytes == null) {
             cache.countMiss();
         } else if (cache.countHit()) {
-            cache.recordUse(this, block);
+            cache.recordUse(kept, block);
         }
         return bytes;
     }
@@ -161,24 +161,10 @@ final class TableBlocks {
 
     /** Caches a block that no reader has requested. Returns false if the cache has no free space for it. */
     boolean cacheIfFree(int block, byte[] bytes) {
-        boolean free = cache.hasFree(bytes.length + BlockCache.ENTRY_BYTES);
+        boolean free = !kept.isClosed() && cache.hasFree(bytes.length + BlockCache.ENTRY_BYTES);
         if (free && kept.compareAndSet(block, null, bytes)) {
             cache.put(this, block, bytes);
         }
         return free;
-    }
-
-    /** Called when the cache has evicted a block. */
-    void evicted(int block, byte[] bytes) {
-        kept.compareAndSet(block, bytes, null);
-    }
-
-    /** Removes all of this table's blocks from the cache. No reads may run during or after this call. */
-    void clear() {
-        for (int block = 0; block < kept.length(); block++) {
-            if (kept.getAndSet(block, null) != null) {
-                cache.remove(this, block);
-            }
-        }
     }
 }

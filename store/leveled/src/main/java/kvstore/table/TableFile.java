@@ -68,12 +68,21 @@ final class TableFile implements Closeable {
         return TableProperties.decode(path, start, bytes);
     }
 
-    byte[] readIndex() throws IOException {
+    /** Reads the filter of format 2, or the directory of format 3. */
+    byte[] readFirstSection(String name) throws IOException {
+        return section(footer.filterOffset(), footer.indexOffset(), footer.filterChecksum(), name);
+    }
+
+    byte[] readTopIndex() throws IOException {
         return section(footer.indexOffset(), footer.propertiesOffset(), footer.indexChecksum(), "index");
     }
 
-    byte[] readFilter() throws IOException {
-        return section(footer.filterOffset(), footer.indexOffset(), footer.filterChecksum(), "filter");
+    byte[] readIndex(PartitionHandle partition) throws IOException {
+        return section(partition.offset(), partition.end(), partition.checksum(), "index");
+    }
+
+    byte[] readPage(long offset, int bytes, int checksum) throws IOException {
+        return section(offset, offset + bytes, checksum, "filter");
     }
 
     /** Reads raw bytes, which the caller must verify before using them. */

@@ -12,6 +12,8 @@ import kvstore.io.ReadFile;
 /**
  * The footer of a table, with the offsets and checksums of its sections. In every format version, the footer is the
  * last 48 bytes, and the version, checksum and magic number are at the same positions.
+ *
+ * @param filterOffset where the filter begins, or in format 3 the directory
  */
 record TableFooter(
         long filterOffset,
@@ -19,7 +21,12 @@ record TableFooter(
         long propertiesOffset,
         int filterChecksum,
         int indexChecksum,
-        int propertiesChecksum) {
+        int propertiesChecksum,
+        int version) {
+    boolean isPartitioned() {
+        return version == TableFormat.PARTITIONED_VERSION;
+    }
+
     byte[] encode() {
         byte[] bytes = new byte[TableFormat.FOOTER_BYTES];
         LittleEndian.putLong(bytes, TableFormat.FOOTER_FILTER_OFFSET, filterOffset);
@@ -28,7 +35,7 @@ record TableFooter(
         LittleEndian.putInt(bytes, TableFormat.FOOTER_FILTER_CHECKSUM, filterChecksum);
         LittleEndian.putInt(bytes, TableFormat.FOOTER_INDEX_CHECKSUM, indexChecksum);
         LittleEndian.putInt(bytes, TableFormat.FOOTER_PROPERTIES_CHECKSUM, propertiesChecksum);
-        LittleEndian.putInt(bytes, TableFormat.FOOTER_VERSION, TableFormat.VERSION);
+        LittleEndian.putInt(bytes, TableFormat.FOOTER_VERSION, version);
         LittleEndian.putInt(bytes, TableFormat.FOOTER_MAGIC, TableFormat.MAGIC);
         LittleEndian.putInt(bytes, TableFormat.FOOTER_CHECKSUM, checksum(bytes));
         return bytes;
@@ -61,6 +68,13 @@ record TableFooter(
         return footer;
     }
 
+    /** Reads the footer of a file that is long enough for one, without validating it. */
+    static TableFooter readUnchecked(ReadFile file) throws IOException {
+        byte[] bytes = new byte[TableFormat.FOOTER_BYTES];
+        file.read(file.size() - bytes.length, bytes, 0, bytes.length);
+        return decode(bytes);
+    }
+
     /** Decodes the fields without validating them. */
     static TableFooter decode(byte[] bytes) {
         return new TableFooter(
@@ -69,7 +83,8 @@ record TableFooter(
                 LittleEndian.getLong(bytes, TableFormat.FOOTER_PROPERTIES_OFFSET),
                 LittleEndian.getInt(bytes, TableFormat.FOOTER_FILTER_CHECKSUM),
                 LittleEndian.getInt(bytes, TableFormat.FOOTER_INDEX_CHECKSUM),
-                LittleEndian.getInt(bytes, TableFormat.FOOTER_PROPERTIES_CHECKSUM));
+                LittleEndian.getInt(bytes, TableFormat.FOOTER_PROPERTIES_CHECKSUM),
+                LittleEndian.getInt(bytes, TableFormat.FOOTER_VERSION));
     }
 
     /** Computes the expected checksum of an encoded footer, which excludes the checksum field. */
@@ -106,9 +121,9 @@ record TableFooter(
                     Crc32c.toString(stored));
         }
         int version = LittleEndian.getInt(bytes, TableFormat.FOOTER_VERSION);
-        if (version != TableFormat.VERSION) {
+        if (version != TableFormat.WHOLE_VERSION && version != TableFormat.PARTITIONED_VERSION) {
             throw new UnsupportedFormatException(
-                    path, "table format", Integer.toUnsignedLong(version), TableFormat.VERSION);
+                    path, "table format", Integer.toUnsignedLong(version), TableFormat.PARTITIONED_VERSION);
         }
     }
 

@@ -1,11 +1,14 @@
 package kvstore.table;
 
 /**
- * The bytes of a table of format 2. All integers are little-endian and unsigned; varints are those of {@link
+ * The bytes of a table of format 2 or 3. All integers are little-endian and unsigned; varints are those of {@link
  * kvstore.codec.Varint}; keys ascend strictly, as unsigned bytes.
  *
  * <pre>
- * file        = block*, filter, index, properties, footer
+ * format 2    = block*, filter, index, properties, footer
+ * format 3    = group*, directory, index, properties, footer
+ * group       = block*, partition*, page*
+ *             partition: the index of consecutive blocks; page: bits of the group's filter
  *
  * block       [content, maybe compressed][raw_bytes u32][compression u8][crc32c u32]
  *             raw_bytes: the uncompressed length of the content
@@ -18,11 +21,17 @@ package kvstore.table;
  * values      the values, concatenated
  * filter      what {@code kvstore.filter} writes; empty for a table without one
  * index       for each block [shared varint][suffix_len varint][suffix][block_bytes varint]
+ *             after the directory: for each partition, with the size of all its blocks
+ * directory   [groups u32]
+ *             for each group [partitions u32][pages u32][page_bytes u32][probes u32]
+ *             for each partition [blocks u32][index_bytes u32][index_crc u32]
+ *             for each page [page_crc u32]
  * properties  see {@link TableProperties}
  * footer      [filter_offset u64][index_offset u64][properties_offset u64]
  *             [filter_crc u32][index_crc u32][properties_crc u32]
  *             [version u32][crc32c u32][magic u32]
  *             crc32c: of the footer without itself
+ *             in format 3, filter_offset and filter_crc describe the directory
  * </pre>
  *
  * <p>The entry at a <em>restart</em> point stores its complete key, so a search can start there. Its head is the
@@ -32,7 +41,36 @@ final class TableFormat {
     /** The ASCII letters {@code KVT2} in file order. */
     static final int MAGIC = 0x3254564B;
 
-    static final int VERSION = 2;
+    /** The version of a table whose index and filter are each in one piece. */
+    static final int WHOLE_VERSION = 2;
+
+    static final int PARTITIONED_VERSION = 3;
+
+    /** The writer ends a partition after this many blocks, or once their content has {@link #PARTITION_BYTES}. */
+    static final int PARTITION_BLOCKS = 128;
+
+    static final int PARTITION_BYTES = 1 << 20;
+
+    /** The maximum size of a page of the filter. */
+    static final int PAGE_BYTES = 4 << 10;
+
+    /** The offset of the first group's record in the directory. */
+    static final int DIRECTORY_GROUPS = Integer.BYTES;
+
+    /** Field offsets in a group's record. */
+    static final int GROUP_PARTITIONS = 0;
+
+    static final int GROUP_PAGES = GROUP_PARTITIONS + Integer.BYTES;
+    static final int GROUP_PAGE_BYTES = GROUP_PAGES + Integer.BYTES;
+    static final int GROUP_PROBES = GROUP_PAGE_BYTES + Integer.BYTES;
+    static final int GROUP_BYTES = GROUP_PROBES + Integer.BYTES;
+
+    /** Field offsets in a partition's record. */
+    static final int RECORD_BLOCKS = 0;
+
+    static final int RECORD_INDEX_BYTES = RECORD_BLOCKS + Integer.BYTES;
+    static final int RECORD_CHECKSUM = RECORD_INDEX_BYTES + Integer.BYTES;
+    static final int RECORD_BYTES = RECORD_CHECKSUM + Integer.BYTES;
 
     static final int CHECKSUM_BYTES = Integer.BYTES;
 
@@ -78,7 +116,9 @@ final class TableFormat {
     static final int FOOTER_MAGIC = FOOTER_CHECKSUM + CHECKSUM_BYTES;
     static final int FOOTER_BYTES = FOOTER_MAGIC + Integer.BYTES;
 
-    /** The maximum array length. The filter, index and properties are each read into a single array. */
+    /**
+     * The maximum array length. A filter, an index, the directory and the properties are each read into a single array.
+     */
     static final int MAX_SECTION_BYTES = Integer.MAX_VALUE - 8;
 
     private TableFormat() {}

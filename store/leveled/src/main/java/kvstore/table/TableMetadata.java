@@ -1,43 +1,62 @@
 package kvstore.table;
 
 import java.io.IOException;
-import java.util.zip.DataFormatException;
-import kvstore.CorruptionException;
-import kvstore.filter.BloomFilter;
-import org.jspecify.annotations.Nullable;
+import java.lang.ref.SoftReference;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongConsumer;
 
 /**
- * The sections of a table that stay in memory while it is open. Immutable.
+ * The sections of a table that are not in the cache: its properties, and its {@link TableRoot} from the first use on.
  *
- * @param filter null if the table was written without one
- * @param memoryBytes the approximate heap usage of the index and the filter
+ * <p>The root of format 2 is the whole index and filter, which may be larger than the cache, and takes milliseconds to
+ * read. So no root is evicted, but the garbage collector may take one that is idle, and takes all before the heap is
+ * full. The root is then read again, and still counts as pinned meanwhile.
+ *
+ * <p><b>Threads.</b> Thread-safe. Two threads may both read the root.
  */
-record TableMetadata(
-        TableProperties properties,
-        BlockIndex index,
-        @Nullable BloomFilter filter,
-        long memoryBytes) {
+final class TableMetadata {
+    private final TableProperties properties;
+    private final LongConsumer usage;
+    private final AtomicLong memoryBytes = new AtomicLong();
 
-    /** Reads and verifies the sections. */
-    static TableMetadata read(TableFile file) throws IOException {
-        TableProperties properties = file.readProperties();
-        BlockIndex index = IndexSection.load(file.path(), file.footer(), file.readIndex(), properties.blocks);
-        byte[] filter = file.readFilter();
-        return new TableMetadata(
-                properties,
-                index,
-                filter.length == 0 ? null : decodeFilter(file, filter),
-                index.memoryBytes() + filter.length);
+    /** Replaced by any reader that finds it empty. */
+    private volatile SoftReference<TableRoot> root = new SoftReference<>(null);
+
+    /** @param usage receives each change of the heap usage, in bytes */
+    TableMetadata(TableProperties properties, LongConsumer usage) {
+        this.properties = properties;
+        this.usage = usage;
     }
 
-    private static BloomFilter decodeFilter(TableFile file, byte[] bytes) throws CorruptionException {
-        try {
-            return BloomFilter.of(bytes);
-        } catch (DataFormatException e) {
-            CorruptionException corruption = new CorruptionException(
-                    file.path(), file.footer().filterOffset(), "a filter", String.valueOf(e.getMessage()));
-            corruption.initCause(e);
-            throw corruption;
-        }
+    TableProperties properties() {
+        return properties;
+    }
+
+    /** @param file any link to the table */
+    TableRoot root(TableFile file) throws IOException {
+        TableRoot known = root.get();
+        return known != null ? known : readRoot(file);
+    }
+
+    private TableRoot readRoot(TableFile file) throws IOException {
+        TableRoot read = TableRoot.read(file, properties);
+        count(read.memoryBytes());
+        root = new SoftReference<>(read);
+        return read;
+    }
+
+    /** Returns the approximate heap usage of the root. */
+    long memoryBytes() {
+        return memoryBytes.get();
+    }
+
+    /** Frees the root. */
+    void clear() {
+        root.clear();
+        count(0);
+    }
+
+    private void count(long bytes) {
+        usage.accept(bytes - memoryBytes.getAndSet(bytes));
     }
 }

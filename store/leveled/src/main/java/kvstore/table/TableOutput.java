@@ -15,6 +15,9 @@ final class TableOutput {
     private static final int FIRST_BUFFER_BYTES = 64 << 10;
     private static final int BUFFER_BYTES = AppendFile.LARGE_PIECE_BYTES;
 
+    /** In a smaller heap, the large buffers of a flush and a compaction would take more than a sixteenth. */
+    private static final boolean HAS_ROOM = Runtime.getRuntime().maxMemory() >= 32L * BUFFER_BYTES;
+
     private final AppendFile file;
     private final Crc32c crc = new Crc32c();
     private byte[] buffer = new byte[FIRST_BUFFER_BYTES];
@@ -97,6 +100,9 @@ final class TableOutput {
      * Switches to the large buffer, if it can be allocated, and aligns the end of each write to a multiple of its size.
      */
     private void beginLargePiece() {
+        if (!HAS_ROOM) {
+            return;
+        }
         if (buffer.length < BUFFER_BYTES) {
             try {
                 buffer = new byte[BUFFER_BYTES];

@@ -1,6 +1,6 @@
 /**
- * The block-based SSTable format (format 2): individually compressed, checksummed and cached blocks, with an index and
- * a Bloom filter.
+ * The block-based SSTable format (formats 2 and 3): individually compressed, checksummed and cached blocks, with
+ * an index and a Bloom filter. Format 3 divides those two into partitions and pages, which are cached like blocks.
  *
  * <p>{@link kvstore.table.BlockTableWriter} writes a table, {@link kvstore.table.BlockTable} reads it, and {@link
  * kvstore.table.BlockTableVerifier} verifies every byte. {@link kvstore.table.BlockTableInspector} dumps a table as
@@ -8,8 +8,9 @@
  * {@link kvstore.table.TableFormat} and, with a worked example, in {@code docs/formats/table.md}. All tables of a store
  * share a {@link kvstore.table.BlockCache}.
  *
- * <p>A point lookup uses {@link kvstore.table.BlockIndex}, {@link kvstore.table.TableBlocks} and {@link
- * kvstore.table.BlockSearch}. A scan uses {@link kvstore.table.BlockReads} and {@link kvstore.table.BlockIterator}.
+ * <p>A point lookup uses {@link kvstore.table.TablePartitions}, {@link kvstore.table.BlockIndex}, {@link
+ * kvstore.table.TableBlocks} and {@link kvstore.table.BlockSearch}. A scan uses {@link kvstore.table.BlockReads} and
+ * {@link kvstore.table.BlockIterator}.
  *
  * <p><b>Threads.</b> A {@code BlockTable} is immutable, and concurrent readers do not block each other. Writers and
  * cursors are not thread-safe.

@@ -107,7 +107,7 @@ class AmplificationTest {
 
     private static StoreStats stats(LevelCounters counters, TableInfo... tables) {
         WriteDelay delay = new WriteDelay(new LeveledPicker(Settings.forMemtable(1000)), 1000);
-        CacheStats cache = new CacheStats(0, 0, 0, 0, 0, 0);
+        CacheStats cache = new CacheStats(0, 0, 0, 0, 0, 0, 0, 0);
         return new LevelStats(Levels.of(List.of(tables)), counters, cache, delay, false).addTo(StoreStats.of(0, 0));
     }
 

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
@@ -17,10 +19,14 @@ import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.StorageEngine;
 import kvstore.StoreOptions;
+import kvstore.TableOptions;
+import kvstore.io.ReadFile;
 import kvstore.io.sim.CrashState;
 import kvstore.io.sim.DiskHistory;
 import kvstore.io.sim.SimulatedDisk;
 import kvstore.repeat.Sample;
+import kvstore.table.BlockTable;
+import kvstore.watch.StorePicture.TablePart;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,19 +49,44 @@ class CompactionCrashTest {
             store.compact(KeyRange.all());
         }
 
-        DiskHistory history = disk.history();
-        int states = 0;
-        for (int step : Sample.oneIn(3, history.operations().size() - begin + 1)) {
-            for (CrashState state : history.statesAfter(begin + step, 2)) {
-                SimulatedDisk after = state.disk();
-                assertThat(contentsOf(after, strategy)).as(state::describe).isEqualTo(model);
-                assertThat(contentsOf(after.killed(), strategy))
-                        .as(() -> "again after " + state.describe())
-                        .isEqualTo(model);
-                states++;
-            }
+        assertThat(assertEveryPowerCutKeepsTheModel(begin, strategy)).isGreaterThan(Sample.of(30, 100));
+    }
+
+    @Test
+    @DisplayName("P1, P4, P8: a power cut at any step of the conversion to partitioned tables loses no entry")
+    void aPowerCutDuringTheConversionToPartitionsLosesNothing() throws IOException {
+        StoreOptions options = smallBlocks();
+        try (KeyValueStore store = new LeveledEngine().open(DIRECTORY, options.withPartitioning(() -> false))) {
+            fillPartitions(store);
         }
-        assertThat(states).isGreaterThan(Sample.of(30, 100));
+        int begin = disk.operationCount();
+        try (KeyValueStore store = new LeveledEngine().open(DIRECTORY, options)) {
+            store.compact(KeyRange.all());
+            assertThat(arePartitioned(store)).containsOnly(true);
+        }
+
+        assertThat(assertEveryPowerCutKeepsTheModel(begin, CompactionStrategy.LEVELED))
+                .isGreaterThan(Sample.of(5, 15));
+    }
+
+    @Test
+    @DisplayName("P6: a disk that fills anywhere in a partitioned table aborts only the compaction")
+    void fullDiskAtAnyPartOfAPartitionedTableAbortsOnlyTheCompaction() throws IOException {
+        try (KeyValueStore store =
+                new LeveledEngine().open(DIRECTORY, smallBlocks().withPartitioning(() -> false))) {
+            fillPartitions(store);
+        }
+        try (KeyValueStore store = new LeveledEngine().open(DIRECTORY, smallBlocks())) {
+            int failures = 0;
+            do {
+                assertThat(contents(store)).isEqualTo(model);
+                disk.limitBytes(disk.usedBytes() + 400L * failures++);
+            } while (catchThrowable(() -> store.compact(KeyRange.all())) instanceof IOException);
+
+            assertThat(failures).isGreaterThan(10);
+            assertThat(arePartitioned(store)).containsOnly(true);
+            assertThat(contents(store)).isEqualTo(model);
+        }
     }
 
     @Test
@@ -88,6 +119,49 @@ class CompactionCrashTest {
             assertThat(contents(store)).isEqualTo(model);
         }
         assertThat(contentsOf(disk, CompactionStrategy.LEVELED)).isEqualTo(model);
+    }
+
+    private StoreOptions smallBlocks() {
+        return StoreOptions.defaults()
+                .withMemtableBytes(1 << 20)
+                .withTables(TableOptions.DEFAULTS.withBlockBytes(TableOptions.MIN_BLOCK_BYTES))
+                .withDisk(disk);
+    }
+
+    private void fillPartitions(KeyValueStore store) throws IOException {
+        for (int i = 0; i < 300; i++) {
+            String value = i + "v".repeat(TableOptions.MIN_BLOCK_BYTES);
+            store.put(("key" + i).getBytes(UTF_8), value.getBytes(UTF_8));
+            model.put("key" + i, value);
+        }
+        store.compact(KeyRange.all());
+    }
+
+    private List<Boolean> arePartitioned(KeyValueStore store) throws IOException {
+        List<Boolean> partitioned = new ArrayList<>();
+        for (TablePart table : store.picture().tables()) {
+            try (ReadFile file = disk.openRead(DIRECTORY.resolve(table.name()))) {
+                partitioned.add(BlockTable.isPartitioned(file));
+            }
+        }
+        return partitioned;
+    }
+
+    /** Returns the number of crash states that were checked. */
+    private int assertEveryPowerCutKeepsTheModel(int begin, CompactionStrategy strategy) throws IOException {
+        DiskHistory history = disk.history();
+        int states = 0;
+        for (int step : Sample.oneIn(3, history.operations().size() - begin + 1)) {
+            for (CrashState state : history.statesAfter(begin + step, 2)) {
+                SimulatedDisk after = state.disk();
+                assertThat(contentsOf(after, strategy)).as(state::describe).isEqualTo(model);
+                assertThat(contentsOf(after.killed(), strategy))
+                        .as(() -> "again after " + state.describe())
+                        .isEqualTo(model);
+                states++;
+            }
+        }
+        return states;
     }
 
     private static KeyValueStore open(SimulatedDisk disk, CompactionStrategy strategy) throws IOException {

@@ -69,10 +69,16 @@ class BlockCacheTest {
     void indexAndFilterAreCountedWhileTheTableIsOpen() throws IOException {
         BlockCache cache = new BlockCache(64 << 20);
         try (BlockTable table = open(cache)) {
-            assertThat(cache.stats().pinnedBytes()).isGreaterThan(table.entries() * 10 / 8);
+            for (int i = 0; i < KEYS; i += 100) { // absent keys, which load the filter
+                assertThat(table.get(Tables.bytes("key" + (100_000 + i) + "x"))).isNull();
+            }
+
+            CacheStats stats = cache.stats();
+            assertThat(stats.indexBytes()).isGreaterThan(table.entries() * 10 / 8);
+            assertThat(stats.usedBytes() + stats.pinnedBytes()).isGreaterThanOrEqualTo(stats.indexBytes());
         }
 
-        assertThat(cache.stats().pinnedBytes()).isZero();
+        assertThat(cache.stats().indexBytes()).isZero();
     }
 
     @Test
@@ -80,13 +86,14 @@ class BlockCacheTest {
         BlockCache cache = new BlockCache(64 << 20);
         try (BlockTable other = open(cache)) {
             assertThat(other.get(key(0))).hasSize(100);
+            long ofOther = cache.stats().usedBytes();
             try (BlockTable table = open(cache)) {
                 for (int i = 0; i < KEYS; i += 10) {
                     assertThat(table.get(key(i))).hasSize(100);
                 }
             }
 
-            assertThat(cache.stats().usedBytes()).isBetween(4000L, 5000L);
+            assertThat(cache.stats().usedBytes()).isGreaterThan(4000).isEqualTo(ofOther);
         }
 
         assertThat(cache.stats().usedBytes()).isZero();
@@ -185,7 +192,7 @@ class BlockCacheTest {
             assertThat(table.get(key(7))).hasSize(100);
             assertThat(scan(table)).isEqualTo(KEYS);
             assertThat(cache.stats().usedBytes()).isZero();
-            assertThat(cache.stats().pinnedBytes()).isGreaterThan(1000);
+            assertThat(cache.stats().indexBytes()).isLessThan(1000);
         }
     }
 

@@ -169,7 +169,7 @@ class BlockTableDamageTest {
         writeTableOfThreeBlocks(Compression.NONE);
         int footer = sound.length - TableFormat.FOOTER_BYTES;
         byte[] newer = Arrays.copyOfRange(sound, footer, sound.length);
-        LittleEndian.putInt(newer, TableFormat.FOOTER_VERSION, 3);
+        LittleEndian.putInt(newer, TableFormat.FOOTER_VERSION, 4);
         LittleEndian.putInt(newer, TableFormat.FOOTER_CHECKSUM, TableFooter.checksum(newer));
         System.arraycopy(newer, 0, sound, footer, newer.length);
         Files.write(file, sound);
@@ -177,7 +177,7 @@ class BlockTableDamageTest {
         assertThat(BlockTable.recognises(Tables.DISK, file)).isTrue();
         assertThatThrownBy(() -> Tables.open(file, 0))
                 .isInstanceOf(UnsupportedFormatException.class)
-                .hasMessageContaining(file + " has table format version 3; this program knows versions up to 2");
+                .hasMessageContaining(file + " has table format version 4; this program knows versions up to 3");
     }
 
     private void writeTableOfThreeBlocks(Compression compression) throws IOException {
@@ -205,7 +205,7 @@ class BlockTableDamageTest {
 
     private BlockIndex index() throws IOException {
         try (BlockTable table = Tables.open(directory.resolve("sound"), 0)) {
-            return table.index();
+            return table.root().partition(table.file(), 0).index();
         }
     }
 

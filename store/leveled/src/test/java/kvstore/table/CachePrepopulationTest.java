@@ -153,7 +153,8 @@ class CachePrepopulationTest {
         Path path = directory.resolve("table" + tables.size());
         CachePrepopulation blocks = new CachePrepopulation(cache, heapAllowance, 0);
         try (AppendFile file = Tables.DISK.create(path)) {
-            BlockTableWriter writer = new BlockTableWriter(file, new TableOptions(4096, compression, 10), keys, blocks);
+            BlockTableWriter writer = new BlockTableWriter(
+                    file, new TableOptions(4096, compression, 10), keys, Tables.SMALL_GROUPS, blocks);
             for (int i = 0; i < keys; i++) {
                 Tables.add(writer, key(i), Optional.of(value(i)));
             }

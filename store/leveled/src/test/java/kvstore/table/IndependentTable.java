@@ -2,15 +2,19 @@ package kvstore.table;
 
 import com.github.luben.zstd.ZstdDecompressCtx;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.zip.CRC32C;
+import kvstore.filter.KeyHash;
 import net.jpountz.lz4.LZ4Factory;
 
 /**
@@ -28,12 +32,13 @@ final class IndependentTable {
     private byte[] last = new byte[0];
     private byte[] separator = new byte[0];
     private int contentBytes;
+    private int blocks;
 
     IndependentTable(Path path) throws IOException {
         file = ByteBuffer.wrap(Files.readAllBytes(path)).order(ByteOrder.LITTLE_ENDIAN);
         footer = file.capacity() - 48;
         require(file.getInt(footer + 44) == 0x3254564B, "magic");
-        require(file.getInt(footer + 36) == 2, "version");
+        require(file.getInt(footer + 36) == 2 || file.getInt(footer + 36) == 3, "version");
         CRC32C crc = new CRC32C();
         crc.update(file.slice(footer, 40));
         crc.update(file.slice(footer + 44, 4));
@@ -48,22 +53,105 @@ final class IndependentTable {
 
     /** Returns the entries, with an empty {@code Optional} for a tombstone. Fails on any deviation from the format. */
     NavigableMap<byte[], Optional<byte[]>> read() {
-        ByteBuffer entries = file.slice(index, properties - index);
-        int block = 0;
-        int blocks = 0;
+        if (file.getInt(footer + 36) == 2) {
+            require(readBlocks(0, file.slice(index, properties - index)) == filter, "end of the blocks");
+        } else {
+            readGroups();
+        }
+        readProperties();
+        return table;
+    }
+
+    /** A partition's record in the directory, and its entry in the top-level index. */
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Part(int blocks, int indexBytes, int checksum, byte[] separator, int blocksBytes) {}
+
+    private void readGroups() {
+        ByteBuffer directory = file.slice(filter, index - filter).order(ByteOrder.LITTLE_ENDIAN);
+        int[][] groups = new int[directory.getInt()][];
+        Arrays.setAll(groups, group ->
+                new int[] {directory.getInt(), directory.getInt(), directory.getInt(), directory.getInt()});
+        ByteBuffer top = file.slice(index, properties - index);
+        List<Part> parts = new ArrayList<>();
+        byte[] before = new byte[0];
+        while (top.hasRemaining()) {
+            before = joined(before, varint(top), take(top, varint(top)));
+            parts.add(new Part(directory.getInt(), directory.getInt(), directory.getInt(), before, varint(top)));
+        }
+        require(parts.get(0).separator.length == 0, "first separator of the top-level index");
+        int at = 0;
+        int first = 0;
+        for (int[] group : groups) {
+            byte[] lastBefore = last;
+            at = readPartitions(at, parts.subList(first, first + group[0]));
+            for (byte[] key : table.tailMap(lastBefore, false).keySet()) {
+                require(group[1] == 0 || isInFilter(key, at, group[1], group[2], group[3]), "bits of a key");
+            }
+            for (int page = 0; page < group[1]; page++, at += group[2]) {
+                require(directory.getInt() == crc(file.slice(at, group[2])), "page_crc");
+            }
+            first += group[0];
+        }
+        require(at == filter && first == parts.size() && !directory.hasRemaining(), "end of the groups");
+    }
+
+    /** Uses the implementation's hash function, which has tests of its own. */
+    private boolean isInFilter(byte[] key, int start, int pages, int pageBytes, int probes) {
+        long number = KeyHash.hash(key, 0, key.length);
+        int page = start + pageBytes * scaled(number * 0x9E3779B97F4A7C15L, pages);
+        long step = Long.rotateLeft(number, 32);
+        for (int probe = 0; probe < probes; probe++, number += step, step = Long.rotateLeft(step, 9)) {
+            int bit = scaled(number, 8 * pageBytes);
+            if ((file.get(page + bit / 8) >> (bit % 8) & 1) == 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static int scaled(long number, int range) {
+        return new BigInteger(Long.toUnsignedString(number))
+                .multiply(BigInteger.valueOf(range))
+                .shiftRight(64)
+                .intValueExact();
+    }
+
+    /** Reads the blocks and partitions of a group, and returns where they end. */
+    private int readPartitions(int start, List<Part> group) {
+        int block = start;
+        int at = start + group.stream().mapToInt(Part::blocksBytes).sum();
+        for (Part part : group) {
+            require(part.checksum == crc(file.slice(at, part.indexBytes)), "index_crc of a partition");
+            byte[] lastBefore = last;
+            int blocksBefore = blocks;
+            int end = readBlocks(block, file.slice(at, part.indexBytes));
+            require(end == block + part.blocksBytes && blocks - blocksBefore == part.blocks, "blocks of a partition");
+            require(
+                    block == 0 || Arrays.compareUnsigned(lastBefore, part.separator) < 0,
+                    "separator after the partition before");
+            require(
+                    Arrays.compareUnsigned(part.separator, table.higherKey(lastBefore)) <= 0,
+                    "separator before the partition");
+            block = end;
+            at += part.indexBytes;
+        }
+        return at;
+    }
+
+    /** Reads the blocks of one index, and returns where they end. */
+    private int readBlocks(int start, ByteBuffer entries) {
+        int block = start;
         while (entries.hasRemaining()) {
             byte[] next = joined(separator, varint(entries), take(entries, varint(entries)));
             int stored = varint(entries);
-            require(blocks == 0 ? next.length == 0 : Arrays.compareUnsigned(separator, next) < 0, "separators");
-            require(blocks == 0 || Arrays.compareUnsigned(last, next) < 0, "separator after the block before");
+            require(block == start ? next.length == 0 : Arrays.compareUnsigned(separator, next) < 0, "separators");
+            require(block == start || Arrays.compareUnsigned(last, next) < 0, "separator after the block before");
             separator = next;
             readBlock(block, stored);
             block += stored;
             blocks++;
         }
-        require(block == filter, "end of the blocks");
-        readProperties(blocks);
-        return table;
+        return block;
     }
 
     private void readBlock(int offset, int stored) {
@@ -121,7 +209,7 @@ final class IndependentTable {
         require(!content.hasRemaining() && !keys.hasRemaining() && !starts.hasRemaining(), "end of a block");
     }
 
-    private void readProperties(int blocks) {
+    private void readProperties() {
         ByteBuffer bytes = file.slice(properties, footer - properties).order(ByteOrder.LITTLE_ENDIAN);
         require(bytes.getLong() == table.size(), "entries");
         require(

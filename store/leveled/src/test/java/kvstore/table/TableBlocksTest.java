@@ -27,6 +27,9 @@ class TableBlocksTest {
     private TableFile file;
 
     @SuppressWarnings("NullAway.Init")
+    private Partition partition;
+
+    @SuppressWarnings("NullAway.Init")
     private BlockIndex index;
 
     @BeforeEach
@@ -36,8 +39,10 @@ class TableBlocksTest {
             model.put(Tables.bytes("key" + (100_000 + i)), Optional.of(new byte[100]));
         }
         TableOptions options = new TableOptions(4096, Compression.LZ4, 10);
-        file = TableFile.open(Tables.DISK, Tables.write(directory.resolve("table"), model, options));
-        index = IndexSection.load(file.path(), file.footer(), file.readIndex(), file.readProperties().blocks);
+        file = TableFile.open(
+                Tables.DISK, Tables.write(directory.resolve("table"), model, options, BlockTableWriter.UNPARTITIONED));
+        partition = TableRoot.read(file, file.readProperties()).partition(file, 0);
+        index = partition.index();
     }
 
     @AfterEach
@@ -72,7 +77,7 @@ class TableBlocksTest {
         assertThat(blocks.cached(3)).isSameAs(block);
         assertThat(cache.stats().usedBytes()).isEqualTo(block.length + BlockCache.ENTRY_BYTES);
 
-        cache.account(ENOUGH, 0); // leaves no capacity for blocks
+        evictEverything(cache);
         assertThat(cache.stats().usedBytes()).isZero();
         assertThat(blocks.cached(3)).isNull();
     }
@@ -86,7 +91,7 @@ class TableBlocksTest {
         assertThat(blocks.load(3)).isEqualTo(first);
         assertThat(blocks.cached(3)).isSameAs(first);
 
-        cache.account(ENOUGH, 0);
+        evictEverything(cache);
         assertThat(blocks.cached(3)).isNull();
     }
 
@@ -126,6 +131,15 @@ class TableBlocksTest {
     }
 
     private TableBlocks blocks(BlockCache cache) {
-        return new TableBlocks(file, index, Compression.LZ4, cache, counters);
+        CacheSlots<byte[]> slots = CacheSlots.forBlocks(cache.isEnabled() ? index.blocks() : 0, 0);
+        return new TableBlocks(file, partition, slots, Compression.LZ4, cache, counters);
+    }
+
+    /** Briefly leaves no capacity for blocks: one half is reserved, and the other pinned. */
+    private static void evictEverything(BlockCache cache) {
+        assertThat(cache.reserve(ENOUGH / 2)).isTrue();
+        cache.account(ENOUGH / 2, 0);
+        cache.account(-ENOUGH / 2, 0);
+        cache.unreserve(ENOUGH / 2);
     }
 }

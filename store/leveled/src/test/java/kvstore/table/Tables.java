@@ -23,6 +23,9 @@ final class Tables {
     /** Uses the minimum block size, to get many blocks. */
     static final TableOptions SMALL_BLOCKS = new TableOptions(TableOptions.MIN_BLOCK_BYTES, Compression.NONE, 10);
 
+    /** Ends a group after a few hundred keys, if a partition ends there. */
+    static final long SMALL_GROUPS = 3_000;
+
     private Tables() {}
 
     static NavigableMap<byte[], Optional<byte[]>> model() {
@@ -41,8 +44,14 @@ final class Tables {
 
     static Path write(Path file, NavigableMap<byte[], Optional<byte[]>> model, TableOptions options)
             throws IOException {
+        return write(file, model, options, SMALL_GROUPS);
+    }
+
+    /** @param groupBytes see {@link BlockTableWriter} */
+    static Path write(Path file, NavigableMap<byte[], Optional<byte[]>> model, TableOptions options, long groupBytes)
+            throws IOException {
         try (AppendFile out = DISK.create(file)) {
-            BlockTableWriter writer = new BlockTableWriter(out, options, model.size());
+            BlockTableWriter writer = new BlockTableWriter(out, options, model.size(), groupBytes, null);
             for (Map.Entry<byte[], Optional<byte[]>> entry : model.entrySet()) {
                 add(writer, entry.getKey(), entry.getValue());
             }

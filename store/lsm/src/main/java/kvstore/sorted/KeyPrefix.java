@@ -23,6 +23,9 @@ public final class KeyPrefix {
         if (length >= Long.BYTES) {
             return (long) BIG_ENDIAN.get(key, offset);
         }
+        if (length > 0 && offset + length >= Long.BYTES) { // the word that ends with these bytes
+            return (long) BIG_ENDIAN.get(key, offset + length - Long.BYTES) << (Byte.SIZE * (Long.BYTES - length));
+        }
         long number = 0;
         for (int i = 0; i < length; i++) {
             number |= (key[offset + i] & 0xFFL) << (56 - 8 * i);

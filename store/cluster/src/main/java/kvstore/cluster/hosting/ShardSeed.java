@@ -36,7 +36,7 @@ final class ShardSeed implements Closeable {
     private @Nullable GroupStore data;
 
     /**
-     * @param options those of the shards, so that all links to a table share its index and filter
+     * @param options those of the shards, so that all links to a table share its root
      * @param placement the placement version at which the shards started
      */
     ShardSeed(HostedGroup first, Path node, NodeIdentity identity, StoreOptions options, long placement) {

@@ -91,6 +91,7 @@ public final class ClusterNode implements Closeable {
             StoreOptions store,
             Closeable lock,
             NodeIdentity identity,
+            DirectoryFormat format,
             NodeResources shared,
             HostedGroup first,
             CloneWatch clones,
@@ -146,8 +147,10 @@ public final class ClusterNode implements Closeable {
         first.keepHouse();
         first.neighbours().linkMonitor().start(first.neighbours(), first.id());
         groups.scrubber().start();
-        VersionMonitor versions = new VersionMonitor(first.member(), settings, identity, directory, disk);
-        first.repeat("cannot mark the directory as incompatible with older releases", versions::markDirectory);
+        VersionMonitor versions = new VersionMonitor(first.member(), settings, identity);
+        first.repeat(
+                "cannot mark the directory as incompatible with older releases",
+                () -> format.raiseFor(first.member().settings()));
         first.repeat("cannot raise the cluster version", versions::check);
         first.repeat("cannot replicate this node's hold of the cluster version", settings::adoptStoredHold);
         housekeeping.repeat("cannot rebalance replicas or voters between nodes", balancer::look);
@@ -186,11 +189,13 @@ public final class ClusterNode implements Closeable {
                     shared.receiver().votingRight(),
                     addresses -> NodeStatuses.at(addresses, shared.receiver().contacts()),
                     System::nanoTime);
-            StoreOptions store = options.store()
-                    .withDisk(shared.diskCalls().over(options.store().disk()));
+            Disk disk = shared.diskCalls().over(options.store().disk());
+            DirectoryFormat format = new DirectoryFormat(identity, directory, disk);
+            StoreOptions store = options.store().withDisk(disk).withPartitioning(format::allowsPartitionedTables);
             HostedGroup first = new StartupRepair(files, identity, store, shared).openFirst();
             try {
-                return new ClusterNode(directory, options, store, lock, identity, shared, first, clones, joining);
+                return new ClusterNode(
+                        directory, options, store, lock, identity, format, shared, first, clones, joining);
             } catch (IOException | RuntimeException | Error e) {
                 try (first) {
                     throw e;

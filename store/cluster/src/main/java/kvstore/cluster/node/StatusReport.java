@@ -20,7 +20,6 @@ import kvstore.cluster.members.JoinDiagnosis;
 import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.peers.DiskFullState;
 import kvstore.cluster.placement.Balancer;
-import kvstore.cluster.placement.IndexMemory;
 import kvstore.cluster.placement.LeadershipTransfer;
 import kvstore.cluster.placement.PlacementSettings;
 import kvstore.cluster.state.ClusterVersion;
@@ -140,7 +139,6 @@ final class StatusReport implements Supplier<NodeStatus> {
         }
         status.setIndexBytes(HeapGauge.INDEXES.bytes())
                 .setMaxHeapBytes(Runtime.getRuntime().maxMemory());
-        IndexMemory.shortage(status).ifPresent(status::addWarnings);
         lockWarning().ifPresent(status::addWarnings);
         groups.all().forEach(group -> status.addAllWarnings(group.catchUpWarnings()));
         groups.all().forEach(group -> group.repair().history().warning().ifPresent(status::addWarnings));

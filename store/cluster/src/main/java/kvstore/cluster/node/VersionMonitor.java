@@ -1,8 +1,6 @@
 package kvstore.cluster.node;
 
-import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -16,7 +14,6 @@ import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.NodeStatus;
-import kvstore.io.Disk;
 import kvstore.net.v1.Write;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,33 +29,15 @@ final class VersionMonitor {
 
     private final GroupMember member;
     private final ClusterSettings settings;
-    private final Path directory;
-    private final Disk disk;
-    private NodeIdentity identity;
+    private final NodeIdentity identity;
 
     /** By member, the reason for its refusal. A member that stops stays refused until it reports a newer release. */
     private Map<Member, String> refused = Map.of();
 
-    VersionMonitor(GroupMember first, ClusterSettings settings, NodeIdentity identity, Path directory, Disk disk) {
+    VersionMonitor(GroupMember first, ClusterSettings settings, NodeIdentity identity) {
         this.member = first;
         this.settings = settings;
         this.identity = identity;
-        this.directory = directory;
-        this.disk = disk;
-    }
-
-    /** Raises the directory's format, so that a release that is too old refuses to start with it. Call periodically. */
-    void markDirectory() throws IOException {
-        Map<String, ByteString> applied = member.settings();
-        int format = ClusterVersion.isNewest(applied) ? NodeIdentity.NEWEST_FORMAT : NodeIdentity.FORMAT;
-        if (identity.format() < format) {
-            LOG.info(
-                    "raising the format of {}, which then needs release {} or later",
-                    directory,
-                    ClusterVersion.oldestRelease(applied));
-            identity.withFormat(format).write(directory, disk);
-            identity = identity.withFormat(format);
-        }
     }
 
     /** Call periodically. */

@@ -159,11 +159,6 @@ public final class Balancer {
             throw new IllegalArgumentException("sharding needs space for a second copy of the data; free up "
                     + ShardMap.megabytes(missingBytes) + " MiB on node " + name + ", or enlarge its disk");
         }
-        Optional<String> heap = IndexMemory.shortage(node);
-        if (heap.isPresent()) {
-            throw new IllegalArgumentException(
-                    "sharding needs memory for a second copy of the indexes; on node " + name + ", " + heap.get());
-        }
     }
 
     /** Returns how much space a node lacks for a second copy of its data above disk-warn; 0 if none, or if unknown. */

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
+import kvstore.StoreOptions;
 import kvstore.cluster.contacts.NodeIds;
 import kvstore.cluster.v1.FormatStatus;
 import kvstore.cluster.v1.NodeStatus;
@@ -54,6 +55,11 @@ public final class ClusterVersion {
     /** Returns whether the entries that are new in this release may be proposed, in any group of the cluster. */
     public static boolean isNewest(Map<String, ByteString> settings) {
         return of(settings) >= NEWEST;
+    }
+
+    /** Rules out partitioned tables unless the options decide: only a running node knows the cluster version. */
+    static StoreOptions restrict(StoreOptions options) {
+        return options.withPartitioning(options.partitioning().orElse(() -> false));
     }
 
     /** Returns the oldest release that can be a member of a cluster. */

@@ -140,8 +140,8 @@ public final class GroupStore implements Closeable {
     /** @param expiredAtOnce must be the same on every node */
     static GroupStore open(Path directory, StoreOptions options, ExpiryIndex.Step expiredAtOnce) throws IOException {
         SlotOwnership division = new SlotOwnership();
-        LocalStore store = (LocalStore) StorageEngine.named("leveled")
-                .open(directory, options.withDurability(Durability.NONE).withKeyFilter(division));
+        StoreOptions own = options.withDurability(Durability.NONE).withKeyFilter(division);
+        LocalStore store = (LocalStore) StorageEngine.named("leveled").open(directory, ClusterVersion.restrict(own));
         try {
             division.load(store);
             Progress progress = progress(store.get(PROGRESS));

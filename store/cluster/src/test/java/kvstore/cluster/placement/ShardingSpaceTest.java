@@ -26,25 +26,6 @@ class ShardingSpaceTest {
         assertThatNoException().isThrownBy(() -> Balancer.requireCanShard(node(0, 0)));
     }
 
-    @Test
-    void refusalNamesTheHeapThatTheIndexesNeed() {
-        assertThatIllegalArgumentException()
-                .isThrownBy(() -> Balancer.requireCanShard(withIndexes(150 << 20)))
-                .withMessageContainingAll("on node n2", "a heap of at least 600 MiB");
-    }
-
-    @Test
-    void indexesMayTakeAQuarterOfTheHeap() {
-        assertThatNoException().isThrownBy(() -> Balancer.requireCanShard(withIndexes(128 << 20)));
-    }
-
-    private static NodeStatus withIndexes(long bytes) {
-        return node(0, 0).toBuilder()
-                .setIndexBytes(bytes)
-                .setMaxHeapBytes(512 << 20)
-                .build();
-    }
-
     private static NodeStatus node(long freeBytes, long sizeBytes) {
         return NodeStatus.newBuilder()
                 .setNode("n2-0750d3")

@@ -46,11 +46,11 @@ import kvstore.net.Slots;
 final class BackupLoader {
     private static final int MAX_READERS = 4;
 
-    /** The heap that a reader needs for batches and caches, in addition to the indexes and filters of its shard. */
+    /** The heap that a reader needs for batches and caches. */
     private static final long READER_BYTES = 64L << 20;
 
-    /** Indexes and filters take about a fiftieth of a shard's size. This leaves a margin. */
-    private static final int DATA_BYTES_PER_HEAP_BYTE = 20;
+    /** A reader scans its shard once, so a larger block cache would only fill with indexes and filters. */
+    private static final long CACHE_BYTES = 8L << 20;
 
     private final StoredBackup backup;
     private final RestoreTarget target;
@@ -76,7 +76,7 @@ final class BackupLoader {
         this.target = target;
         this.groups = groups;
         this.scratch = scratch;
-        this.options = options;
+        this.options = options.withBlockCacheBytes(Math.min(options.blockCacheBytes(), CACHE_BYTES));
         this.listener = listener;
         groups.forEach((id, group) -> keysByGroup.put(id, group.getState().getKeys()));
     }
@@ -101,13 +101,8 @@ final class BackupLoader {
         }
     }
 
-    private int readerCount() {
-        long largestBytes = backup.groups().stream()
-                .mapToLong(part ->
-                        part.files().stream().mapToLong(Backup.StoredFile::size).sum())
-                .max()
-                .orElse(0);
-        long fitting = Runtime.getRuntime().maxMemory() / (READER_BYTES + largestBytes / DATA_BYTES_PER_HEAP_BYTE);
+    private static int readerCount() {
+        long fitting = Runtime.getRuntime().maxMemory() / READER_BYTES;
         return (int) Math.max(1, Math.min(MAX_READERS, fitting));
     }
 

@@ -63,13 +63,6 @@ groups:
         annotations:
           summary: "The disk of {{ $labels.instance }} is nearly full, or will be in four hours"
           description: "Free disk space, or delete keys. With full disks, the cluster rejects puts."
-      - alert: HeapTooSmall
-        expr: kvstore_index_bytes / kvstore_max_heap_bytes > 0.25
-        for: 10m
-        labels: {severity: warning}
-        annotations:
-          summary: "Indexes and filters take more than a quarter of the heap of {{ $labels.instance }}"
-          description: "They grow with the data. Restart the node with a larger heap; 'kv cluster status' names the size."
       - alert: SlowDisk
         expr: histogram_quantile(0.99, rate(kvstore_fsync_duration_seconds_bucket[5m])) > 0.1
         for: 10m

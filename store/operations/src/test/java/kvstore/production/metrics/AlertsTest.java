@@ -50,7 +50,6 @@ class AlertsTest {
             NodeBehind         | kvstore_entries_behind = ?                                              | 20000x30      | 0x24 20000x5
             DiskLow            | kvstore_disk_size_bytes = 1000x30; kvstore_disk_free_bytes = ?          | 190x30        | 210x30
             DiskLow            | kvstore_disk_size_bytes = 1000x30; kvstore_disk_free_bytes = ?          | 900-5x30      | 900-1x30
-            HeapTooSmall       | kvstore_max_heap_bytes = 1000x30; kvstore_index_bytes = ?               | 260x30        | 240x30
             SlowDisk           | FSYNC{le="0.1"} = ?; FSYNC{le="1"} = 0+100x30; FSYNC{le="+Inf"} = 0+100x30 | 0+98x30    | 0+100x30
             RequestsFail       | REQUESTS = 0+1000x30; kvstore_requests_failed_total{reason="unavailable"} = ? | 0+20x30 | 0+5x30
             ReplicasDiffer     | kvstore_replicas_differ = ?                                             | 0x29 1        | 0x30

@@ -1,0 +1,53 @@
+package kvstore.cluster.node;
+
+import com.google.protobuf.ByteString;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Map;
+import kvstore.cluster.members.NodeIdentity;
+import kvstore.cluster.state.ClusterVersion;
+import kvstore.io.Disk;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The format of a node's directory, which follows the {@link ClusterVersion}. A release that is too old refuses to
+ * start with it.
+ *
+ * <p><b>Threads.</b> One thread at a time raises the format; any thread may read it.
+ */
+final class DirectoryFormat {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryFormat.class);
+
+    private final Path directory;
+    private final Disk disk;
+    private volatile NodeIdentity identity;
+
+    DirectoryFormat(NodeIdentity identity, Path directory, Disk disk) {
+        this.identity = identity;
+        this.directory = directory;
+        this.disk = disk;
+    }
+
+    /** Durably raises the format to the one that the applied settings need. Call periodically. */
+    void raiseFor(Map<String, ByteString> applied) throws IOException {
+        int format = ClusterVersion.isNewest(applied) ? NodeIdentity.NEWEST_FORMAT : NodeIdentity.FORMAT;
+        if (identity.format() < format) {
+            LOG.info(
+                    "raising the format of {}, which then needs release {} or later",
+                    directory,
+                    ClusterVersion.oldestRelease(applied));
+            NodeIdentity raised = identity.withFormat(format);
+            raised.write(directory, disk);
+            identity = raised;
+        }
+    }
+
+    /**
+     * Returns whether tables may have format 3. Until then an older release may have to read them: after a rollback, or
+     * in a snapshot that this node sends.
+     */
+    boolean allowsPartitionedTables() {
+        return identity.format() >= NodeIdentity.NEWEST_FORMAT;
+    }
+}
