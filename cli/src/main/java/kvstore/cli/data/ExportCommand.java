@@ -107,7 +107,7 @@ public final class ExportCommand extends Subcommand {
         try (Cursor cursor = isolation.scan(context, store, KeyRange.all(), false);
                 ProgressDisplay progress = new ProgressDisplay(context, "export", OptionalLong.empty())) {
             while (cursor.next()) {
-                out.println(JsonLine.encode(cursor.key(), cursor.value(), ExportedDeadline.of(cursor, start)));
+                out.write(JsonLine.encode(cursor.key(), cursor.value(), ExportedDeadline.of(cursor, start)));
                 exported++;
                 if (exported % REPORT_EVERY == 0) {
                     progress.at(exported, 0);

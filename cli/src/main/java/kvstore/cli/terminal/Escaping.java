@@ -20,6 +20,14 @@ public final class Escaping {
 
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
+    private static final EscapeTable FIELD = new EscapeTable(character -> switch (character) {
+        case "\\" -> "\\\\";
+        case "\t" -> "\\t";
+        case "\n" -> "\\n";
+        case "\r" -> "\\r";
+        default -> character;
+    });
+
     private Escaping() {}
 
     /** Escapes bytes for display on a terminal. */
@@ -61,26 +69,11 @@ public final class Escaping {
      * Escapes bytes as one field of a tab-separated line. Bytes without an escape are copied unchanged.
      *
      * @param forTerminal whether to apply {@link #visible} as well
+     * @return possibly the same array
      */
     public static byte[] field(byte[] bytes, boolean forTerminal) {
-        int escapes = 0;
-        for (byte b : bytes) {
-            escapes += escapeLetter(b) == 0 ? 0 : 1;
-        }
-        byte[] field = Arrays.copyOf(bytes, bytes.length + escapes);
-        for (int from = 0, to = 0; escapes > 0 && from < bytes.length; from++) {
-            byte letter = escapeLetter(bytes[from]);
-            if (letter != 0) {
-                field[to++] = '\\';
-            }
-            field[to++] = letter == 0 ? bytes[from] : letter;
-        }
+        byte[] field = FIELD.apply(bytes);
         return forTerminal ? visible(field).getBytes(StandardCharsets.UTF_8) : field;
-    }
-
-    /** Returns the letter that follows the backslash in a byte's escape, or 0 if the byte has none. */
-    private static byte escapeLetter(byte b) {
-        return (byte) (b == '\\' ? '\\' : b > '\r' ? 0 : b == '\t' ? 't' : b == '\n' ? 'n' : b == '\r' ? 'r' : 0);
     }
 
     /** Escapes the unprintable characters that JSON allows in its strings. The document's meaning does not change. */

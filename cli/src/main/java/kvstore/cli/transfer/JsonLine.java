@@ -1,18 +1,20 @@
 package kvstore.cli.transfer;
 
+import com.google.gson.JsonPrimitive;
 import com.google.gson.Strictness;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
-import com.google.gson.stream.JsonWriter;
 import com.google.gson.stream.MalformedJsonException;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.StringReader;
-import java.io.StringWriter;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
+import kvstore.cli.terminal.EscapeTable;
 import kvstore.cli.terminal.Escaping;
 import kvstore.cli.terminal.Utf8;
 import org.jspecify.annotations.Nullable;
@@ -27,29 +29,58 @@ public final class JsonLine {
     private static final String TIME_TO_LIVE = "ttl_ms";
     private static final String DEADLINE = "expires_at_ms";
 
+    private static final byte[] KEY = utf8("{\"key\":\"");
+    private static final byte[] BINARY_KEY = utf8("{\"key" + BASE64 + "\":\"");
+    private static final byte[] VALUE = utf8("\",\"value\":\"");
+    private static final byte[] BINARY_VALUE = utf8("\",\"value" + BASE64 + "\":\"");
+    private static final byte[] END = utf8("\"}\n");
+
+    /** Gson's escapes. Its writer examines each character, which would take most of an export's time. */
+    private static final EscapeTable STRING = new EscapeTable(character -> {
+        String quoted = Escaping.json(new JsonPrimitive(character).toString());
+        return quoted.substring(1, quoted.length() - 1);
+    });
+
     private JsonLine() {}
 
-    /** Encodes an entry, without a trailing line feed. The line is safe to show on a terminal. */
-    public static String encode(byte[] key, byte[] value, Optional<Instant> deadline) throws IOException {
-        StringWriter text = new StringWriter(key.length + value.length + 32);
-        JsonWriter writer = new JsonWriter(text);
-        writer.beginObject();
-        write(writer, "key", key);
-        write(writer, "value", value);
-        if (deadline.isPresent()) {
-            writer.name(DEADLINE).value(deadline.get().toEpochMilli());
-        }
-        writer.endObject();
-        return Escaping.json(text.toString());
+    /** Encodes an entry, including the trailing line feed. The line is safe to show on a terminal. */
+    public static byte[] encode(byte[] key, byte[] value, Optional<Instant> deadline) {
+        byte[] keyText = escaped(key);
+        byte[] valueText = escaped(value);
+        return join(
+                keyText == null ? BINARY_KEY : KEY,
+                keyText == null ? Base64.getEncoder().encode(key) : keyText,
+                valueText == null ? BINARY_VALUE : VALUE,
+                valueText == null ? Base64.getEncoder().encode(value) : valueText,
+                deadline.isEmpty()
+                        ? END
+                        : utf8("\",\"" + DEADLINE + "\":" + deadline.get().toEpochMilli() + "}\n"));
     }
 
-    private static void write(JsonWriter writer, String name, byte[] bytes) throws IOException {
-        Optional<String> text = Utf8.decode(bytes);
-        if (text.isPresent()) {
-            writer.name(name).value(text.get());
-        } else {
-            writer.name(name + BASE64).value(Base64.getEncoder().encodeToString(bytes));
+    /** Returns the content of a JSON string, or {@code null} if the bytes are not UTF-8. */
+    private static byte @Nullable [] escaped(byte[] bytes) {
+        if (Utf8.isAscii(bytes)) {
+            return STRING.apply(bytes);
         }
+        return Utf8.decode(bytes).isEmpty()
+                ? null
+                : utf8(Escaping.json(new String(STRING.apply(bytes), StandardCharsets.UTF_8)));
+    }
+
+    private static byte[] join(byte[]... parts) {
+        int length = 0;
+        for (byte[] part : parts) {
+            length += part.length;
+        }
+        ByteBuffer line = ByteBuffer.allocate(length);
+        for (byte[] part : parts) {
+            line.put(part);
+        }
+        return line.array();
+    }
+
+    private static byte[] utf8(String text) {
+        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     /**

@@ -27,6 +27,9 @@ public final class TabLine {
 
     /** Any line may end up first in a file, where an import strips a byte order mark, and takes a brace for JSON. */
     private static boolean isMisreadAtTheStart(byte[] key) {
+        if (key.length == 0 || (key[0] > 0 && key[0] != '{')) {
+            return false;
+        }
         String start = new String(key, 0, Math.min(key.length, 4), StandardCharsets.ISO_8859_1);
         return start.startsWith("{")
                 || start.startsWith("\u00EF\u00BB\u00BF")

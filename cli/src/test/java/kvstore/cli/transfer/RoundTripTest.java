@@ -54,9 +54,9 @@ class RoundTripTest {
         PIPED,
         SHOWN;
 
-        byte[] line(byte[] key, byte[] value) throws IOException {
+        byte[] line(byte[] key, byte[] value) {
             return this == JSON
-                    ? (JsonLine.encode(key, value, Optional.empty()) + "\n").getBytes(UTF_8)
+                    ? JsonLine.encode(key, value, Optional.empty())
                     : TabLine.encode(key, value, this == SHOWN);
         }
     }

@@ -68,7 +68,12 @@ final class ColumnMapping {
     }
 
     private static boolean isNamedIn(List<String> row, String name) {
-        return row.stream().anyMatch(cell -> name.equalsIgnoreCase(cell.strip()));
+        for (String cell : row) {
+            if (name.equalsIgnoreCase(cell.strip())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isWholeRow(CsvOptions options) {
@@ -135,11 +140,21 @@ final class ColumnMapping {
             throw new IllegalArgumentException(
                     "a byte order mark shows that another file begins here; import each file separately");
         }
-        if (options.hasHeader() && header.stream().allMatch(name -> isNamedIn(cells, name))) {
+        if (options.hasHeader() && repeatsHeader(cells)) {
             throw new IllegalArgumentException(
                     "this row repeats the header; delete it, or if it is data, delete the header and pass --no-header");
         }
         return new ImportEntry(bytes(cells.get(key)), bytes(value == WHOLE_ROW ? json(cells) : cells.get(value)));
+    }
+
+    /** Runs for each row, where streams would cost more than parsing it. */
+    private boolean repeatsHeader(List<String> cells) {
+        for (String name : header) {
+            if (!isNamedIn(cells, name)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static IllegalArgumentException ambiguousSpace(String what) {
