@@ -19,7 +19,6 @@ sealed interface Action {
      *     newer entries after a conflict
      * @param parts per-key actions whose replies are summed, used if a cluster cannot execute this action atomically.
      *     Empty if atomicity is required
-     * @param readOnly whether the action is known to need no versions and to change nothing
      * @param advice appended to the error if the store rejects the write as invalid, which usually means too large
      */
     record OnEntries(
@@ -28,19 +27,23 @@ sealed interface Action {
             List<ByteString> watches,
             Function<WriteBuffer, Answer> decide,
             Supplier<List<OnEntries>> parts,
-            boolean readOnly,
+            Effect effect,
             String advice)
             implements Action {
         OnEntries(List<ByteString> reads, List<ByteString> finds, Function<WriteBuffer, Answer> decide) {
-            this(reads, finds, List.of(), decide, List::of, false, "");
+            this(reads, finds, List.of(), decide, List::of, Effect.ANY, "");
         }
 
-        OnEntries asReadOnly() {
-            return new OnEntries(reads, finds, watches, decide, parts, true, advice);
+        OnEntries with(Effect known) {
+            return new OnEntries(reads, finds, watches, decide, parts, known, advice);
         }
 
         OnEntries withAdvice(String text) {
-            return new OnEntries(reads, finds, watches, decide, parts, readOnly, text);
+            return new OnEntries(reads, finds, watches, decide, parts, effect, text);
+        }
+
+        boolean readOnly() {
+            return effect == Effect.NONE;
         }
 
         int keyCount() {
@@ -52,12 +55,21 @@ sealed interface Action {
         }
     }
 
+    /** What is known about the changes of an action before it runs. */
+    enum Effect {
+        /** It changes nothing, and needs no versions. */
+        NONE,
+        /** It changes a part of its only key's value, which the store rewrites whole. */
+        PATCH,
+        ANY
+    }
+
     /** A long-running action that is independent of adjacent commands. */
     record Slow(Supplier<CompletableFuture<Answer>> work) implements Action {}
 
     /** Returns an action with a fixed reply that does not access the store. */
     static OnEntries answer(Answer answer) {
-        return new OnEntries(List.of(), List.of(), draft -> answer).asReadOnly();
+        return new OnEntries(List.of(), List.of(), draft -> answer).with(Effect.NONE);
     }
 
     /** Returns a blind write: an action that reads nothing. */
@@ -73,6 +85,11 @@ sealed interface Action {
         return new OnEntries(keys, List.of(), decide);
     }
 
+    /** Returns an action with the effect {@link Effect#PATCH}. */
+    static OnEntries patch(ByteString key, Function<WriteBuffer, Answer> decide) {
+        return on(key, decide).with(Effect.PATCH);
+    }
+
     /** Returns an action that needs a key's existence and expiry, but not its value. */
     static OnEntries onPresence(ByteString key, Function<WriteBuffer, Answer> decide) {
         return onPresence(List.of(key), decide, List::of);
@@ -80,6 +97,6 @@ sealed interface Action {
 
     static OnEntries onPresence(
             List<ByteString> keys, Function<WriteBuffer, Answer> decide, Supplier<List<OnEntries>> parts) {
-        return new OnEntries(List.of(), keys, List.of(), decide, parts, false, "");
+        return new OnEntries(List.of(), keys, List.of(), decide, parts, Effect.ANY, "");
     }
 }

@@ -26,6 +26,20 @@ final class ContendedKeys {
 
     final OverlappingWrites overlapping = new OverlappingWrites();
 
+    private final boolean queuesPatches;
+
+    /**
+     * @param queuesPatches whether {@code APPEND} and {@code SETRANGE} queue without a conflict. Not for a cluster: a
+     *     run could wait there through an outage, and write long after its client has given up
+     */
+    ContendedKeys(boolean queuesPatches) {
+        this.queuesPatches = queuesPatches;
+    }
+
+    boolean queuesPatches() {
+        return queuesPatches;
+    }
+
     /** Retries a run once the earlier runs for the key have finished. */
     void enter(Key key, OptimisticBatch run) {
         enter(key, run, OptimisticBatch::again);

@@ -65,7 +65,21 @@ final class OptimisticBatch {
             RedisServer.Shared shared, ClientLoop loop, List<OnEntries> actions, Consumer<List<Answer>> done) {
         OptimisticBatch run = new OptimisticBatch(shared, loop, actions, done);
         run.isNewPipeline = actions.size() > 1;
-        run.read();
+        if (shared.contended().queuesPatches() && patchOneKey(actions)) {
+            // Each attempt copies the whole value several times, so concurrent patches share a write from the start.
+            shared.contended().enter(new ContendedKeys.Key(shared.claim(), actions.get(0).reads().get(0)), run);
+        } else {
+            run.read();
+        }
+    }
+
+    private static boolean patchOneKey(List<OnEntries> actions) {
+        for (OnEntries action : actions) {
+            if (action.effect() != Action.Effect.PATCH || !action.reads().equals(actions.get(0).reads())) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Merges the runs of several clients into one, evaluated on the first client's network thread. */

@@ -124,7 +124,7 @@ public final class RedisServer implements Closeable {
                 new Interpreter(commands(info)),
                 info,
                 new ClientMemory(maxClientBytes),
-                new ContendedKeys(),
+                new ContendedKeys(!(service instanceof PatientService)),
                 readers,
                 Claim.UNCHECKED);
         this.loops =

@@ -180,7 +180,7 @@ final class StringCommands {
 
     private static Action append(List<ByteString> words) {
         ByteString key = words.get(1);
-        return Action.on(key, draft -> {
+        return Action.patch(key, draft -> {
             Found entry = draft.get(key);
             ByteString value = entry.getValue().concat(words.get(2));
             draft.put(key, value, WriteBuffer.KEEP);

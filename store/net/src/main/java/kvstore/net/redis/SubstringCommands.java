@@ -58,7 +58,7 @@ final class SubstringCommands {
         if (!patch.isEmpty() && offset > Limits.MAX_VALUE_BYTES - patch.size()) {
             throw new CommandException("ERR string exceeds maximum allowed size (proto-max-bulk-len)");
         }
-        return Action.on(key, draft -> {
+        return Action.patch(key, draft -> {
             ByteString value = draft.get(key).getValue();
             if (!patch.isEmpty()) {
                 value = overwrite(value, (int) offset, patch);

@@ -71,7 +71,7 @@ final class TransactionCommands {
                 List.copyOf(watched.keySet()),
                 draft -> execute(draft, watched, actions),
                 List::of,
-                actions.stream().allMatch(OnEntries::readOnly),
+                actions.stream().allMatch(OnEntries::readOnly) ? Action.Effect.NONE : Action.Effect.ANY,
                 "");
     }
 
@@ -109,6 +109,6 @@ final class TransactionCommands {
             keys.forEach(key -> session.watch(key, draft.stamp(key)));
             return Answer.OK;
         };
-        return new OnEntries(List.of(), List.of(), keys, remember, List::of, true, "");
+        return new OnEntries(List.of(), List.of(), keys, remember, List::of, Action.Effect.NONE, "");
     }
 }

@@ -80,6 +80,7 @@ final class BatchDriver implements StoreService, Closeable {
     BatchDriver() throws IOException {
         CommandTable table = new CommandTable();
         table.add(StringCommands.all());
+        table.add(SubstringCommands.all());
         table.add(KeyCommands.all());
         table.add(CopyCommands.all());
         table.add(new TransactionCommands(table).all());
@@ -89,7 +90,7 @@ final class BatchDriver implements StoreService, Closeable {
                 new Interpreter(table),
                 new ServerInfo(new KeyCount(this, Runnable::run)),
                 new ClientMemory(Long.MAX_VALUE),
-                new ContendedKeys(),
+                new ContendedKeys(true),
                 Runnable::run,
                 Claim.UNCHECKED);
     }
