@@ -36,9 +36,10 @@ class ServerJvmIT {
         });
     }
 
-    @Test
-    void backupGetsTheOptimizingCompilerButNoServerOptions() throws Exception {
-        assertThat(flagsOfLaunchers("", "--data node backup serve"))
+    @ParameterizedTest
+    @ValueSource(strings = {"--data node backup serve", "scan serve"})
+    void bulkCommandGetsTheOptimizingCompilerButNoServerOptions(String arguments) throws Exception {
+        assertThat(flagsOfLaunchers("", arguments))
                 .allSatisfy(flags ->
                         assertThat(flags).contains("-XX:+UseSerialGC").doesNotContain("TieredStopAtLevel", KILL));
     }
