@@ -47,6 +47,12 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
      */
     private record Operation(ByteString key, @Nullable Value value, long version, boolean onCondition) {}
 
+    /** The cache of a write's reads exceeds this by one value at most. */
+    private static final int MAX_CACHED_BYTES = 4 << 20;
+
+    private static final int CACHED_ENTRY_BYTES = 128;
+    private static final Value ABSENT = new Value(ByteString.EMPTY, -1, VersionedValue.NEVER);
+
     private final KeyValueStore store;
     private final EntryVersions versions;
     private final Expirations expirations;
@@ -77,13 +83,10 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
     private long clockMillis;
     private Set<ByteString> conditionKeys = Set.of();
 
-    /**
-     * The key that the current write last read from the snapshot, and the result. Most writes read one key several
-     * times.
-     */
-    private @Nullable ByteString cachedKey;
+    /** What the current write has read from the snapshot. Its conditions, checks and changes each look up the same keys. */
+    private final Map<ByteString, Value> cached = new HashMap<>();
 
-    private @Nullable Value cachedValue;
+    private long cachedBytes;
 
     /** @param revision the last revision before this batch */
     PendingBatch(KeyValueStore store, EntryVersions versions, Expirations expirations, long revision) {
@@ -103,7 +106,7 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
      */
     void begin(Write write, @Nullable Snapshot view) {
         snapshot = view;
-        cachedKey = null;
+        clearCache();
         conditionKeys = write.getConditionsCount() == 0 ? Set.of() : new HashSet<>();
         for (int i = 0; i < write.getConditionsCount(); i++) {
             conditionKeys.add(write.getConditions(i).getKey());
@@ -134,11 +137,21 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
     }
 
     private @Nullable Value stored(ByteString key) throws IOException {
-        if (!key.equals(cachedKey)) {
-            cachedValue = read(key);
-            cachedKey = key;
+        Value value = cached.get(key);
+        if (value == null) {
+            if (cachedBytes > MAX_CACHED_BYTES) {
+                clearCache();
+            }
+            value = Objects.requireNonNullElse(read(key), ABSENT);
+            cached.put(key, value);
+            cachedBytes += CACHED_ENTRY_BYTES + value.value.size();
         }
-        return cachedValue;
+        return value.version == ABSENT.version ? null : value;
+    }
+
+    private void clearCache() {
+        cached.clear();
+        cachedBytes = 0;
     }
 
     private @Nullable Value read(ByteString key) throws IOException {
