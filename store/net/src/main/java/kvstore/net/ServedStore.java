@@ -14,6 +14,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import kvstore.Entry;
+import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Limits;
 import kvstore.Snapshot;
@@ -73,6 +74,7 @@ public final class ServedStore implements StoreService, Closeable {
     private final ServedTransactions transactions;
     private final ExecutorService validators = Workers.few("kv-validate");
     private final LatencyAverage readSpeed = new LatencyAverage();
+    private final LatencyAverage snapshotSpeed = new LatencyAverage();
     private final ExecutorService readers = Workers.few("kv-read");
     private final ExecutorService longWork = Workers.atMost(LONG_WORK_AT_ONCE, "kv-maintain");
 
@@ -259,6 +261,19 @@ public final class ServedStore implements StoreService, Closeable {
     @Override
     public CompletableFuture<Snapshot> snapshot(boolean forwarded) {
         return open(() -> checked(transactions.snapshot()), readers);
+    }
+
+    /** A Redis {@code SCAN} takes a snapshot for every few keys, so it is neither registered nor, if quick, handed off. */
+    @Override
+    public CompletableFuture<Snapshot> scanSnapshot(KeyRange range) {
+        return open(
+                () -> {
+                    long began = System.nanoTime();
+                    Snapshot snapshot = checked(store.snapshot());
+                    snapshotSpeed.done(began);
+                    return snapshot;
+                },
+                snapshotSpeed.isQuick() ? Runnable::run : readers);
     }
 
     private Snapshot checked(Snapshot snapshot) throws IOException {

@@ -43,31 +43,32 @@ public final class SnapshotGets {
     }
 
     private static void readAndClose(Snapshot snapshot, List<Request> gets, Consumer<Reply> answer) {
-        List<CompletableFuture<?>> replies = new ArrayList<>(gets.size());
+        List<CompletableFuture<?>> remote = new ArrayList<>();
         for (Request get : gets) {
-            // The list keeps only these dependent stages, so that it does not retain the values.
-            replies.add(find(snapshot, get.getGet().getKey().toByteArray()).handle((entry, failure) -> {
-                Callbacks.run(() -> answer.accept(failure == null ? reply(get, entry) : failed(get, failure)));
-                return get;
-            }));
+            try {
+                byte[] key = get.getGet().getKey().toByteArray();
+                CompletableFuture<@Nullable Entry> found = VersionedSnapshot.findRemote(snapshot, key);
+                if (found == null) {
+                    send(get, snapshot.find(key), null, answer);
+                } else {
+                    // The list keeps only these dependent stages, so that it does not retain the values.
+                    remote.add(found.handle((entry, failure) -> {
+                        send(get, entry, failure, answer);
+                        return get;
+                    }));
+                }
+            } catch (IOException | RuntimeException | Error e) {
+                send(get, null, e, answer);
+            }
         }
         Callbacks.whenDone(
-                CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new)),
+                CompletableFuture.allOf(remote.toArray(CompletableFuture<?>[]::new)),
                 (all, failure) -> close(snapshot));
     }
 
-    private static CompletableFuture<@Nullable Entry> find(Snapshot snapshot, byte[] key) {
-        CompletableFuture<@Nullable Entry> local = new CompletableFuture<>();
-        try {
-            CompletableFuture<@Nullable Entry> remote = VersionedSnapshot.findRemote(snapshot, key);
-            if (remote != null) {
-                return remote;
-            }
-            local.complete(snapshot.find(key));
-        } catch (IOException | RuntimeException | Error e) {
-            local.completeExceptionally(e);
-        }
-        return local;
+    /** Never throws, so each get has one reply. */
+    private static void send(Request get, @Nullable Entry entry, @Nullable Throwable failure, Consumer<Reply> answer) {
+        Callbacks.run(() -> answer.accept(failure == null ? reply(get, entry) : failed(get, failure)));
     }
 
     private static Reply reply(Request get, @Nullable Entry entry) {

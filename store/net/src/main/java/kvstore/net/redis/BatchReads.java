@@ -37,7 +37,7 @@ final class BatchReads {
     /** A snapshot is lost only when the node that holds it fails. */
     private static final int SNAPSHOT_ATTEMPTS = 3;
 
-    private final Map<ByteString, Found> found = new HashMap<>();
+    private final Map<ByteString, Found> found;
     private final Map<ByteString, Failure> failed = new HashMap<>();
     private final Set<ByteString> dropped = new HashSet<>();
 
@@ -55,7 +55,8 @@ final class BatchReads {
     private boolean readOnly;
     private int inOrder;
 
-    private BatchReads(@Nullable Executor snapshotReaders) {
+    private BatchReads(@Nullable Executor snapshotReaders, int expectedKeys) {
+        this.found = new HashMap<>(expectedKeys * 4 / 3 + 1);
         this.snapshotReaders = snapshotReaders;
     }
 
@@ -66,7 +67,7 @@ final class BatchReads {
      * @param done called on the thread that reads the last entry, possibly before this method returns
      */
     static void read(RedisServer.Shared shared, List<OnEntries> actions, Consumer<BatchReads> done) {
-        BatchReads reads = new BatchReads(null);
+        BatchReads reads = new BatchReads(null, keyCount(actions));
         reads.readOnly = actions.stream().allMatch(OnEntries::readOnly);
         if (reads.addAll(shared.service(), actions)) {
             reads.askForSlow(shared.service(), entries -> entries.addStamps(shared.service(), actions, done));
@@ -82,7 +83,7 @@ final class BatchReads {
 
     private static void readSnapshot(
             RedisServer.Shared shared, List<OnEntries> actions, int attempts, Consumer<BatchReads> done) {
-        BatchReads snapshot = new BatchReads(shared.readers());
+        BatchReads snapshot = new BatchReads(shared.readers(), keyCount(actions));
         var unused = snapshot.addAll(shared.service(), actions);
         snapshot.askForSlow(shared.service(), entries -> {
             if (attempts > 1 && entries.hasLostSnapshot()) {
@@ -91,6 +92,14 @@ final class BatchReads {
                 done.accept(entries);
             }
         });
+    }
+
+    private static int keyCount(List<OnEntries> actions) {
+        int keys = 0;
+        for (OnEntries action : actions) {
+            keys += action.keyCount();
+        }
+        return keys;
     }
 
     private boolean hasLostSnapshot() {
@@ -105,7 +114,7 @@ final class BatchReads {
         BatchReads later = null;
         for (OnEntries action : actions) {
             for (ByteString key : action.watches()) {
-                later = later == null ? new BatchReads(null) : later;
+                later = later == null ? new BatchReads(null, action.watches().size()) : later;
                 if (later.found.put(key, Found.getDefaultInstance()) == null && !key.isEmpty()) {
                     later.addSlow(
                             Get.newBuilder().setKey(key).setWithoutValue(true).setWithStamp(true));

@@ -51,7 +51,9 @@ record Command(String name, int arity, Set<String> flags, Keys keys, Preparation
     /** As {@link Preparation#prepare}. */
     Action prepare(List<ByteString> words, Session session) {
         Action action = preparation.prepare(words, session);
-        return flags.contains(READS) && action instanceof Action.OnEntries read ? read.with(Action.Effect.NONE) : action;
+        return flags.contains(READS) && action instanceof Action.OnEntries read
+                ? read.with(Action.Effect.NONE)
+                : action;
     }
 
     void checkArity(int words) {

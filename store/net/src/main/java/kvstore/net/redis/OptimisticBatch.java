@@ -67,7 +67,11 @@ final class OptimisticBatch {
         run.isNewPipeline = actions.size() > 1;
         if (shared.contended().queuesPatches() && patchOneKey(actions)) {
             // Each attempt copies the whole value several times, so concurrent patches share a write from the start.
-            shared.contended().enter(new ContendedKeys.Key(shared.claim(), actions.get(0).reads().get(0)), run);
+            shared.contended()
+                    .enter(
+                            new ContendedKeys.Key(
+                                    shared.claim(), actions.get(0).reads().get(0)),
+                            run);
         } else {
             run.read();
         }
@@ -75,7 +79,8 @@ final class OptimisticBatch {
 
     private static boolean patchOneKey(List<OnEntries> actions) {
         for (OnEntries action : actions) {
-            if (action.effect() != Action.Effect.PATCH || !action.reads().equals(actions.get(0).reads())) {
+            if (action.effect() != Action.Effect.PATCH
+                    || !action.reads().equals(actions.get(0).reads())) {
                 return false;
             }
         }

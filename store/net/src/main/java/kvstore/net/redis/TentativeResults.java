@@ -36,7 +36,7 @@ final class TentativeResults {
             int changesBefore = draft.changeCount();
             answers.add(decide(actions.get(i), draft));
             boolean atCommit = draft.changeCount() > 0 || i >= entries.inOrder();
-            draft.endCommand(atCommit);
+            draft.endCommand(atCommit && !entries.isAtomic()); // no write is based on a snapshot
             if (draft.changeCount() > changesBefore) {
                 writers.set(i);
             }
