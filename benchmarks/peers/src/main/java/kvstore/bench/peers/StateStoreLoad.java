@@ -58,7 +58,7 @@ final class StateStoreLoad {
         }
     }
 
-    private KeyValueStore<Bytes, byte[]> open(Path task) {
+    KeyValueStore<Bytes, byte[]> open(Path task) {
         Properties properties = new Properties();
         properties.put(StreamsConfig.APPLICATION_ID_CONFIG, "benchmark");
         properties.put(LeveledStores.BLOCK_CACHE_BYTES_CONFIG, 50L << 20);
