@@ -3,7 +3,6 @@ package kvstore.cli.data;
 import static kvstore.cli.command.FlagGroup.STORE;
 
 import java.io.IOException;
-import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.cli.command.CommandContext;
@@ -37,12 +36,9 @@ public final class CountCommand extends Subcommand {
     @Override
     public Integer call() throws IOException {
         KeyRange range = keys.range(prefix);
-        long count = 0;
-        try (KeyValueStore store = isolation.open(context);
-                Cursor cursor = isolation.scan(context, store, range, false)) {
-            while (cursor.next()) {
-                count++;
-            }
+        long count;
+        try (KeyValueStore store = isolation.open(context)) {
+            count = isolation.of(context).count(store, range);
         }
         context.out().println(Long.toString(count));
         if (count == 0) {

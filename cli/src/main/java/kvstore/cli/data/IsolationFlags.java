@@ -21,10 +21,11 @@ final class IsolationFlags {
     }
 
     Cursor scan(CommandContext context, KeyValueStore store, KeyRange range, boolean reverse) throws IOException {
+        return of(context).open(store, range, reader -> reverse ? reader.scanReverse(range) : reader.scan(range));
+    }
+
+    ScanIsolation of(CommandContext context) {
         ScanIsolation isolation = context.scanIsolation();
-        if (perServer && isolation == ScanIsolation.DOUBLE_COLLECT) {
-            isolation = ScanIsolation.DIRECT;
-        }
-        return isolation.open(store, range, reader -> reverse ? reader.scanReverse(range) : reader.scan(range));
+        return perServer && isolation == ScanIsolation.DOUBLE_COLLECT ? ScanIsolation.DIRECT : isolation;
     }
 }

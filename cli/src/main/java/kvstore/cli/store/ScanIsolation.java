@@ -12,8 +12,10 @@ import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
 import kvstore.Reader;
+import kvstore.Snapshot;
 import kvstore.io.Closing;
 import kvstore.net.Slots;
+import kvstore.net.client.RemoteSnapshot;
 import org.jspecify.annotations.Nullable;
 
 /** How a command's scan is made to show one instant. */
@@ -54,6 +56,26 @@ public enum ScanIsolation {
         } catch (IOException | RuntimeException | Error e) {
             Closing.after(e, resources);
             throw e;
+        }
+    }
+
+    /** Returns the number of keys that a range had at one instant. */
+    public long count(KeyValueStore store, KeyRange range) throws IOException {
+        if (this != SNAPSHOT) {
+            return count(open(store, range, reader -> reader.scan(range)));
+        }
+        try (Snapshot snapshot = store.snapshot()) {
+            return snapshot instanceof RemoteSnapshot remote ? remote.count(range) : count(snapshot.scan(range));
+        }
+    }
+
+    private static long count(Cursor cursor) throws IOException {
+        try (cursor) {
+            long count = 0;
+            while (cursor.next()) {
+                count++;
+            }
+            return count;
         }
     }
 

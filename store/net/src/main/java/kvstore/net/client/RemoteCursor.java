@@ -141,7 +141,17 @@ public final class RemoteCursor implements Cursor {
         }
     }
 
-    private void turnPage() throws IOException {
+    /** Reads all pages of a scan that has only {@linkplain #begin begun}, and returns the number of its entries. */
+    long count() throws IOException {
+        long count = 0;
+        while (!lastPage) {
+            ScanPage page = turnPage();
+            count += page.getCount() + page.getEntriesCount();
+        }
+        return count;
+    }
+
+    private ScanPage turnPage() throws IOException {
         if (ahead == null) {
             ahead = ask(); // kept if the wait fails: a second request would skip this page
         }
@@ -154,6 +164,7 @@ public final class RemoteCursor implements Cursor {
         position = 0;
         boolean isFirst = pageBytes == FIRST_PAGE_BYTES;
         ahead = lastPage || isFirst ? null : ask();
+        return page;
     }
 
     private CompletableFuture<ScanPage> ask() {

@@ -17,6 +17,7 @@ import kvstore.net.v1.OpenSnapshot;
 import kvstore.net.v1.ReadPoint;
 import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
+import kvstore.net.v1.ScanRequest;
 import kvstore.net.v1.SnapshotLease;
 import org.jspecify.annotations.Nullable;
 
@@ -111,12 +112,20 @@ public final class RemoteSnapshot implements VersionedSnapshot {
 
     @Override
     public Cursor scan(KeyRange range) throws IOException {
-        return scan(range, false);
+        return begin(Ranges.scan(range, false, id));
     }
 
     @Override
     public Cursor scanReverse(KeyRange range) throws IOException {
-        return scan(range, true);
+        return begin(Ranges.scan(range, true, id));
+    }
+
+    /** Returns the number of keys in a range, which the server counts. */
+    public long count(KeyRange range) throws IOException {
+        try (RemoteCursor cursor = begin(
+                Ranges.scan(range, false, id).toBuilder().setOnlyCount(true).build())) {
+            return cursor.count();
+        }
     }
 
     @Override
@@ -125,9 +134,9 @@ public final class RemoteSnapshot implements VersionedSnapshot {
         connection.leases().release(id);
     }
 
-    private Cursor scan(KeyRange range, boolean descending) throws IOException {
+    private RemoteCursor begin(ScanRequest request) {
         checkOpen();
-        return RemoteCursor.begin(connection, Ranges.scan(range, descending, id), isShard, timeout, this::watched);
+        return RemoteCursor.begin(connection, request, isShard, timeout, this::watched);
     }
 
     private <T> CompletableFuture<T> watched(CompletableFuture<T> answer) {

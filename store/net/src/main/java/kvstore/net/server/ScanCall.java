@@ -75,6 +75,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private @Nullable Snapshot ownView;
     private @Nullable Cursor cursor;
     private ReaderBudget.@Nullable Reader reader;
+    private boolean onlyCount;
     private long readBytes;
     private int largestValueBytes;
     private int shards;
@@ -116,8 +117,10 @@ final class ScanCall implements StreamObserver<ScanRequest> {
             if (continuesScan(request)) {
                 workers.execute(() -> send(page(request.getPageBytes())));
             } else {
-                send(failed(new IllegalArgumentException(
-                        "only the first message of a scan sets its range, direction and snapshot; start a new scan")));
+                send(
+                        failed(
+                                new IllegalArgumentException(
+                                        "only the first message of a scan sets its range, direction, snapshot and only_count; start a new scan")));
             }
             return;
         }
@@ -132,6 +135,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
     private boolean continuesScan(ScanRequest next) {
         return (!next.hasRange() || next.getRange().equals(firstRequest.getRange()))
                 && (!next.getDescending() || firstRequest.getDescending())
+                && (!next.getOnlyCount() || firstRequest.getOnlyCount())
                 && (next.getSnapshot() == 0 || next.getSnapshot() == firstRequest.getSnapshot());
     }
 
@@ -186,6 +190,7 @@ final class ScanCall implements StreamObserver<ScanRequest> {
             closeView();
             return;
         }
+        onlyCount = request.getOnlyCount();
         KeyRange range = Ranges.of(request.getRange());
         cursor = request.getDescending() ? view.scanReverse(range) : view.scan(range);
         shards = Slots.ofRange(range).isPresent()
@@ -215,7 +220,6 @@ final class ScanCall implements StreamObserver<ScanRequest> {
         int bytes = page.getSerializedSize();
         unreadBytes.addAndGet(bytes);
         memory.changed(bytes);
-        readBytes += bytes;
         if (reader != null) {
             reader.touch();
             reader.resize(bufferBytes());
@@ -235,12 +239,18 @@ final class ScanCall implements StreamObserver<ScanRequest> {
                 }
                 ByteString key = UnsafeByteOperations.unsafeWrap(cursor.key());
                 ByteString value = UnsafeByteOperations.unsafeWrap(cursor.value());
-                Entry.Builder entry = Entry.newBuilder().setKey(key).setValue(value);
-                cursor.timeToLive().ifPresent(left -> entry.setTtlMillis(left.toMillis()));
-                cursor.expiry().ifPresent(expiry -> entry.setDeadlineMillis(expiry.toEpochMilli()));
-                page.addEntries(entry);
+                if (onlyCount) {
+                    page.setCount(page.getCount() + 1);
+                } else {
+                    Entry.Builder entry = Entry.newBuilder().setKey(key).setValue(value);
+                    cursor.timeToLive().ifPresent(left -> entry.setTtlMillis(left.toMillis()));
+                    cursor.expiry().ifPresent(expiry -> entry.setDeadlineMillis(expiry.toEpochMilli()));
+                    page.addEntries(entry);
+                }
                 largestValueBytes = Math.max(largestValueBytes, value.size());
-                bytes += key.size() + value.size() + MessageSizes.CHANGE_OVERHEAD_BYTES;
+                int entryBytes = key.size() + value.size() + MessageSizes.CHANGE_OVERHEAD_BYTES;
+                bytes += entryBytes;
+                readBytes += entryBytes;
             }
             return page.build();
         } catch (IOException | RuntimeException | Error e) {
