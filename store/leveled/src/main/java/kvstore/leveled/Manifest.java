@@ -87,7 +87,7 @@ final class Manifest implements Closeable {
                     log.append(WriteBatchInternal.operations(record));
                 }
             }
-            log.mark();
+            log.markBeforePublishing();
         });
         return records.stream().mapToLong(WriteBatch::size).sum();
     }

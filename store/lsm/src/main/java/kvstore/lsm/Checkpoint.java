@@ -26,7 +26,7 @@ final class Checkpoint {
         Disk disk = source.disk();
         DataDirectory.publish(target, disk, FileNames.LOG, file -> {
             LogWriter.begin(file, tables.nextLog(), lastSequence + 1, lastSequence)
-                    .mark();
+                    .markBeforePublishing();
         });
         for (long number : tables.numbers()) {
             String name = FileNames.table(number);

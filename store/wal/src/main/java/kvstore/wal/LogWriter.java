@@ -268,6 +268,17 @@ public final class LogWriter implements Closeable {
         // exercise ends
     }
 
+    /**
+     * Like {@link #mark}, without its two fsyncs, for a file that is being {@linkplain DataDirectory#publish published}:
+     * that file is durable as a whole before it has a name. The writer must not be used afterwards.
+     */
+    public void markBeforePublishing() throws IOException {
+        write();
+        syncedTo = writtenTo.get();
+        putHeader(buffer, 0, 0, 0);
+        write();
+    }
+
     /** Returns the sequence number that the next operation will be assigned. */
     public long nextSequence() {
         return nextSequence;

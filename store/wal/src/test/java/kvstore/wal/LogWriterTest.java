@@ -40,6 +40,20 @@ class LogWriterTest {
     }
 
     @Test
+    void markBeforePublishingWritesTheSameBytesWithoutAnFsync() throws IOException {
+        LogHarness marked = LogHarness.begin();
+        LogHarness published = LogHarness.begin();
+        marked.writer.append(LogHarness.operations("a=1"));
+        published.writer.append(LogHarness.operations("a=1"));
+        published.disk.inject(Fault.at(1).on(OperationKind.FORCE));
+
+        marked.writer.mark();
+        published.writer.markBeforePublishing();
+
+        assertThat(published.disk.bytesOf(LogHarness.LOG)).isEqualTo(marked.disk.bytesOf(LogHarness.LOG));
+    }
+
+    @Test
     void aGroupOfSmallBatchesCostsOneWrite() throws IOException {
         LogHarness log = LogHarness.begin();
         int before = log.disk.operationCount();
