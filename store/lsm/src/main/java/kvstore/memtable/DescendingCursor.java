@@ -24,14 +24,18 @@ final class DescendingCursor extends MemtableCursor {
         if (to == null) {
             list.seekEnd(splice);
         } else {
-            list.seek(splice, to, 0, to.length);
+            list.seek(splice, 1, to, 0, to.length); // through the lane, because many scans read only one entry
         }
         return nodeBefore();
     }
 
     @Override
     int after(int current) {
-        list.stepBack(splice, keyArray(), keyLength());
+        if (splice.levels == Nodes.MAX_HEIGHT) {
+            list.stepBack(splice, keyArray(), keyLength());
+        } else {
+            list.seek(splice, keyArray(), 0, keyLength());
+        }
         return nodeBefore();
     }
 

@@ -191,7 +191,7 @@ final class SkipList {
     /**
      * Like {@link #seek(Splice, byte[], int, int)}, but may fill only the lowest {@code levels} levels of the splice.
      */
-    private int seek(Splice splice, int levels, byte[] key, int keyOffset, int keyLength) {
+    int seek(Splice splice, int levels, byte[] key, int keyOffset, int keyLength) {
         ExpressLane express = lane;
         if (levels > express.levelsBelow()) {
             return seek(splice, key, keyOffset, keyLength);

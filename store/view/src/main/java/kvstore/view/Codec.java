@@ -103,9 +103,17 @@ public interface Codec<T> {
     }
 
     private static String decodeString(byte[] bytes) {
+        String text = new String(bytes, UTF_8); // several times faster than a decoder, but replaces malformed bytes
+        if (text.indexOf('\uFFFD') >= 0) {
+            checkUtf8(bytes);
+        }
+        return text;
+    }
+
+    private static void checkUtf8(byte[] bytes) {
         ByteBuffer input = ByteBuffer.wrap(bytes);
         try {
-            return UTF_8.newDecoder().decode(input).toString();
+            UTF_8.newDecoder().decode(input);
         } catch (CharacterCodingException e) {
             throw new IllegalArgumentException("the bytes are not valid UTF-8: offset=" + input.position(), e);
         }

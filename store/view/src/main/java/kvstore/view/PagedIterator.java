@@ -54,14 +54,14 @@ final class PagedIterator<T> implements Iterator<T> {
 
     /** Changes no state, so that a call that failed can be repeated. */
     private Page readPage(Cursor cursor) throws IOException {
-        ArrayDeque<Map.Entry<byte[], byte[]>> entries = new ArrayDeque<>();
+        ArrayDeque<Map.Entry<byte[], byte[]>> entries = new ArrayDeque<>(pageEntries);
         long bytes = 0;
         while (entries.size() < pageEntries && bytes < MAX_PAGE_BYTES) {
             if (!cursor.next()) {
                 return new Page(entries, true);
             }
             byte[] key = cursor.key();
-            byte[] value = cursor.value();
+            byte[] value = decoder.valueOf(cursor);
             entries.add(Map.entry(key, value));
             bytes += (long) key.length + value.length;
         }

@@ -107,7 +107,8 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
 
     @Override
     public boolean isEmpty() {
-        return store.first(bounds.keys(), false, (key, value) -> key).isEmpty();
+        return store.first(bounds.keys(), false, new TypedStore.KeyDecoder<>(key -> key))
+                .isEmpty();
     }
 
     /** Counts the entries with a scan, which takes linear time. */
@@ -184,8 +185,12 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
 
     /** Keeps an entry whose stored value changes after the filter has accepted it. */
     boolean removeIf(Predicate<? super Map.Entry<K, V>> filter) {
-        Iterator<WriteThroughEntry> entries =
-                new PagedIterator<>(store, bounds.keys(), descending, WriteThroughEntry::new);
+        TypedStore.Decoder<WriteThroughEntry> decoder = (key, value) -> {
+            WriteThroughEntry entry = new WriteThroughEntry(key, value.clone()); // a codec may retain the array
+            entry.storedValue = value;
+            return entry;
+        };
+        Iterator<WriteThroughEntry> entries = new PagedIterator<>(store, bounds.keys(), descending, decoder);
         boolean removed = false;
         while (entries.hasNext()) {
             WriteThroughEntry entry = entries.next();
@@ -271,7 +276,7 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
     }
 
     private K keyAtEnd(boolean highest) {
-        return store.first(bounds.keys(), highest, this::decodeKey)
+        return store.first(bounds.keys(), highest, store.keyDecoder())
                 .orElseThrow(() -> new NoSuchElementException("the map is empty"));
     }
 
@@ -297,7 +302,7 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
 
     @Nullable
     K pollFirstKey() {
-        return store.poll(bounds.keys(), descending, this::decodeKey).orElse(null);
+        return store.poll(bounds.keys(), descending, store.keyDecoder()).orElse(null);
     }
 
     @Override
@@ -307,7 +312,7 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
 
     @Override
     public @Nullable K lowerKey(K key) {
-        return nearest(key, false, !descending, this::decodeKey);
+        return nearest(key, false, !descending, store.keyDecoder());
     }
 
     @Override
@@ -317,7 +322,7 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
 
     @Override
     public @Nullable K floorKey(K key) {
-        return nearest(key, true, !descending, this::decodeKey);
+        return nearest(key, true, !descending, store.keyDecoder());
     }
 
     @Override
@@ -327,7 +332,7 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
 
     @Override
     public @Nullable K ceilingKey(K key) {
-        return nearest(key, true, descending, this::decodeKey);
+        return nearest(key, true, descending, store.keyDecoder());
     }
 
     @Override
@@ -337,17 +342,13 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
 
     @Override
     public @Nullable K higherKey(K key) {
-        return nearest(key, false, descending, this::decodeKey);
+        return nearest(key, false, descending, store.keyDecoder());
     }
 
     /** @param reverse whether to search towards smaller stored keys */
     private <T> @Nullable T nearest(K key, boolean inclusive, boolean reverse, TypedStore.Decoder<T> decoder) {
         KeyRange candidates = bounds.keys().intersection(Bounds.after(store.encodeKey(key), inclusive, reverse));
         return store.first(candidates, reverse, decoder).orElse(null);
-    }
-
-    private K decodeKey(byte[] key, byte[] unusedValue) {
-        return store.decodeKey(key);
     }
 
     @Override
@@ -422,7 +423,7 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
     }
 
     Iterator<K> keyIterator() {
-        return new PagedIterator<>(store, bounds.keys(), descending, this::decodeKey);
+        return new PagedIterator<>(store, bounds.keys(), descending, store.keyDecoder());
     }
 
     Iterator<V> valueIterator() {
@@ -435,11 +436,12 @@ public final class StoreMap<K, V> extends AbstractMap<K, V> implements Concurren
 
     private final class WriteThroughEntry extends AbstractMap.SimpleEntry<K, V> {
         private final byte[] storedKey;
-        private byte[] storedValue;
+
+        /** The value that {@link #removeIf} expects in the store. */
+        private byte @Nullable [] storedValue;
 
         WriteThroughEntry(byte[] key, byte[] value) {
-            super(store.decodeKey(key), store.decodeValue(key, value.clone())); // a codec may retain the array
-            this.storedValue = value;
+            super(store.decodeKey(key), store.decodeValue(key, value));
             this.storedKey = key;
         }
 

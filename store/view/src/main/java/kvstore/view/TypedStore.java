@@ -36,7 +36,27 @@ final class TypedStore<K, V> {
 
     /** Decodes the parts of a stored key and value that the caller needs. */
     @FunctionalInterface
-    interface Decoder<T> extends BiFunction<byte[], byte[], T> {}
+    interface Decoder<T> extends BiFunction<byte[], byte[], T> {
+        /** Returns the value to pass to {@link #apply}. */
+        default byte[] valueOf(Cursor cursor) throws IOException {
+            return cursor.value();
+        }
+    }
+
+    /** A decoder that ignores the value, which is therefore not copied. */
+    record KeyDecoder<T>(Function<byte[], T> decode) implements Decoder<T> {
+        private static final byte[] NO_VALUE = {};
+
+        @Override
+        public T apply(byte[] key, byte[] unusedValue) {
+            return decode.apply(key);
+        }
+
+        @Override
+        public byte[] valueOf(Cursor cursor) {
+            return NO_VALUE;
+        }
+    }
 
     TypedStore(KeyValueStore store, KeySpace space, Codec<K> keys, Codec<V> values, Duration timeout) {
         this.store = Objects.requireNonNull(store, "store");
@@ -84,6 +104,10 @@ final class TypedStore<K, V> {
         return Arrays.compareUnsigned(encodeKey(one), encodeKey(other));
     }
 
+    Decoder<K> keyDecoder() {
+        return new KeyDecoder<>(this::decodeKey);
+    }
+
     K decodeKey(byte[] key) {
         return decode(keys, space.fromStored(key), "", key, "");
     }
@@ -123,7 +147,9 @@ final class TypedStore<K, V> {
         return scan(
                 range,
                 descending,
-                cursor -> cursor.next() ? Optional.of(decoder.apply(cursor.key(), cursor.value())) : Optional.empty());
+                cursor -> cursor.next()
+                        ? Optional.of(decoder.apply(cursor.key(), decoder.valueOf(cursor)))
+                        : Optional.empty());
     }
 
     /** Passes a cursor to the action, and closes it. */
@@ -146,7 +172,7 @@ final class TypedStore<K, V> {
                     return Optional.empty();
                 }
                 transaction.delete(cursor.key());
-                return Optional.of(decoder.apply(cursor.key(), cursor.value()));
+                return Optional.of(decoder.apply(cursor.key(), decoder.valueOf(cursor)));
             }
         });
     }

@@ -65,6 +65,17 @@ class CodecTest {
         }
     }
 
+    @Test
+    void storedReplacementCharacterIsNotMistakenForMalformedBytes() {
+        Codec<String> strings = Codec.strings();
+        byte[] valid = strings.encode("é\uFFFD");
+
+        assertThat(strings.decode(valid)).isEqualTo("é\uFFFD");
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> strings.decode(Arrays.copyOf(valid, valid.length - 1)))
+                .withMessage("the bytes are not valid UTF-8: offset=2");
+    }
+
     private static <T> void assertOrdered(Codec<T> codec, List<T> ascending) {
         assertThat(ascending.stream()
                         .map(codec::encode)
