@@ -213,6 +213,17 @@ class ReadFieldsIT {
                 .containsExactly(1, 2);
     }
 
+    @OnAllServers("ScanRequest.only_count")
+    void countingScanReturnsNumbersInsteadOfEntries(ServerKind kind) {
+        TextClient client = servers.client(kind);
+        List.of("$a", "$b", "$c").forEach(key -> client.put(key, "1"));
+
+        List<ScanPage> pages = client.scan(ALL_KEYS + "only_count: true page_bytes: 1", "");
+
+        assertThat(pages).extracting(ScanPage::getCount).containsExactly(1L, 2L);
+        assertThat(client.keys(pages)).isEmpty();
+    }
+
     @OnAllServers({"ScanRequest.range", "ScanRequest.descending", "ScanRequest.snapshot"})
     void laterMessageOfAScanMayRepeatButNotChangeTheFirst(ServerKind kind) {
         TextClient client = servers.client(kind);
