@@ -25,6 +25,7 @@ import kvstore.cluster.members.NodeIdentity;
 import kvstore.cluster.ratis.StoppedLog;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
+import kvstore.cluster.state.StoreIntegrity;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.Placement;
@@ -244,6 +245,7 @@ public final class StoppedNode {
                 while (cursor.next()) {
                     // Reading a block verifies its checksum.
                 }
+                StoreIntegrity.of(store).verifyTables(); // a scan reads no filter
                 return store;
             } catch (IOException | RuntimeException | Error e) {
                 try (store) {
