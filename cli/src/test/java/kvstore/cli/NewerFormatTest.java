@@ -40,7 +40,7 @@ class NewerFormatTest {
     void aTableOfANewerFormatIsNamedAndIsNoDamage() throws IOException {
         byte[] newer = Files.readAllBytes(table);
         int footer = newer.length - FOOTER_BYTES;
-        LittleEndian.putInt(newer, footer + VERSION, 3);
+        LittleEndian.putInt(newer, footer + VERSION, 4);
         LittleEndian.putInt(
                 newer,
                 footer + CHECKSUM,
@@ -53,7 +53,7 @@ class NewerFormatTest {
                     .isEqualTo(4);
             assertThat(run.errors())
                     .as(command)
-                    .contains(table + " has table format version 3; this program knows versions up to 2")
+                    .contains(table + " has table format version 4; this program knows versions up to 3")
                     .hasLineCount(1);
         }
         assertThat(Files.readAllBytes(table)).isEqualTo(newer);

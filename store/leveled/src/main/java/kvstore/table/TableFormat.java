@@ -49,6 +49,7 @@ final class TableFormat {
     /** The writer ends a partition after this many blocks, or once their content has {@link #PARTITION_BYTES}. */
     static final int PARTITION_BLOCKS = 128;
 
+    /** With the largest possible block added, a partition must still be within the readers' limit for one block. */
     static final int PARTITION_BYTES = 1 << 20;
 
     /** The maximum size of a page of the filter. */
