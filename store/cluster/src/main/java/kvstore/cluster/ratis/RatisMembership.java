@@ -133,9 +133,7 @@ final class RatisMembership {
 
     /** Fails if another leader has changed the members in the meantime, because the step might then be too large. */
     private void compareAndSet(Configuration expected, Configuration wanted) throws IOException {
-        // Ratis detects a change by comparing only IDs and priorities, so a new address alone needs a different
-        // priority.
-        int priority = division.getPeer().getPriority() == 0 ? 1 : 0;
+        int priority = priorityFor(expected, wanted);
         SetConfigurationRequest.Arguments arguments = SetConfigurationRequest.Arguments.newBuilder()
                 .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
                 .setServersInCurrentConf(RatisPeers.of(expected.voters(), priority))
@@ -162,6 +160,18 @@ final class RatisMembership {
                 throw new MemberUnreachableException(e);
             }
         }
+    }
+
+    /**
+     * Ratis detects a change by comparing only IDs and priorities, so a new address alone needs a different priority. A
+     * change of the number of voters keeps it: an outgoing voter retains the old one, and a leader yields to a higher one.
+     */
+    private int priorityFor(Configuration expected, Configuration wanted) {
+        int current = division.getPeer().getPriority();
+        if (expected.voters().size() != wanted.voters().size()) {
+            return current;
+        }
+        return current == 0 ? 1 : 0;
     }
 
     private static List<String> idsOf(Configuration members) {

@@ -34,6 +34,8 @@ import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.util.MemoizedCheckedSupplier;
 import org.apache.ratis.util.ProtoUtils;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A member's Ratis RPC implementation. Log replication uses a persistent connection in {@link LogSender}. All other
@@ -42,6 +44,7 @@ import org.apache.ratis.util.ProtoUtils;
  * <p><b>Threads.</b> Thread-safe. The RPC methods block until the response arrives.
  */
 final class Transport implements RaftServerRpc {
+    private static final Logger LOG = LoggerFactory.getLogger(Transport.class);
     private static final int PAUSE_MILLIS = 20;
 
     private final RaftServer server;
@@ -271,11 +274,23 @@ final class Transport implements RaftServerRpc {
                 ask(MessageKind.SNAPSHOT, request, request.getServerRequest()).input());
     }
 
+    /**
+     * Reports a failure as a refusal, so that the leadership transfer times out. After an early exception, Ratis would never
+     * end the transfer, and would reject writes for the rest of the term.
+     */
     @Override
-    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
-            throws IOException {
-        return StartLeaderElectionReplyProto.parseFrom(
-                ask(MessageKind.ELECTION, request, request.getServerRequest()).input());
+    public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request) {
+        RaftRpcRequestProto header = request.getServerRequest();
+        try {
+            return StartLeaderElectionReplyProto.parseFrom(
+                    ask(MessageKind.ELECTION, request, header).input());
+        } catch (IOException | RuntimeException e) {
+            LOG.info(
+                    "cannot ask {} to become the leader: {}",
+                    header.getReplyId().toStringUtf8(),
+                    e.getMessage());
+            return StartLeaderElectionReplyProto.getDefaultInstance();
+        }
     }
 
     private Connection.Received ask(MessageKind kind, MessageLite request, RaftRpcRequestProto header)

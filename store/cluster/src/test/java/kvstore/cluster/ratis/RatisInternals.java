@@ -9,6 +9,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import kvstore.cluster.group.GroupMember;
@@ -105,6 +107,16 @@ public final class RatisInternals {
                         (self, method, arguments) -> method.getName().equals("data")
                                 ? data
                                 : ReflectionSupport.invokeMethod(method, division.getStateMachine(), arguments)));
+    }
+
+    /** Makes a member's background tasks end before their caller continues, as they may on a busy machine. */
+    static void runTasksAtOnce(GroupMember member) throws Exception {
+        RaftServer.Division division = divisionOf(member);
+        Object threads = field(division, "serverExecutor");
+        Executor caller = Runnable::run;
+        InvocationHandler handler = (self, method, arguments) -> ReflectionSupport.invokeMethod(
+                method, method.getName().equals("execute") ? caller : threads, arguments);
+        set(division.getClass(), division, "serverExecutor", proxy(ExecutorService.class, handler));
     }
 
     /** Runs an action while the member is processing neither entries nor a snapshot notification. */

@@ -18,6 +18,9 @@ import kvstore.cluster.v1.Member;
 import kvstore.consensus.MemberUnreachableException;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerProto;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -43,6 +46,25 @@ class RatisMembershipIT {
                 group.change(List.of(moved), List.of());
 
                 assertThat(group.leader().members()).containsExactly(moved);
+            }
+        }
+    }
+
+    /** A leader would try to transfer its leadership to an outgoing voter of a higher priority, and block writes meanwhile. */
+    @Test
+    void outgoingVoterHasThePriorityOfTheOthers() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            group.startAll();
+            RaftServer.Division leader = RatisInternals.divisionOf(group.elect("n1"));
+            for (int voters = 2; voters >= 1; voters--) {
+                group.change(group.members().subList(0, voters), List.of());
+
+                long jointIndex = leader.getRaftConf().getLogEntryIndex() - 1;
+                RaftConfigurationProto joint =
+                        leader.getRaftLog().get(jointIndex).getConfigurationEntry();
+                assertThat(joint.getOldPeersList())
+                        .extracting(RaftPeerProto::getPriority)
+                        .containsOnly(joint.getPeers(0).getPriority());
             }
         }
     }
@@ -170,6 +192,25 @@ class RatisMembershipIT {
             assertThat(RecordedMembers.of(group.directoryOf("n1"), id))
                     .containsExactly(Peers.of(group.members().get(0)), Peers.of(learner));
             assertThat(RecordedMembers.votersOf(group.directoryOf("n1"), id)).containsExactly("n1");
+        }
+    }
+
+    @Test
+    void leaderAcceptsWritesAfterATransferThatFailsAtOnce() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3, ClusterTiming.DEFAULT)) {
+            group.startAll();
+            GroupMember leader = group.elect("n1");
+            group.write(TestGroup.put("key", "before"));
+            group.member("n3").reach(leader.lastIndex()).get();
+            group.stop("n3");
+            RatisInternals.runTasksAtOnce(leader);
+            // GroupMember.handOver would first append an entry, and n3 is notified only if it has all entries.
+            RatisMember<?, ?> log = (RatisMember<?, ?>) RatisInternals.field(leader, "log");
+
+            assertThatIOException().isThrownBy(() -> log.handOver("n3"));
+            group.write(TestGroup.put("key", "after"));
+
+            assertThat(TestGroup.get(group.leader(), "key")).isEqualTo("after");
         }
     }
 
