@@ -352,20 +352,27 @@ final class LogSender extends LogAppenderBase {
         switch (reply.getResult()) {
             case SUCCESS -> {
                 getLeaderState().onFollowerCommitIndex(getFollower(), reply.getFollowerCommit());
+                getFollower().updateNextIndex(reply.getMatchIndex() + 1);
                 if (getFollower().updateMatchIndex(reply.getMatchIndex())) {
-                    getFollower().updateNextIndex(reply.getMatchIndex() + 1);
                     getLeaderState().onFollowerSuccessAppendEntries(getFollower());
                     if (votes()) {
                         order.answered(this);
                     }
                 }
             }
-            case INCONSISTENCY ->
-                getFollower().setNextIndex(getNextIndexForInconsistency(firstSent, reply.getNextIndex()));
+            case INCONSISTENCY -> getFollower().setNextIndex(nextIndexAfterRejection(firstSent, reply.getNextIndex()));
             case NOT_LEADER -> onFollowerTerm(reply.getTerm());
             default -> throw new IllegalStateException("unknown response type: " + reply);
         }
         getLeaderState().onAppendEntriesReply(this, reply);
+    }
+
+    /**
+     * After a heartbeat, Ratis would never go back to acknowledged entries. A follower whose corrupt log has lost some would
+     * lack them until the next write.
+     */
+    private long nextIndexAfterRejection(long firstSent, long requested) {
+        return firstSent == RaftLog.INVALID_LOG_INDEX ? requested : getNextIndexForInconsistency(firstSent, requested);
     }
 
     /** Notifies a follower that needs purged entries to fetch a snapshot. Repeated calls poll its progress. */

@@ -7,6 +7,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kvstore.cluster.group.GroupMember;
+import kvstore.io.FileTree;
+import kvstore.io.RealDisk;
 import kvstore.repeat.LongTest;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Replication to a follower, n3, that returns while the leader's log is purged or unreadable. */
+/** Replication to a follower, n3, that returns without its last entries, or while the leader's log is purged or unreadable. */
 @LongTest
 @Timeout(600)
 class LogSenderIT {
@@ -69,6 +71,28 @@ class LogSenderIT {
             assertFollowerCompletesTheQuorum(group);
 
             assertThat(group.copies()).as("snapshot transfers").isZero();
+        }
+    }
+
+    /** The watermark lags, so a member may start although corruption has taken its last entries. */
+    @Test
+    void idleLeaderResendsEntriesThatAFollowerHasAcknowledgedAndLost() throws Exception {
+        try (TestGroup group = new TestGroup(directory, 3)) {
+            stopFollower(group);
+            group.copyFiles("n3", "earlier");
+            group.start("n3");
+            group.write(TestGroup.put("lost", "1"));
+            long last = group.leader().lastIndex();
+            group.member("n3").reach(last).get();
+            group.stop("n3");
+            Watermark.remove(group.directoryOf("n3"), RealDisk.instance());
+            FileTree.delete(group.directoryOf("n3"));
+            group.copyFiles("earlier", "n3");
+
+            group.start("n3");
+
+            group.member("n3").reach(last).get();
+            assertThat(TestGroup.get(group.member("n3"), "lost")).isEqualTo("1");
         }
     }
 
