@@ -73,7 +73,8 @@ class StoreWithoutLogIT {
             write(store, 1);
             int before = disk.operationCount();
             store.flush();
-            return disk.history().operations().subList(before, disk.operationCount()).stream()
+            int after = disk.operationCount();
+            return disk.history().operations().subList(before, after).stream()
                     .filter(operation -> operation.kind() == OperationKind.FORCE
                             || operation.kind() == OperationKind.FORCE_DIRECTORY)
                     .count();

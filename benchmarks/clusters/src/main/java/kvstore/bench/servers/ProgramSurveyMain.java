@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
@@ -141,6 +142,7 @@ public final class ProgramSurveyMain {
         survey.compare("Java client; Lettuce", in -> SurveyClient.ours(LAUNCHER, in), SurveyClient::lettuce, REQUESTS);
         survey.compare("jetcd, one node; etcd", in -> SurveyClient.node(LAUNCHER, in), SurveyClient::etcd, REQUESTS);
         System.out.printf(
+                Locale.ROOT,
                 "%nOne run after a warm-up, beside Redis %s and etcd %s. %s%n",
                 ProgramVersion.of("redis-server"),
                 ProgramVersion.of("etcd"),
