@@ -85,6 +85,6 @@ public final class EscapeTable {
 
     /** Sets the top bit of the lowest byte that is less than the limit, and possibly of higher bytes. */
     private static long below(long word, int limit) {
-        return (word - EACH * limit) & ~word & (EACH * 0x80);
+        return (word - EACH * limit) & ~word & (EACH << 7);
     }
 }
