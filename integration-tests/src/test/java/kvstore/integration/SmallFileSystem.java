@@ -35,7 +35,9 @@ public final class SmallFileSystem implements Closeable {
 
     /** Mounts a file system of the given size, if this machine permits it. */
     public static Optional<SmallFileSystem> tryMount(Path mountPoint, int mebibytes) throws IOException {
-        int status = run("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", mountPoint.toString());
+        // By default, all users may write to a tmpfs, and root refuses to keep a store there.
+        int status =
+                run("mount", "-t", "tmpfs", "-o", "mode=755,size=" + mebibytes + "m", "tmpfs", mountPoint.toString());
         return status == 0 ? Optional.of(new SmallFileSystem(mountPoint)) : Optional.empty();
     }
 
