@@ -17,7 +17,6 @@ import kvstore.ReadSet;
 import kvstore.WriteBatchInternal;
 import kvstore.codec.OperationCursor;
 import kvstore.codec.Operations;
-import kvstore.directory.Lagged;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,6 +3,7 @@ package kvstore.integration;
 import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
+import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.name;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
@@ -124,7 +125,7 @@ class LayersIT {
             .optionalLayer("sorted")
             .definedBy("kvstore.sorted..")
             .optionalLayer("simple")
-            .definedBy("kvstore.simple..", "kvstore.own.map", "kvstore.own.lsm")
+            .definedBy("kvstore.simple..", "kvstore.own.map", "kvstore.own.lsm", "kvstore.naive.tables")
             .optionalLayer("map")
             .definedBy("kvstore.map..")
             .optionalLayer("wal")
@@ -152,6 +153,8 @@ class LayersIT {
             // The Raft server of week 8 connects the teaching server to the Raft node.
             .ignoreDependency(
                     resideInAPackage("kvstore.simple.raft"), resideInAnyPackage("kvstore.raft", "kvstore.raft.store"))
+            // A recovery compares the positions that stopped nodes report.
+            .ignoreDependency(resideInAPackage("kvstore.production.recovery"), name("kvstore.consensus.LogPosition"))
             .whereLayer("course")
             .mayNotBeAccessedByAnyLayer()
             .whereLayer("cli")

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import kvstore.KeyValueStore;
 import kvstore.codec.Operations;
 import kvstore.directory.Expiry;
-import kvstore.directory.Lagged;
+import kvstore.txn.Lagged;
 
 /** Converts TTLs to absolute deadlines for a leader's write, because a relative TTL would restart on each standby. */
 final class Deadlines {

@@ -23,10 +23,10 @@ import kvstore.WriteBatch;
 import kvstore.WriteBatchInternal;
 import kvstore.codec.ExpiringValue;
 import kvstore.codec.Operations;
-import kvstore.directory.Lagged;
 import kvstore.net.v1.Change;
 import kvstore.net.v1.Write;
 import kvstore.net.watches.RecentChanges.Made;
+import kvstore.txn.Lagged;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,7 +16,6 @@ import java.util.function.Function;
 import kvstore.Cursor;
 import kvstore.KeyRange;
 import kvstore.KeyValueStore;
-import kvstore.directory.Lagged;
 import kvstore.net.v1.Event;
 import kvstore.net.v1.Failure;
 import kvstore.net.v1.Write;
@@ -26,6 +25,7 @@ import kvstore.net.watches.VersionedEntries;
 import kvstore.net.watches.WatchedEntries;
 import kvstore.net.watches.WatchedKeys;
 import kvstore.txn.CommitTracker;
+import kvstore.txn.Lagged;
 import org.jspecify.annotations.Nullable;
 
 /**

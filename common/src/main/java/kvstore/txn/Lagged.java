@@ -1,4 +1,4 @@
-package kvstore.directory;
+package kvstore.txn;
 
 import java.time.Instant;
 import kvstore.KeyValueStore;
