@@ -89,7 +89,7 @@ final class TablePartitions {
         if (admitted && partitions.compareAndSet(partition, null, read)) {
             cache.put(partitions, partition, read);
         } else {
-            read.slots().close(); // nobody would find its blocks again
+            read.slots().close(); // its cached blocks would be unreachable
         }
         return read;
     }
