@@ -360,19 +360,15 @@ final class LogSender extends LogAppenderBase {
                     }
                 }
             }
-            case INCONSISTENCY -> getFollower().setNextIndex(nextIndexAfterRejection(firstSent, reply.getNextIndex()));
+            case INCONSISTENCY -> {
+                Rejection rejection = new Rejection(firstSent, reply.getNextIndex());
+                long endOfLog = getRaftLog().getNextIndex();
+                getFollower().setNextIndex(rejection.nextIndex(matchIndex(), endOfLog));
+            }
             case NOT_LEADER -> onFollowerTerm(reply.getTerm());
             default -> throw new IllegalStateException("unknown response type: " + reply);
         }
         getLeaderState().onAppendEntriesReply(this, reply);
-    }
-
-    /**
-     * After a heartbeat, Ratis would never go back to acknowledged entries. A follower whose corrupt log has lost some would
-     * lack them until the next write.
-     */
-    private long nextIndexAfterRejection(long firstSent, long requested) {
-        return firstSent == RaftLog.INVALID_LOG_INDEX ? requested : getNextIndexForInconsistency(firstSent, requested);
     }
 
     /** Notifies a follower that needs purged entries to fetch a snapshot. Repeated calls poll its progress. */
