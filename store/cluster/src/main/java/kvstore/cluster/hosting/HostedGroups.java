@@ -53,6 +53,10 @@ public final class HostedGroups implements Closeable {
     private static final int STORE_THREADS = 2;
 
     private static final int MEMTABLES = 4;
+
+    /** The memtables of all shards take at most a quarter of the heap. */
+    private static final int HEAP_DIVISOR = 4;
+
     private static final int THREADS = 4;
 
     private final Path node;
@@ -135,8 +139,9 @@ public final class HostedGroups implements Closeable {
             return;
         }
         if (stores == null) {
-            stores = StoreResources.create(
-                    options.blockCacheBytes(), Math.max(1 << 20, MEMTABLES * options.memtableBytes()), STORE_THREADS);
+            long memtableBytes = Math.min(
+                    MEMTABLES * options.memtableBytes(), Runtime.getRuntime().maxMemory() / HEAP_DIVISOR);
+            stores = StoreResources.create(options.blockCacheBytes(), Math.max(1 << 20, memtableBytes), STORE_THREADS);
         }
         List<PlacedGroup> begun = Bootstrap.begun(placement);
         for (long beginning : begun.stream().mapToLong(Bootstrap::of).distinct().toArray()) {

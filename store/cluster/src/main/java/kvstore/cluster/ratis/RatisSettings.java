@@ -16,9 +16,9 @@ final class RatisSettings {
     /**
      * The size of a log segment. Only whole segments are purged, and never the newest. Ratis keeps the newest segment
      * in memory and caches as much again of older ones, so a node with replicas of nine groups needs up to eighteen
-     * times this size.
+     * times this size. A heap below 400 MiB therefore gets smaller segments.
      */
-    static final long SEGMENT_BYTES = 4 << 20;
+    static final long SEGMENT_BYTES = Math.min(4 << 20, Runtime.getRuntime().maxMemory() / 100);
 
     /**
      * Preallocation step. Kept small, because appends wait while the zeros are written and many groups may start
