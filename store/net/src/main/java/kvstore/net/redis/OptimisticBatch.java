@@ -2,6 +2,7 @@ package kvstore.net.redis;
 
 import com.google.protobuf.ByteString;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -44,6 +45,8 @@ final class OptimisticBatch {
      * retry.
      */
     private @Nullable Runnable endOfTurn;
+
+    private boolean finished;
 
     private OptimisticBatch(
             RedisServer.Shared shared, ClientLoop loop, List<OnEntries> actions, Consumer<List<Answer>> done) {
@@ -103,7 +106,7 @@ final class OptimisticBatch {
         for (OptimisticBatch run : runs) {
             int to = Math.min(from + run.actions.size(), answers.size());
             List<Answer> own = answers.subList(from, to);
-            run.loop.run(own.isEmpty() ? run::read : () -> run.done.accept(own));
+            run.loop.run(own.isEmpty() ? run.step(run::read) : () -> run.done.accept(own));
             from = to;
         }
     }
@@ -129,11 +132,27 @@ final class OptimisticBatch {
     }
 
     private void again() {
-        loop.runLater(this::read);
+        loop.runLater(step(this::read));
+    }
+
+    /** Returns a task whose failure finishes this run, which would otherwise hold its key for ever. */
+    private Runnable step(Runnable work) {
+        return () -> {
+            try {
+                if (!finished) {
+                    work.run();
+                }
+            } catch (RuntimeException | Error e) {
+                if (finished) {
+                    throw e;
+                }
+                finish(Collections.nCopies(actions.size(), RedisErrors.internal(e)));
+            }
+        };
     }
 
     private void read() {
-        BatchReads.read(shared, actions, entries -> loop.run(() -> decide(entries)));
+        BatchReads.read(shared, actions, entries -> loop.run(step(() -> decide(entries))));
     }
 
     private void decide(BatchReads entries) {
@@ -148,7 +167,7 @@ final class OptimisticBatch {
         } else if (decisions.hasChanges()) {
             submit(decisions);
         } else if (decisions.needsValidation() && !entries.isAtomic()) {
-            BatchReads.readAtomically(shared, actions, snapshot -> loop.run(() -> decide(snapshot)));
+            BatchReads.readAtomically(shared, actions, snapshot -> loop.run(step(() -> decide(snapshot))));
         } else {
             finish(decisions.answers());
         }
@@ -159,7 +178,7 @@ final class OptimisticBatch {
         if (isNewPipeline && shared.service().isSharded() && queuesForLocks(write)) {
             return;
         }
-        Consumer<Reply> receiver = reply -> loop.run(() -> written(write, reply, decisions));
+        Consumer<Reply> receiver = reply -> loop.run(step(() -> written(write, reply, decisions)));
         try {
             checkSize(write);
         } catch (IllegalArgumentException e) {
@@ -288,6 +307,7 @@ final class OptimisticBatch {
     }
 
     private void finish(List<Answer> answers) {
+        finished = true;
         if (endOfTurn != null) {
             endOfTurn.run();
         }

@@ -6,10 +6,20 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.concurrent.CompletionException;
 import kvstore.net.link.Failures;
 import kvstore.net.v1.Failure;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Maps store failures to Redis errors, with the prefixes by which clients classify them. */
 final class RedisErrors {
+    private static final Logger LOG = LoggerFactory.getLogger(RedisErrors.class);
+
     private RedisErrors() {}
+
+    /** Logs an unexpected failure, and returns the reply to the commands that it has ended. */
+    static Answer internal(Throwable failure) {
+        LOG.warn("a command of a Redis client failed for an unknown reason; please report it", failure);
+        return Answer.error("ERR internal error; the log of the server has the details");
+    }
 
     static CommandException of(Failure failure) {
         String kind = switch (failure.getReason()) {

@@ -6,8 +6,6 @@ import java.util.BitSet;
 import java.util.List;
 import kvstore.net.redis.Action.OnEntries;
 import kvstore.net.v1.Write;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The tentative replies and changes of a batch of commands, evaluated in order.
@@ -16,8 +14,6 @@ import org.slf4j.LoggerFactory;
  * their reads. All later ones take effect at the commit, which validates the entries that they have used.
  */
 final class TentativeResults {
-    private static final Logger LOG = LoggerFactory.getLogger(TentativeResults.class);
-
     private final List<OnEntries> actions;
     private final WriteBuffer draft;
     private final List<Answer> answers;
@@ -57,8 +53,7 @@ final class TentativeResults {
             return e.answer();
         } catch (RuntimeException e) {
             // Must not affect other clients whose commands are in the same batch.
-            LOG.warn("a command of a Redis client failed for an unknown reason; please report it", e);
-            return Answer.error("ERR internal error; the log of the server has the details");
+            return RedisErrors.internal(e);
         }
     }
 

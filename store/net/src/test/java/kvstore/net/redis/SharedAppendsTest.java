@@ -49,6 +49,21 @@ class SharedAppendsTest {
     }
 
     @Test
+    void unexpectedErrorFailsTheAppendsOfItsWriteAndReleasesTheKey() {
+        server.beforeWrite = write -> {
+            if (++writes == 2) {
+                throw new StackOverflowError("injected");
+            }
+            return Optional.empty();
+        };
+
+        List<String> replies = send("APPEND k a", "APPEND k b", "APPEND k c");
+
+        assertThat(replies.subList(1, 3)).allMatch(reply -> reply.startsWith("-ERR internal error"));
+        assertThat(server.ask(0, "APPEND k d")).isEqualTo(":2");
+    }
+
+    @Test
     void queuedAppendsAreRepeatedAfterAnotherClientsWrite() {
         server.beforeWrite = write -> {
             if (++writes == 2) {
