@@ -77,8 +77,12 @@ final class AppendWindow {
         } else if (accepted) {
             fastestFsyncedNanos = Math.min(fastestFsyncedNanos, nanos);
         }
-        distant = heartbeats > 0 && fastestFsyncedNanos != Long.MAX_VALUE && fastestResponseNanos >= DISTANT_NANOS;
+        distant = heartbeats > 0 && seemsDistant();
         return request;
+    }
+
+    private boolean seemsDistant() {
+        return fastestFsyncedNanos != Long.MAX_VALUE && fastestResponseNanos >= DISTANT_NANOS;
     }
 
     private long age(Request request) {
@@ -100,13 +104,13 @@ final class AppendWindow {
     }
 
     /**
-     * Returns whether a heartbeat should measure the distance again. Under load no others are sent, so a follower that
-     * was merely busy during the first one would count as distant for as long as the load lasts.
+     * Returns whether a heartbeat should measure the distance. Under load no others are sent, so a new connection would
+     * never count as distant, and a follower that was merely busy during the first one always would.
      */
     boolean needsHeartbeat() {
-        return distant
+        return seemsDistant()
                 && heartbeats < ENOUGH_HEARTBEATS
-                && nanoTime.getAsLong() - lastHeartbeatNanos >= HEARTBEAT_NANOS;
+                && (heartbeats == 0 || nanoTime.getAsLong() - lastHeartbeatNanos >= HEARTBEAT_NANOS);
     }
 
     /** Returns whether requests may be added, which ends when the oldest response is overdue. */

@@ -17,9 +17,8 @@ record Rejection(long firstSent, long requested) {
         if (next == firstSent && next > RaftLog.LEAST_VALID_LOG_INDEX) {
             next--; // the same request would be rejected again
         }
-        // While it fetches a snapshot, a former leader names the end of its own log. Beyond ours, a heartbeat would
-        // name
-        // no previous entry, and would never be rejected.
+        // While it fetches a snapshot, a former leader names the end of its own log.
+        // Beyond ours, a heartbeat would name no previous entry, and would never be rejected.
         return Math.min(next, endOfLog);
     }
 }

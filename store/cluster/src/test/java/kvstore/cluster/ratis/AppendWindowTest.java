@@ -51,6 +51,17 @@ class AppendWindowTest {
     }
 
     @Test
+    void slowConnectionThatStartsWithABacklogIsMeasured() throws IOException {
+        exchange(1, 30);
+        assertThat(window.needsHeartbeat()).isTrue();
+
+        exchange(0, 29);
+
+        assertThat(window.isDistant()).isTrue();
+        assertThat(window.needsHeartbeat()).isFalse();
+    }
+
+    @Test
     void requestsAreSpacedByTheTimeOfAnFsync() throws IOException {
         measure(10, 14);
         send(1);
