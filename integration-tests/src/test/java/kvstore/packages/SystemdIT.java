@@ -15,6 +15,7 @@ import kvstore.programs.ChildProcess;
 import kvstore.programs.PrivateNetwork;
 import kvstore.programs.Programs;
 import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -147,6 +148,7 @@ class SystemdIT {
         guest(1).run("kv certs create 10.0.0.1; kv service new --address 10.0.0.1 --certs certs/10.0.0.1");
         guest(1).run("kv put shop:1 apples" + admin + "; kv backup /backups/shop" + admin);
         guest(1).run("kv put shop:2 pears" + admin);
+        guest(1).run("kv delete shop:1" + admin + "; kv restore /backups/shop --prefix shop:" + admin);
 
         guest(1).run(backupRecipe("kvstore.old"));
         assertThat(guest(1).run("kv scan" + admin)).contains("apples", "pears");
@@ -154,6 +156,34 @@ class SystemdIT {
         guest(1).run("systemctl stop kvstore; rm /etc/kvstore/node.conf; find /var/lib/kvstore -mindepth 1 -delete");
         guest(1).run(backupRecipe("kv service new --for-restore"));
         assertThat(guest(1).run("kv scan" + admin)).contains("apples").doesNotContain("pears");
+    }
+
+    @Test
+    void serviceRepairsACorruptTableAndACorruptManifest() throws Exception {
+        startCluster(CURRENT);
+        admin("kv flush --connect " + PrivateNetwork.addressOf(2));
+
+        corrupt(guest(2), "sstable_*.db");
+        assertThat(admin("kv cluster check 2>&1 || kv cluster status 2>&1 || true"))
+                .contains("sstable_");
+        awaitHealth();
+
+        guest(3).run("systemctl stop kvstore");
+        corrupt(guest(3), "MANIFEST");
+        guest(3).run("systemctl start kvstore");
+        awaitHealth();
+
+        assertThat(admin("kv cluster check; kv get shop:1")).contains("apples");
+    }
+
+    private static void corrupt(Guest guest, String pattern) throws IOException {
+        guest.run("file=$(ls /var/lib/kvstore/*/data/state-*/" + pattern + " | tail -n 1);"
+                + " printf corrupt | dd of=\"${file:?}\" bs=1 seek=20 conv=notrunc");
+    }
+
+    private void awaitHealth() throws Exception {
+        Eventually.isTrue(() ->
+                admin("if kv cluster status; then echo 'exit status 0'; fi").contains("exit status 0"));
     }
 
     /** Returns the block of commands in {@code docs/backup.md} that contains a text. */
