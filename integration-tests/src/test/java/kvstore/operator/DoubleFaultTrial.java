@@ -44,6 +44,8 @@ final class DoubleFaultTrial {
         HUNG_LEARNER,
         /** A shard is rebuilt while the disk of a possible target hangs. */
         HUNG_TARGET,
+        /** The leader's disk hangs while an operator changes a setting, and then chooses the next leader. */
+        HUNG_LEADER,
         /** All nodes crash, and only the one with the oldest store and the shortest log can open its store. */
         TWO_DAMAGED_STORES
     }
@@ -59,6 +61,7 @@ final class DoubleFaultTrial {
             switch (scenario) {
                 case HUNG_LEARNER -> killVoterBesideAHungLearner();
                 case HUNG_TARGET -> rebuildBesideAHungTarget();
+                case HUNG_LEADER -> administerBesideAHungLeader();
                 case TWO_DAMAGED_STORES -> crashWithTwoDamagedStores();
             }
             var unused = cluster.status(); // rejects advice that loses writes
@@ -124,6 +127,20 @@ final class DoubleFaultTrial {
             writeEntries();
         }
         setRebuildAfter("default");
+    }
+
+    /** The commands ask the first node, which cannot learn of the next leader. */
+    private void administerBesideAHungLeader() throws IOException, InterruptedException {
+        cluster.start(3, false);
+        if (cluster.group().leader() != 1) {
+            cluster.require("move-leader 1");
+        }
+        try (DiskRule hang = hang(1, "*")) {
+            setRebuildAfter("1h");
+            require(hang::wasHit, "the leader stores no entry");
+            cluster.require("move-leader " + (2 + random.nextInt(2)));
+            writeEntries();
+        }
     }
 
     private void crashWithTwoDamagedStores() throws IOException, InterruptedException {

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import kvstore.cli.process.ProcessLoad;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.v1.NodeStatus;
 import kvstore.io.BackgroundThreads;
@@ -73,13 +74,11 @@ final class LocalNodes implements ClusterNodes {
         return nodes.isEmpty() ? Login.NONE : nodes.get(0).login();
     }
 
-    /** Returns the first node that is a cluster member. Waits for one, up to a timeout, while any node is running. */
+    /** Returns the first cluster member, preferably one whose disk works. Waits for one while any node is running. */
     LocalNode any() throws IOException, InterruptedException {
         long started = System.nanoTime();
         while (true) {
-            Optional<LocalNode> member = nodes.stream()
-                    .filter(node -> node.status().filter(NodeState::belongs).isPresent())
-                    .findFirst();
+            Optional<LocalNode> member = bestMember();
             if (member.isPresent()) {
                 return member.get();
             }
@@ -95,5 +94,19 @@ final class LocalNodes implements ClusterNodes {
             }
             TimeUnit.MILLISECONDS.sleep(LOOK_MILLIS);
         }
+    }
+
+    private Optional<LocalNode> bestMember() {
+        List<LocalNode> stalled = new ArrayList<>();
+        for (LocalNode node : nodes) {
+            Optional<NodeStatus> status = node.status().filter(NodeState::belongs);
+            if (status.isPresent()) {
+                if (!Health.hasStalledDisk(status.get())) {
+                    return Optional.of(node);
+                }
+                stalled.add(node);
+            }
+        }
+        return stalled.stream().findFirst();
     }
 }

@@ -9,8 +9,10 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import kvstore.cluster.contacts.Contacts;
+import kvstore.cluster.health.Health;
 import kvstore.cluster.peers.NodeStatuses;
 import kvstore.cluster.peers.PeerClient;
 import kvstore.cluster.peers.SnapshotTransfer;
@@ -193,6 +195,20 @@ public final class NodeClient extends PeerClient {
                 }
             }
         }
+    }
+
+    /**
+     * Returns a new client for another node if this one's disk hangs. Such a node cannot store a new term, so it never
+     * learns of the next leader.
+     */
+    public Optional<NodeClient> substituteIfStalled() throws IOException {
+        if (!Health.hasStalledDisk(status(timing.get(CALL_TIMEOUT)))) {
+            return Optional.empty();
+        }
+        return statuses().stream()
+                .filter(status -> !Health.hasStalledDisk(status) && !NodeStatuses.isJoining(status))
+                .findFirst()
+                .map(status -> new NodeClient(status.getAddress(), login));
     }
 
     /** Notifies all nodes that a backup has just been made. Unreachable nodes are skipped. */

@@ -3,11 +3,11 @@ package kvstore.production.settings;
 import com.google.protobuf.ByteString;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.node.NodeClient;
-import kvstore.cluster.peers.LeaderOnly;
 import kvstore.cluster.state.ClusterVersion;
 import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.ChangeSettingRequest;
@@ -36,7 +36,7 @@ public final class SettingsClient {
     }
 
     public Map<String, ByteString> all() throws IOException {
-        return patiently(node::settings).getSettingsMap();
+        return patiently(NodeClient::settings).getSettingsMap();
     }
 
     /** Returns whether the etcd API is enabled. */
@@ -46,10 +46,10 @@ public final class SettingsClient {
 
     /** Enables the etcd API, unless that has been done. Waits briefly until every reachable node knows. */
     public void enableEtcd() throws IOException {
-        SettingsReply known = patiently(node::settings);
+        SettingsReply known = patiently(NodeClient::settings);
         // An API in format 4 is upgraded only by the leader, which first checks the releases of all members.
-        awaitAllNodes(
-                (Settings.hasExtension(known.getSettingsMap()) ? known : patiently(node::enableExtension)).getIndex());
+        awaitAllNodes((Settings.hasExtension(known.getSettingsMap()) ? known : patiently(NodeClient::enableExtension))
+                .getIndex());
     }
 
     /** Returns whether the etcd API is enabled in its newest format. */
@@ -71,7 +71,7 @@ public final class SettingsClient {
 
     /** Updates a setting by compare-and-set, then waits briefly until every reachable node has applied the change. */
     public void change(String name, Change change) throws IOException {
-        SettingsReply known = patiently(node::settings);
+        SettingsReply known = patiently(NodeClient::settings);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             ByteString before = known.getSettingsOrDefault(name, ByteString.EMPTY);
             ByteString wanted = change.of(before);
@@ -81,7 +81,7 @@ public final class SettingsClient {
                         .setExpected(before)
                         .setValue(wanted)
                         .build();
-                known = patiently(() -> node.changeSetting(request));
+                known = patiently(asked -> asked.changeSetting(request));
             }
             if (known.getSettingsOrDefault(name, ByteString.EMPTY).equals(wanted)) {
                 awaitAllNodes(known.getIndex());
@@ -91,12 +91,16 @@ public final class SettingsClient {
         throw new IOException("other clients keep changing " + name + "; try again when they are done");
     }
 
+    private interface Question {
+        SettingsReply ask(NodeClient asked) throws IOException;
+    }
+
     /** Retries during leader elections. Safe because a duplicate change fails its compare-and-set and has no effect. */
-    private static SettingsReply patiently(LeaderOnly.Work<SettingsReply> question) throws IOException {
+    private SettingsReply patiently(Question question) throws IOException {
         long begun = System.nanoTime();
-        while (true) {
+        for (boolean isRetry = false; ; isRetry = true) {
             try {
-                return question.run();
+                return isRetry ? askWorkingNode(question) : question.ask(node);
             } catch (IOException e) {
                 if (e instanceof RefusedException || System.nanoTime() - begun > TIMEOUT_NANOS) {
                     throw e;
@@ -106,9 +110,19 @@ public final class SettingsClient {
         }
     }
 
+    private SettingsReply askWorkingNode(Question question) throws IOException {
+        Optional<NodeClient> substitute = node.substituteIfStalled();
+        if (substitute.isEmpty()) {
+            return question.ask(node);
+        }
+        try (NodeClient other = substitute.get()) {
+            return question.ask(other);
+        }
+    }
+
     /** Waits briefly until every reachable node has applied the current settings. */
     public void awaitAllNodes() throws IOException {
-        awaitAllNodes(patiently(node::settings).getIndex());
+        awaitAllNodes(patiently(NodeClient::settings).getIndex());
     }
 
     private void awaitAllNodes(long index) throws IOException {
