@@ -144,7 +144,7 @@ final class DoubleFaultTrial {
     }
 
     private void crashWithTwoDamagedStores() throws IOException, InterruptedException {
-        cluster.start(3, false);
+        cluster.start(3, false, "--memtable-size=200MB"); // so large that the values cause no idle flush
         List<Integer> damaged = votersOf(cluster.group());
         Collections.shuffle(damaged, random);
         int intact = damaged.remove(0);
@@ -163,6 +163,9 @@ final class DoubleFaultTrial {
         }
         require(() -> watermarkOf(intact) >= applied, "the watermark does not rise");
         cluster.require("kill " + intact);
+        if (filesOf(intact, NodeFile.CLOSED_SEGMENT).size() < 2) {
+            throw new AssertionError("n" + intact + " has flushed, so its store is not older than the others' logs");
+        }
         writeEntries();
         for (int node : damaged) {
             cluster.require("kill " + node);

@@ -87,9 +87,9 @@ final class TrialCluster implements AutoCloseable {
     }
 
     /** Starts a new cluster, and shards it if requested. */
-    void start(int size, boolean sharded) throws IOException, InterruptedException {
+    void start(int size, boolean sharded, String... moreOptions) throws IOException, InterruptedException {
         machines().unmapTables();
-        require("start " + size + OPTIONS);
+        require(("start " + size + OPTIONS + " " + String.join(" ", moreOptions)).strip());
         if (sharded) {
             require(BALANCE);
         }
