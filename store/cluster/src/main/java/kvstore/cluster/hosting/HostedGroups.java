@@ -54,8 +54,8 @@ public final class HostedGroups implements Closeable {
 
     private static final int MEMTABLES = 4;
 
-    /** The memtables of all shards take at most a quarter of the heap. */
-    private static final int HEAP_DIVISOR = 4;
+    /** The memtables of all shards take at most an eighth of the heap. */
+    private static final int HEAP_DIVISOR = 8;
 
     private static final int THREADS = 4;
 

@@ -23,6 +23,14 @@ final class AppendWindow {
     /** Fits into the socket buffers, so that a follower that stops reading cannot block the sender's heartbeats. */
     static final int MAX_BYTES = 64 << 10;
 
+    private static final long MIN_SUFFICIENT_BYTES = 512 << 10;
+
+    /** The rate at which a distant follower should catch up: 40 MiB a second. */
+    private static final long BYTES_PER_MILLI = (40 << 20) / 1_000;
+
+    /** After fewer heartbeats, a follower that is starting or busy may still seem distant. */
+    private static final int FEW_HEARTBEATS = 8;
+
     private static final int ENOUGH_HEARTBEATS = 64;
     private static final long HEARTBEAT_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
@@ -111,6 +119,15 @@ final class AppendWindow {
         return seemsDistant()
                 && heartbeats < ENOUGH_HEARTBEATS
                 && (heartbeats == 0 || nanoTime.getAsLong() - lastHeartbeatNanos >= HEARTBEAT_NANOS);
+    }
+
+    /**
+     * Returns the size after which a request takes no further entry. It grows only with the round-trip time, because a
+     * follower keeps a whole request on its heap while it caches any of the entries.
+     */
+    long sufficientBytes() {
+        long millis = heartbeats < FEW_HEARTBEATS ? 0 : TimeUnit.NANOSECONDS.toMillis(fastestResponseNanos);
+        return Math.max(MIN_SUFFICIENT_BYTES, millis * BYTES_PER_MILLI);
     }
 
     /** Returns whether requests may be added, which ends when the oldest response is overdue. */

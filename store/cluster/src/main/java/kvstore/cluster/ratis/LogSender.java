@@ -52,9 +52,6 @@ final class LogSender extends LogAppenderBase {
     /** Exceeds the size of any entry. */
     private static final long MESSAGE_BYTES = 4 << 20;
 
-    /** A follower keeps a whole message while it caches any entry. Only a distant one gains from larger messages. */
-    private static final long NEARBY_MESSAGE_BYTES = 512 << 10;
-
     /** A small entry takes many times its size on the follower's heap; see {@link ApplyBacklog}. */
     private static final int MESSAGE_ENTRIES = 4_096;
 
@@ -242,7 +239,7 @@ final class LogSender extends LogAppenderBase {
                 break;
             }
             entries.add(entry);
-            if (bytes >= NEARBY_MESSAGE_BYTES && !window.isDistant()) {
+            if (bytes >= window.sufficientBytes()) {
                 break;
             }
         }

@@ -62,6 +62,20 @@ class AppendWindowTest {
     }
 
     @Test
+    void requestsGrowOnlyWithALongRoundTripThatHasBeenConfirmed() throws IOException {
+        measure(100, 101);
+        assertThat(window.sufficientBytes()).isEqualTo(512 << 10);
+
+        for (int i = 0; i < 7; i++) {
+            exchange(0, 100);
+        }
+        assertThat(window.sufficientBytes()).isGreaterThan(4_000_000);
+
+        exchange(0, 10);
+        assertThat(window.sufficientBytes()).isEqualTo(512 << 10);
+    }
+
+    @Test
     void requestsAreSpacedByTheTimeOfAnFsync() throws IOException {
         measure(10, 14);
         send(1);
