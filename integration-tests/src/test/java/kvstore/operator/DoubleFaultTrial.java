@@ -1,6 +1,11 @@
 package kvstore.operator;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -173,6 +178,11 @@ final class DoubleFaultTrial {
         for (int node : damaged) {
             FileDamage how = random.nextBoolean() ? FileDamage.FLIP : FileDamage.ZERO;
             new Damage(node, NodeFile.MANIFEST, how, random.nextInt(10_000)).inject(session);
+            // Damage to the last record alone is a torn tail, with which the store opens.
+            try (FileChannel manifest =
+                    FileChannel.open(filesOf(node, NodeFile.MANIFEST).get(0), WRITE)) {
+                manifest.write(ByteBuffer.wrap("corrupt".getBytes(UTF_8)), 20);
+            }
         }
         var unused = session.follow(Step.of("start"));
     }
