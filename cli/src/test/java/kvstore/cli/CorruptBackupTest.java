@@ -109,7 +109,9 @@ class CorruptBackupTest {
         Run run = new Run(directory.resolve("unused"));
 
         assertThat(run.kv(arguments)).as(run::errors).isEqualTo(ExitStatus.DAMAGED);
-        assertThat(run.errors()).contains(message, "make a new one").doesNotContain("kv-scratch-");
+        // The temporary directory is shared, and any command first removes what a killed one has left there.
+        String errors = run.errors().replaceAll("kv: removed \\S+, which a command that was killed had left", "");
+        assertThat(errors).contains(message, "make a new one").doesNotContain("kv-scratch-");
     }
 
     private Path corruptTable() throws IOException {
