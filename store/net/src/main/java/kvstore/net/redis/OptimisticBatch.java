@@ -135,7 +135,7 @@ final class OptimisticBatch {
         loop.runLater(step(this::read));
     }
 
-    /** Returns a task whose failure finishes this run, which would otherwise hold its key for ever. */
+    /** Returns a task whose failure finishes this run, which would otherwise hold its key forever. */
     private Runnable step(Runnable work) {
         return () -> {
             try {
