@@ -58,7 +58,7 @@ public final class DiskMain implements Callable<Integer> {
             paramLabel = "PART",
             split = ",",
             description = "Some of ${COMPLETION-CANDIDATES}. Default: all but SORTED.")
-    List<Part> parts = List.of(Part.MIXED, Part.PACED, Part.QUEUE, Part.LARGE);
+    List<Part> parts = List.of(Part.MIXED, Part.PACED, Part.QUEUE, Part.LARGE, Part.INDEXES);
 
     @Option(
             names = "--size",

@@ -34,6 +34,9 @@ public final class DiskWorker {
     private static final int MANY_THREADS = 16;
     private static final int LARGE_VALUE_BYTES = 32 << 10;
 
+    /** Holds the indexes and filters of fewer than three million keys. */
+    private static final long SMALL_CACHE_BYTES = 8 << 20;
+
     private static final String READ = "read_bytes: ";
     private static final String WRITTEN = "write_bytes: ";
 
@@ -62,6 +65,7 @@ public final class DiskWorker {
             case PACED -> worker.withStore(worker.plan.settings(false), worker::paced);
             case QUEUE -> worker.withStore(worker.plan.settings(false), worker::queue);
             case LARGE -> worker.withStore(worker.plan.settings(false), worker::largeValues);
+            case INDEXES -> worker.withSmallCache();
             case SORTED -> {
                 worker.withStore(worker.plan.settings(false), worker::sorted);
                 worker.withStore(new Settings(false, 1 << 20, 1 << 20, worker.plan.compression()), worker::heap);
@@ -79,6 +83,8 @@ public final class DiskWorker {
         QUEUE,
         /** Random puts of large values. */
         LARGE,
+        /** Gets after a fill in key order, with a cache that is too small for the indexes and filters. */
+        INDEXES,
         /** Gets after a fill in key order, which needs no compaction and so suits very large stores. */
         SORTED
     }
@@ -95,6 +101,14 @@ public final class DiskWorker {
         }
     }
 
+    private void withSmallCache() throws Exception {
+        Settings settings = new Settings(false, plan.memtableBytes(), SMALL_CACHE_BYTES, plan.compression());
+        try (Subject store = job.provider().openWithIndexesInCache(Files.createDirectories(directory()), settings)) {
+            fillInOrder(store);
+            gets(store, "indexes beyond the cache: ");
+        }
+    }
+
     private Path directory() {
         return job.directory().resolve("store");
     }
@@ -104,7 +118,7 @@ public final class DiskWorker {
         add(mixed.fill());
         IDLE.await(directory());
         IdleWait.ofDisk();
-        gets(store);
+        gets(store, "");
         scans(store);
         List<Measurements> rounds = new ArrayList<>();
         while (rounds.size() < ROUNDS) {
@@ -133,10 +147,14 @@ public final class DiskWorker {
     }
 
     private void sorted(Subject store) throws Exception {
+        fillInOrder(store);
+        gets(store, "");
+    }
+
+    private void fillInOrder(Subject store) throws Exception {
         new WorkloadLoops(plan, keys).fill(store, 1, Keys::inOrder, WorkloadLoops.NO_LIMIT);
         IDLE.await(directory());
         IdleWait.ofDisk();
-        gets(store);
     }
 
     /** With a tiny memtable and cache, the heap shows what the open tables pin. */
@@ -160,14 +178,14 @@ public final class DiskWorker {
         measured.add(SLOWEST_PUT, puts.millisAt(100));
     }
 
-    private void gets(Subject store) throws Exception {
+    private void gets(Subject store, String prefix) throws Exception {
         read(store, Workload.READRANDOM, MANY_THREADS, 1); // warms up the JIT compiler and the caches
         long before = ioBytes(READ);
         OperationTimer.Outcome gets = read(store, Workload.READRANDOM, 1, 100);
-        measured.add("gets/s", gets.perSecond());
-        measured.add("KB read from disk per get", (ioBytes(READ) - before) / 1e3 / gets.operations());
+        measured.add(prefix + "gets/s", gets.perSecond());
+        measured.add(prefix + "KB read from disk per get", (ioBytes(READ) - before) / 1e3 / gets.operations());
         measured.add(
-                "gets/s, 16 threads",
+                prefix + "gets/s, 16 threads",
                 read(store, Workload.READRANDOM, MANY_THREADS, 200).perSecond());
     }
 

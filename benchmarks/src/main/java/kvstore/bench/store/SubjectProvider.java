@@ -42,6 +42,11 @@ public interface SubjectProvider {
     /** Opens the store in an existing directory, creating the store if the directory is empty. */
     Subject open(Path directory, Settings settings) throws IOException;
 
+    /** Like {@link #open}, but with indexes and filters inside the cache, for a store that has such an option. */
+    default Subject openWithIndexesInCache(Path directory, Settings settings) throws IOException {
+        return open(directory, settings);
+    }
+
     /**
      * Settings applied equally to all stores.
      *

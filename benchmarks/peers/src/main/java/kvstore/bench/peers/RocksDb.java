@@ -11,6 +11,7 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.CompressionType;
 import org.rocksdb.HyperClockCache;
+import org.rocksdb.IndexType;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -66,7 +67,22 @@ public class RocksDb implements SubjectProvider {
 
     @Override
     public Subject open(Path directory, Settings settings) throws IOException {
-        Configuration configuration = configure(settings);
+        return open(directory, configure(settings));
+    }
+
+    @Override
+    public Subject openWithIndexesInCache(Path directory, Settings settings) throws IOException {
+        BlockBasedTableConfig partitioned = new BlockBasedTableConfig()
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setCacheIndexAndFilterBlocks(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                .setPinTopLevelIndexAndFilter(true)
+                .setPinL0FilterAndIndexBlocksInCache(true);
+        return open(directory, configure(settings, partitioned));
+    }
+
+    private static Subject open(Path directory, Configuration configuration) throws IOException {
         try {
             return new Opened(
                     RocksDB.open(configuration.options(), directory.toString()), configuration.writes(), configuration);
@@ -86,9 +102,13 @@ public class RocksDb implements SubjectProvider {
     }
 
     Configuration configure(Settings settings) {
+        return configure(settings, new BlockBasedTableConfig());
+    }
+
+    private Configuration configure(Settings settings, BlockBasedTableConfig tables) {
         loadLibraries();
         HyperClockCache cache = new HyperClockCache(settings.cacheBytes(), 0, -1, false); // 0: estimate the entry size
-        BlockBasedTableConfig tables = new BlockBasedTableConfig().setBlockCache(cache);
+        tables.setBlockCache(cache);
         BloomFilter filter = new BloomFilter(TableOptions.DEFAULTS.filterBitsPerKey());
         if (filtered) {
             tables.setFilterPolicy(filter);
