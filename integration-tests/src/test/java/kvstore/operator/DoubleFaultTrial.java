@@ -140,9 +140,11 @@ final class DoubleFaultTrial {
         if (cluster.group().leader() != 1) {
             cluster.require("move-leader 1");
         }
+        cluster.require("set format hold");
         try (DiskRule hang = hang(1, "*")) {
             setRebuildAfter("1h");
             require(hang::wasHit, "the leader stores no entry");
+            cluster.require("set format auto");
             cluster.require("move-leader " + (2 + random.nextInt(2)));
             writeEntries();
         }

@@ -5,6 +5,7 @@ import static kvstore.cluster.contacts.TimingOption.CALL_TIMEOUT;
 import io.grpc.Context;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
@@ -184,9 +185,9 @@ public final class NodeClient extends PeerClient {
                 .build());
     }
 
-    /** Ends the holds that the reachable nodes report, also those that 0.7.0 stored on each node. */
+    /** Ends the holds that the working nodes report, also those that 0.7.0 stored on each node. */
     public void endHolds() throws IOException {
-        for (NodeStatus status : statuses()) {
+        for (NodeStatus status : workingStatuses()) {
             if (status.getFormat().getHeld()) {
                 try (NodeClient other = new NodeClient(status.getAddress(), login)) {
                     var unused = other.changeSetting(ChangeSettingRequest.newBuilder()
@@ -205,9 +206,10 @@ public final class NodeClient extends PeerClient {
         if (!Health.hasStalledDisk(status(timing.get(CALL_TIMEOUT)))) {
             return Optional.empty();
         }
-        return statuses().stream()
-                .filter(status -> !Health.hasStalledDisk(status) && !NodeStatuses.isJoining(status))
-                .findFirst()
+        return workingStatuses().stream()
+                .filter(status -> !NodeStatuses.isJoining(status))
+                .min(Comparator.comparing(
+                        status -> status.getGroups(0).getLeader().isEmpty()))
                 .map(status -> new NodeClient(status.getAddress(), login));
     }
 
@@ -230,6 +232,13 @@ public final class NodeClient extends PeerClient {
                 new HashMap<>(NodeStatuses.of(own.getGroups(0).getMembersList(), new Contacts(login)));
         all.put(own.getNode(), own.toBuilder().setAddress(address()).build());
         return List.copyOf(all.values());
+    }
+
+    /** Like {@link #statuses}, but without the nodes whose disk hangs, which apply no change. */
+    public List<NodeStatus> workingStatuses() throws IOException {
+        return statuses().stream()
+                .filter(status -> !Health.hasStalledDisk(status))
+                .toList();
     }
 
     /**

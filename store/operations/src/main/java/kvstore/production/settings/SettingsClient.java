@@ -128,7 +128,7 @@ public final class SettingsClient {
     private void awaitAllNodes(long index) throws IOException {
         long begun = System.nanoTime();
         try {
-            while (node.statuses().stream()
+            while (node.workingStatuses().stream()
                             .anyMatch(status -> status.getGroups(0).getApplied() < index)
                     && System.nanoTime() - begun < SPREADS_NANOS) {
                 LockSupport.parkNanos(PAUSE_NANOS);
