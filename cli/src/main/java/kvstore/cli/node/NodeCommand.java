@@ -282,8 +282,9 @@ public final class NodeCommand extends Subcommand {
     /** Returns the store options. A node defaults to a smaller memtable and cache than a standalone store. */
     private StoreOptions options() {
         StoreOptions options = context.flags().storeOptions();
-        return options.withMemtableBytes(context.flags().tuning.memtableBytesOr("16MB"))
-                .withBlockCacheBytes(context.flags().tuning.cacheBytesOr("32MB"));
+        long memtableBytes = Math.min(16 << 20, Runtime.getRuntime().maxMemory() / 16);
+        return options.withMemtableBytes(context.flags().tuning.memtableBytesOr(String.valueOf(memtableBytes)))
+                .withBlockCacheBytes(context.flags().tuning.cacheBytesOr(String.valueOf(2 * memtableBytes)));
     }
 
     private ClusterTiming timing() {
