@@ -109,7 +109,7 @@ public final class Failures {
             return fileSentence(fileFailure);
         }
         if (cause instanceof OutOfMemoryError) {
-            return "not enough memory; reduce --memtable-size, or increase the heap with KV_JAVA_OPTS=-Xmx2g";
+            return "not enough memory; increase the heap with KV_JAVA_OPTS=-Xmx2g, or reduce --memtable-size and --cache-size";
         }
         if (isStub(cause)) {
             return cause.getMessage()
