@@ -305,10 +305,8 @@ final class TableFiles {
     private TableHandle open(long number, int level) throws IOException {
         Disk disk = directory.disk();
         Path path = directory.file(FileNames.table(number));
-        SortedTable table = BlockTable.recognises(disk, path)
-                ? BlockTable.open(disk, path, cache, counters.reads(level))
-                : SsTable.open(disk, path);
-        return new TableHandle(table, number);
+        Optional<SortedTable> table = BlockTable.openIfRecognised(disk, path, cache, counters.reads(level));
+        return new TableHandle(table.isPresent() ? table.get() : SsTable.open(disk, path), number);
     }
 
     /** Reads a whole table and returns the corruption found, if any. */

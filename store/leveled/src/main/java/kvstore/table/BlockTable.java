@@ -3,6 +3,7 @@ package kvstore.table;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import kvstore.CorruptionException;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * <p><b>Lifecycle.</b> The caller of {@link #open} must close the table after all reads and cursors have finished.
  */
 public final class BlockTable implements SortedTable {
-    /** A root up to this size is read on open, where it costs little, and reveals corruption early. */
+    /** A small table's root is read on open, which reveals corruption early. A store has too many large ones for that. */
     static final int EAGER_ROOT_BYTES = 4 << 10;
 
     /** Roughly what the index and the slots of a partition need for each block. */
@@ -77,25 +78,41 @@ public final class BlockTable implements SortedTable {
      */
     public static BlockTable open(Disk disk, Path path, BlockCache cache, ReadCounters counters) throws IOException {
         try (TableFile once = TableFile.open(disk, path)) {
-            TableFile file = once.reopenImmutable(disk);
-            MetadataPool.Reference metadata = null;
-            try {
-                metadata = cache.metadata().acquire(disk, once);
-                TableFooter footer = once.footer();
-                boolean eager = footer.propertiesOffset() - footer.filterOffset() <= EAGER_ROOT_BYTES;
-                TableRoot root = eager ? metadata.metadata().root(once) : null;
-                BlockTable table = new BlockTable(file, metadata, cache, counters);
-                if (root != null) {
-                    table.partitions.createSlots(root);
-                }
-                return table;
-            } catch (IOException | RuntimeException | Error e) {
-                if (metadata != null) {
-                    cache.metadata().release(metadata);
-                }
-                Closing.after(e, file);
-                throw e;
+            return open(disk, once, cache, counters);
+        }
+    }
+
+    /** Opens a table, unless {@link #recognises} would return false. It opens the file once for both steps. */
+    public static Optional<SortedTable> openIfRecognised(Disk disk, Path path, BlockCache cache, ReadCounters counters)
+            throws IOException {
+        try (ReadFile file = disk.openRead(path)) {
+            return TableFooter.isThere(file)
+                    ? Optional.of(open(disk, TableFile.over(path, file, TableFooter.read(path, file)), cache, counters))
+                    : Optional.empty();
+        }
+    }
+
+    private static BlockTable open(Disk disk, TableFile once, BlockCache cache, ReadCounters counters)
+            throws IOException {
+        TableFile file = once.reopenImmutable(disk);
+        MetadataPool.Reference metadata = null;
+        try {
+            metadata = cache.metadata().acquire(disk, once);
+            TableFooter footer = once.footer();
+            boolean eager =
+                    !footer.isPartitioned() && footer.propertiesOffset() - footer.filterOffset() <= EAGER_ROOT_BYTES;
+            TableRoot root = eager ? metadata.metadata().root(once) : null;
+            BlockTable table = new BlockTable(file, metadata, cache, counters);
+            if (root != null) {
+                table.partitions.createSlots(root);
             }
+            return table;
+        } catch (IOException | RuntimeException | Error e) {
+            if (metadata != null) {
+                cache.metadata().release(metadata);
+            }
+            Closing.after(e, file);
+            throw e;
         }
     }
 
