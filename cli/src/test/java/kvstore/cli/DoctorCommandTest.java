@@ -125,7 +125,7 @@ class DoctorCommandTest {
         Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwxrwxrwx"));
 
         run.kv("doctor");
-        assertThat(said()).contains("warning directory").contains("chmod o-w " + data);
+        assertThat(said()).as(run::errors).contains("warning directory").contains("chmod o-w " + data);
     }
 
     @Test
