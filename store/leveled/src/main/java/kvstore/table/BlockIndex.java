@@ -144,36 +144,23 @@ final class BlockIndex {
 
     /**
      * Returns the index of the first separator greater than the key, which must be in {@code from} to {@code to}
-     * inclusive.
+     * inclusive. It branches on purpose: the processor then loads the next prefix speculatively, instead of waiting for
+     * one cache miss after another.
      */
     private int search(byte[] key, long prefix, int from, int to) {
-        int above = firstAbove(prefix, from, to);
-        if (above == from || prefixes[above - 1] != prefix) {
-            return above;
-        }
-        int low = prefix == leastPrefix ? from : firstAbove(prefix - 1, from, above);
-        int high = above;
+        int low = from;
+        int high = to;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (compareSeparator(middle, key) <= 0) {
+            int order = Long.compareUnsigned(prefixes[middle], prefix);
+            if (order == 0) {
+                order = compareSeparator(middle, key);
+            }
+            if (order <= 0) {
                 low = middle + 1;
             } else {
                 high = middle;
             }
-        }
-        return low;
-    }
-
-    /**
-     * Returns the first index in a range whose prefix is greater, or {@code to}. Computes each step instead of
-     * branching, because the processor would mispredict half of those branches.
-     */
-    private int firstAbove(long prefix, int from, int to) {
-        int low = from;
-        for (int count = to - from; count > 0; count >>>= 1) {
-            long other = prefixes[low + (count >>> 1)];
-            int isAbove = (int) (((~prefix & other) | (~(prefix ^ other) & (prefix - other))) >> 63); // the borrow
-            low += ((count + 1) >>> 1) & ~isAbove;
         }
         return low;
     }
