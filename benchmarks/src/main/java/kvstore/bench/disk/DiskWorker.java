@@ -101,10 +101,13 @@ public final class DiskWorker {
         }
     }
 
+    /** Reopens the store, because RocksDB keeps the indexes of flushed tables pinned when they leave level 0. */
     private void withSmallCache() throws Exception {
         Settings settings = new Settings(false, plan.memtableBytes(), SMALL_CACHE_BYTES, plan.compression());
         try (Subject store = job.provider().openWithIndexesInCache(Files.createDirectories(directory()), settings)) {
             fillInOrder(store);
+        }
+        try (Subject store = job.provider().openWithIndexesInCache(directory(), settings)) {
             gets(store, "indexes beyond the cache: ");
         }
     }
