@@ -28,7 +28,8 @@ public final class TransactionsWorker {
     /** More than a block, so that each warm-up scan loads an uncached block, as the measured scan does. */
     private static final int WARM_UP_RANGE_KEYS = 300;
 
-    private static final int MEASURED_RANGES = 3;
+    /** The first large stores take branches that the warm-up did not, so their scans run while Java recompiles. */
+    private static final int MEASURED_RANGES = 9;
 
     private final boolean ours;
     private final Path directory;
