@@ -185,6 +185,17 @@ class NodeIT {
         assertThat(nodes.get(0).exitValue()).isNotIn(ExitStatus.DONE, ExitStatus.DAMAGED);
     }
 
+    @Test
+    void defaultCacheAndMemtablesShrinkWithASmallHeap() throws Exception {
+        start("n1", "KV_JAVA_OPTS=\"$KV_JAVA_OPTS -Xmx64m\";", "--new --address " + address(0));
+        awaitLine("n1", "listens on");
+
+        try (KvClient client = KvClient.connect(address(0))) {
+            assertThat(client.stats().value("cache_limit").orElseThrow()).isBetween(7L << 20, 8L << 20);
+            assertThat(client.stats().value("memtable_limit").orElseThrow()).isBetween(3L << 20, 4L << 20);
+        }
+    }
+
     private long threadsStartedBy(Process node) throws Exception {
         KvProcess.Ended counter = new KvProcess(directory)
                 .variable("JDK", System.getProperty("java.home"))

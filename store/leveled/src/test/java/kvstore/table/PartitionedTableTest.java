@@ -139,12 +139,12 @@ class PartitionedTableTest {
     }
 
     @ParameterizedTest
-    @ValueSource(booleans = {true, false})
-    void openingALargeTableLoadsNoIndex(boolean partitioned) throws IOException {
+    @CsvSource({"true, 2", "true, 256", "false, 256"})
+    void openingALargeTableLoadsNoIndex(boolean partitioned, int partitions) throws IOException {
         BlockCache cache = new BlockCache(1 << 20);
 
-        try (BlockTable table = open(write(8 * MANY, partitioned), cache)) {
-            assertThat(table.entries()).isEqualTo(8 * MANY);
+        try (BlockTable table = open(write(partitions * PARTITION, partitioned), cache)) {
+            assertThat(table.entries()).isEqualTo(partitions * PARTITION);
             assertThat(cache.stats().indexBytes()).isZero();
         }
     }
