@@ -33,18 +33,32 @@ class CompactionCommandsTest {
 
     @Test
     void compactNamesADamagedTableAndSaysSoInItsStatus() throws IOException {
-        run.kv("--engine", "leveled", "put", "a", "1");
-        run.kv("--engine", "leveled", "compact");
-        Path table = onlyTable();
-        byte[] bytes = Files.readAllBytes(table);
-        bytes[0] ^= 1;
-        Files.write(table, bytes);
+        Path table = tableWithACorruptBlock();
         run.kv("--engine", "leveled", "put", "a", "2");
 
         assertThat(run.kv("--engine", "leveled", "compact")).isEqualTo(3);
         assertThat(run.errors())
                 .contains("damaged file")
                 .contains(table.getFileName().toString());
+    }
+
+    @Test
+    void checkpointOfACorruptTableFailsAndLeavesNoCopy() throws IOException {
+        Path table = tableWithACorruptBlock();
+        Path copy = temporary.resolve("copy");
+
+        assertThat(run.kv("--engine", "leveled", "checkpoint", copy.toString())).isEqualTo(3);
+        assertThat(run.errors()).contains(table.toString());
+        assertThat(copy).isEmptyDirectory();
+    }
+
+    private Path tableWithACorruptBlock() throws IOException {
+        run.kv("--engine", "leveled", "put", "a", "1");
+        run.kv("--engine", "leveled", "compact");
+        Path table = onlyTable();
+        byte[] bytes = Files.readAllBytes(table);
+        bytes[0] ^= 1;
+        return Files.write(table, bytes);
     }
 
     private Path onlyTable() throws IOException {

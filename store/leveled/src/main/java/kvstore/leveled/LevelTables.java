@@ -373,6 +373,11 @@ final class LevelTables implements TableLayer {
     }
 
     @Override
+    public void checkBeforeCopy(Path table) throws IOException {
+        TableFiles.verifyChecksums(directory.disk(), table);
+    }
+
+    @Override
     public void writeList(Path target, TableSet copied, long lastOperation) throws IOException {
         Manifest.create(target, directory.disk(), ((LevelSet) copied).inManifest(lastOperation));
     }

@@ -314,6 +314,15 @@ final class TableFiles {
         return verify(directory.disk(), directory.file(FileNames.table(number))).damage();
     }
 
+    /** Throws if a table has changed since it was written. Opening it checks only its last bytes. */
+    static void verifyChecksums(Disk disk, Path file) throws IOException {
+        if (BlockTable.recognises(disk, file)) {
+            BlockTableVerifier.verifyChecksums(disk, file, bytes -> {});
+        } else {
+            var unused = SsTableVerifier.verify(disk, file);
+        }
+    }
+
     static FileReport verify(Disk disk, Path file) throws IOException {
         try {
             long entries = BlockTable.recognises(disk, file)

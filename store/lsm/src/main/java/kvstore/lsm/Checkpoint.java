@@ -33,6 +33,7 @@ final class Checkpoint {
             if (mode == CheckpointMode.HARD_LINK) {
                 disk.link(source.file(name), target.resolve(name));
             } else {
+                layer.checkBeforeCopy(source.file(name));
                 disk.copy(source.file(name), target.resolve(name));
             }
         }
