@@ -144,7 +144,7 @@ class PartitionedTableTest {
         BlockCache cache = new BlockCache(1 << 20);
 
         try (BlockTable table = open(write(partitions * PARTITION, partitioned), cache)) {
-            assertThat(table.entries()).isEqualTo(partitions * PARTITION);
+            assertThat(table.entries()).isEqualTo((long) partitions * PARTITION);
             assertThat(cache.stats().indexBytes()).isZero();
         }
     }
