@@ -1,7 +1,7 @@
 @echo off
 rem The key-value store's program on Windows: builds it when a source has changed, then runs it. See docs\internals\build.md.
 rem
-rem   JAVA_HOME      which Java to use, 17 or later; otherwise the one on PATH
+rem   JAVA_HOME      which Java to use, 25 or later; otherwise the one on PATH
 rem   KV_JAVA_OPTS   further options for it, such as -Xmx2g
 rem
 rem Each build gets a directory in cli\target\windows, because the jar of a running program cannot be replaced.
@@ -107,7 +107,7 @@ if not defined kv_command set kv_command=mvn.cmd
 call mvn.cmd -B -v >"%kv_log%" 2>nul <nul
 set kv_version=0
 for /f "tokens=2-5 delims=.- " %%a in (cli\target\windows\build.log) do if "%%a"=="Maven" if "%%b"=="3" set /a kv_version=%%c*100+%%d
-if %kv_version% geq 807 set kv_command=mvn.cmd
+if %kv_version% geq 1000 set kv_command=mvn.cmd
 exit /b 0
 
 :run
@@ -118,17 +118,17 @@ if defined TERM_PROGRAM set kv_locale=UTF-8
 set "kv_page="
 for /f "tokens=2 delims=:." %%p in ('chcp') do set "kv_page=%%p"
 if defined kv_page chcp 65001 >nul <nul
-"%kv_java%" %kv_mode% %kv_collector% -Dfile.encoding=UTF-8 -Dkv.locale=%kv_locale% "-Dkv.stamp=%kv_stamp%" "-Dkvstore.home=%kv_home%" %KV_JAVA_OPTS% -jar "%kv_builds%\%kv_build%\kv.jar"
+"%kv_java%" %kv_mode% %kv_collector% -Dkv.locale=%kv_locale% "-Dkv.stamp=%kv_stamp%" "-Dkvstore.home=%kv_home%" %KV_JAVA_OPTS% -jar "%kv_builds%\%kv_build%\kv.jar"
 set kv_status=%errorlevel%
 if defined kv_page chcp %kv_page% >nul <nul
 exit /b 0
 
 :no_java
-echo kv: there is no java.exe in JAVA_HOME\bin, or on PATH if JAVA_HOME is not set; install a JDK, 17 or later 1>&2
+echo kv: there is no java.exe in JAVA_HOME\bin, or on PATH if JAVA_HOME is not set; install a JDK, 25 or later 1>&2
 exit /b 127
 
 :no_maven
-echo kv: there is no mvn on PATH; install Maven 3.8.7 or later to build kv 1>&2
+echo kv: there is no mvn on PATH; install Maven 3.10 to build kv 1>&2
 exit /b 70
 
 :read_only
@@ -136,6 +136,6 @@ echo kv: cannot write to cli\target, which the build needs 1>&2
 exit /b 70
 
 :build_failed
-echo kv: the build failed; it needs a JDK, 17 or later. cli\target\windows\build.log says why: 1>&2
+echo kv: the build failed; it needs a JDK, 25 or later. cli\target\windows\build.log says why: 1>&2
 type "%kv_log%" 1>&2
 exit /b 70

@@ -47,13 +47,14 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <!-- Test JVM options. A small heap exposes leaks. Using only the C1 compiler halves the time, because most tests finish before C2 would
          pay off, and skipping bytecode verification shortens the start of each JVM. -->
     <test.jvm.speed>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote</test.jvm.speed>
-    <test.jvm.base>-Dfile.encoding=UTF-8</test.jvm.base>
+    <!-- Java would warn about the native code of LZ4 and Netty, and about protobuf's use of Unsafe. -->
+    <test.jvm.base>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.base>
     <test.jvm.args>-Xms256m -Xmx768m ${test.jvm.base} ${test.jvm.speed} ${test.jvm.extra}</test.jvm.args>
     <!-- Modules whose large samples compute for minutes set the first property to the second, with which the laboratory enables C2. -->
     <test.jvm.extra />
@@ -81,34 +82,34 @@
     <!-- Set by the incremental build of ./kv, which writes kv.jar and kv-course.jar itself. -->
     <kv.patch>false</kv.patch>
 
-    <archunit.version>1.4.2</archunit.version>
-    <asm.version>9.9.1</asm.version>
+    <archunit.version>1.5.1</archunit.version>
+    <asm.version>9.11.1</asm.version>
     <assertj.version>3.27.7</assertj.version>
-    <aws-sdk.version>2.61.7</aws-sdk.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <commonmark.version>0.32.0</commonmark.version>
+    <commonmark.version>0.33.0</commonmark.version>
     <commons-io.version>2.22.0</commons-io.version>
-    <commons-rng.version>1.6</commons-rng.version>
-    <errorprone.version>2.42.0</errorprone.version>
+    <commons-rng.version>1.7</commons-rng.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <errorprone-annotations.version>2.54.0</errorprone-annotations.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
     <gson.version>2.15.0</gson.version>
     <grpc.version>1.86.0</grpc.version>
     <guava-testlib.version>33.8.0-jre</guava-testlib.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jazzer.version>0.24.0</jazzer.version>
-    <jedis.version>7.0.0</jedis.version>
-    <jgit.version>7.8.0.202609011348-r</jgit.version>
-    <jline.version>4.6.0</jline.version>
+    <jazzer.version>0.30.0</jazzer.version>
+    <jedis.version>8.0.2</jedis.version>
+    <jgit.version>8.0.0.202612020050-r</jgit.version>
+    <jline.version>4.7.1</jline.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <kafka.version>4.4.0</kafka.version>
-    <lettuce.version>7.5.0.RELEASE</lettuce.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <lincheck.version>3.7</lincheck.version>
     <lz4.version>1.17.1</lz4.version>
     <netty.version>4.2.22.Final</netty.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
@@ -117,9 +118,9 @@
     <!-- Generated code rejects a runtime older than its compiler, so this is the oldest protobuf-java that an application can use with
          kvstore-client. See docs/install.md before raising it. -->
     <protoc.version>4.32.1</protoc.version>
-    <ratis.version>3.3.0</ratis.version>
+    <ratis.version>3.3.1</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <surefire.version>3.5.4</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
@@ -540,7 +541,7 @@
       </dependency>
       <dependency>
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
         <scope>test</scope>
       </dependency>
@@ -574,7 +575,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-compiler-plugin</artifactId>
@@ -584,7 +585,7 @@
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
-              <arg>-Xlint:all,-processing,-serial,-options</arg>
+              <arg>-Xlint:all,-processing,-serial</arg>
               <!-- Concatenates with StringBuilder instead of invokedynamic, whose bootstrap costs a short-lived process more than it
                    saves. -->
               <arg>-XDstringConcat=inline</arg>
@@ -633,11 +634,11 @@
         </plugin>
         <plugin>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.4.2</version>
+          <version>3.5.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
           <executions>
             <execution>
               <id>sources</id>
@@ -654,16 +655,16 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.7.3</version>
+          <version>1.10.2</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
           <executions>
             <!-- Records the test class path, with which "kv learn" runs a week's tests without Maven. -->
             <execution>
@@ -682,22 +683,22 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protoc.version}</protocVersion>
-            <binaryMavenPlugins>
-              <binaryMavenPlugin>
+            <protoc>${protoc.version}</protoc>
+            <plugins>
+              <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>
                 <artifactId>protoc-gen-grpc-java</artifactId>
                 <version>${grpc.version}</version>
                 <options>@generated=omit</options>
-              </binaryMavenPlugin>
-            </binaryMavenPlugins>
+              </plugin>
+            </plugins>
           </configuration>
         </plugin>
         <plugin>
           <artifactId>maven-shade-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.6.2</version>
           <configuration>
             <!-- Libraries are relocated to avoid clashes with those of an application that has this jar on its class path. The
                  exceptions have native code bound to class names: LZ4, Zstandard and part of JLine. The first matching rule
@@ -871,24 +872,24 @@
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.6.2</version>
+          <version>3.8.0</version>
         </plugin>
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>
@@ -917,7 +918,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.9.1</version>
         <executions>
           <execution>
             <id>skip-tests-of-dependencies</id>
@@ -962,11 +963,11 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
                   <!-- Prereleases of Maven 4 sort below "4". .mvn/run and kv.cmd check the same range. -->
-                  <version>[3.8.7,3.999)</version>
+                  <version>[3.10.0,3.999)</version>
                 </requireMavenVersion>
                 <dependencyConvergence />
               </rules>
@@ -1090,7 +1091,7 @@
         <module>benchmarks/peers</module>
       </modules>
     </profile>
-    <!-- The controlled thread schedules, which need Fray and a second JDK. See docs/labs/schedules.md. -->
+    <!-- The controlled thread schedules, which need Fray. See docs/labs/schedules.md. -->
     <profile>
       <id>schedules</id>
       <modules>
@@ -1125,16 +1126,6 @@
           </plugins>
         </pluginManagement>
       </build>
-    </profile>
-    <!-- These JDKs warn about the native code of LZ4 and Netty, and about protobuf's use of Unsafe. -->
-    <profile>
-      <id>tests-on-jdk-24</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <test.jvm.base>-Dfile.encoding=UTF-8 --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.jvm.base>
-      </properties>
     </profile>
     <!-- A test that is selected by name runs whatever its tier, and shows its output. -->
     <profile>
@@ -1214,8 +1205,8 @@
         </pluginManagement>
       </build>
     </profile>
-    <!-- Static analysis, run by ".ci/analyze". It uses javac internals, so it needs the project's JDK, 17. "mvn spotless:apply" fixes the
-         formatting. Without that script, each compilation reloads the analyzers and ends before the C2 compiler would pay off, so
+    <!-- Static analysis, run by ".ci/analyze". It uses javac internals, so a newer JDK may need newer analyzers. "mvn spotless:apply"
+         fixes the formatting. Without that script, each compilation reloads the analyzers and ends before C2 would pay off, so
          .mvn/jvm.config disables C2, which halves the time, and skips bytecode verification of the tools, which saves another sixth. -->
     <profile>
       <id>static-analysis</id>

@@ -288,7 +288,7 @@
                   <mainClass>kvstore.cli.Main</mainClass>
                   <manifestEntries>
                     <Implementation-Version>${project.version}</Implementation-Version>
-                    <!-- JLine uses native code to access the terminal; JDK 24 and later would warn. -->
+                    <!-- JLine uses native code to access the terminal; Java would warn. -->
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
                     <Multi-Release>true</Multi-Release>
                     <!-- Adds the course commands if that jar is next to this one. -->

@@ -11,7 +11,7 @@
 
   <properties>
     <log4j.version>2.26.1</log4j.version>
-    <mockito.version>5.24.0</mockito.version>
+    <mockito.version>5.25.0</mockito.version>
     <tests.forks>1</tests.forks>
   </properties>
 

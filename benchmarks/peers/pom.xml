@@ -21,22 +21,22 @@
       <dependency>
         <groupId>org.eclipse.collections</groupId>
         <artifactId>eclipse-collections</artifactId>
-        <version>10.4.0</version>
+        <version>13.0.0</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.collections</groupId>
         <artifactId>eclipse-collections-api</artifactId>
-        <version>10.4.0</version>
+        <version>13.0.0</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.collections</groupId>
         <artifactId>eclipse-collections-forkjoin</artifactId>
-        <version>10.4.0</version>
+        <version>13.0.0</version>
       </dependency>
       <dependency>
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-stdlib</artifactId>
-        <version>1.9.25</version>
+        <version>2.5.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>
@@ -57,7 +57,7 @@
     <dependency>
       <groupId>org.rocksdb</groupId>
       <artifactId>rocksdbjni</artifactId>
-      <version>11.8.1</version>
+      <version>11.14.0</version>
     </dependency>
     <!-- The engines are already on the class path, as separate modules. -->
     <dependency>
@@ -113,12 +113,12 @@
     <dependency>
       <groupId>org.lmdbjava</groupId>
       <artifactId>lmdbjava</artifactId>
-      <version>0.9.3</version>
+      <version>0.10.0</version>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2-mvstore</artifactId>
-      <version>2.5.252</version>
+      <version>2.6.260</version>
     </dependency>
     <dependency>
       <groupId>org.mapdb</groupId>

@@ -115,7 +115,7 @@ final class BufferedTransaction implements StoreTransaction {
     private void closeCursors() throws IOException {
         try {
             while (!openCursors.isEmpty()) {
-                openCursors.get(openCursors.size() - 1).close();
+                openCursors.getLast().close();
             }
         } catch (IOException | RuntimeException e) {
             List.copyOf(openCursors).forEach(cursor -> Closing.after(e, cursor));

@@ -7,8 +7,7 @@ package kvstore;
 public enum CheckpointMode {
     /**
      * Copies the files, so that corruption of one store cannot affect the other. {@code leveled} first reads each table
-     * to verify its checksums. With Java 25, XFS clones the files, which takes almost no space. Java 17 copies every
-     * byte.
+     * to verify its checksums. XFS clones the files, which takes almost no space.
      */
     COPY,
 

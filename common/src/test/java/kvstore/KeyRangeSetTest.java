@@ -22,7 +22,7 @@ class KeyRangeSetTest {
             List<KeyRange> added = new ArrayList<>();
             for (int i = random.nextInt(4); i > 0; i--) {
                 added.add(anyRange());
-                set.add(added.get(added.size() - 1));
+                set.add(added.getLast());
             }
             KeyRange query = anyRange();
 

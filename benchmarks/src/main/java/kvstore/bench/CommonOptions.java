@@ -80,7 +80,7 @@ public final class CommonOptions {
                         "--stores has '" + store + "' twice; each is measured once in a round");
             }
         }
-        var unused = directory();
+        var _ = directory();
         if (report != null) {
             new ReportDirectory(report).check(file, readme);
         } else if (readme != null) {

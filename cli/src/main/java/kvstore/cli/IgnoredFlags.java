@@ -128,7 +128,7 @@ final class IgnoredFlags {
     }
 
     private CommandLine last() {
-        return path.get(path.size() - 1);
+        return path.getLast();
     }
 
     private static Uses declarationOf(CommandLine command) {

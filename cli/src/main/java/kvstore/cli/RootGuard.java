@@ -40,7 +40,7 @@ final class RootGuard {
             return List.of();
         }
         String command = parsed.hasSubcommand() ? levels.get(1).getCommandName() : "shell";
-        ParseResult last = levels.get(levels.size() - 1).getParseResult();
+        ParseResult last = levels.getLast().getParseResult();
         List<Path> paths = new ArrayList<>();
         switch (command) {
             case "certs" -> paths.add(last.matchedOptionValue("--dir", Path.of("certs")));
@@ -53,7 +53,7 @@ final class RootGuard {
         if (!command.equals("doctor") || paths.isEmpty()) {
             dataDirectory(command).filter(text -> !text.isEmpty()).map(Path::of).ifPresent(paths::add);
         }
-        return paths;
+        return List.copyOf(paths);
     }
 
     private Optional<String> dataDirectory(String command) {

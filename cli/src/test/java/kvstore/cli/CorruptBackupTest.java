@@ -50,7 +50,7 @@ class CorruptBackupTest {
         try (GroupStore store = GroupStore.open(directory.resolve(group), options);
                 OfflineBackup backup =
                         new OfflineBackup(new BackupDirectory(backups(), RealDisk.instance()), directory, options)) {
-            var unused = store.apply(1, 1, entry);
+            var _ = store.apply(1, 1, entry);
             store.flush();
             backup.add(group, store, onlyShard);
             return backup.finish(CLUSTER, group, false);

@@ -47,7 +47,7 @@ class EtcdImportTest {
                     .setModRevision(2)
                     .setVersion(1)
                     .build());
-            var unused = loader.finish(7);
+            var _ = loader.finish(7);
             new SnapshotWriter(new MvccKeys(store, Budget.UNLIMITED)).writeTo(out);
         }
         return file;

@@ -248,7 +248,7 @@ class InspectCommandTest {
                 .lines()
                 .map(line -> JsonParser.parseString(line).getAsJsonObject())
                 .toList();
-        JsonObject whole = lines.get(lines.size() - 1);
+        JsonObject whole = lines.getLast();
         long end = 0;
         for (JsonObject field : lines.subList(0, lines.size() - 1)) {
             assertThat(field.get("offset").getAsLong()).isEqualTo(end);

@@ -42,7 +42,7 @@ class OneInstantTest {
     @Test
     void serverIsReadThroughASnapshot() throws IOException {
         run.variable("KV_CONNECT", serve(new ForwardingStore(memory()) {
-            /** Like a sharded cluster's scan during a batch, shows only a part of it. */
+            // Like a sharded cluster's scan during a batch, shows only a part of it.
             @Override
             public Cursor scan(KeyRange range) throws IOException {
                 return super.scan(KeyRange.prefix("a".getBytes(UTF_8)));

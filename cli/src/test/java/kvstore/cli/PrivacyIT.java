@@ -242,7 +242,7 @@ class PrivacyIT {
                 tls.out().flush();
                 assertThat(tls.in().read()).isPositive();
                 plain.getOutputStream().write(request.getBytes(UTF_8));
-                var unused = plain.getInputStream().read();
+                var _ = plain.getInputStream().read();
             }
         }
     }

@@ -226,7 +226,7 @@ class ServerSecurityTest {
     private CertificateDirectories certificates() throws IOException {
         CertificateDirectories made =
                 new CertificateDirectories(directory.resolve("certs"), RealDisk.instance(), Clock.systemUTC());
-        var unused = made.begin();
+        var _ = made.begin();
         return made;
     }
 }

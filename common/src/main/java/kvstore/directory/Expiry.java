@@ -50,7 +50,7 @@ public final class Expiry implements Closeable {
     /** Writes operations, some of which {@linkplain Operations#isExpiring expire}. */
     public void write(Operations operations, Write write) throws IOException {
         if (!used) {
-            var unused = clock.now(); // follows any step so far, which would count as a lag from now on
+            var _ = clock.now(); // follows any step so far, which would count as a lag from now on
             begin();
         }
         long now = clock.nowForWrite();
@@ -121,7 +121,7 @@ public final class Expiry implements Closeable {
 
     /** Implements {@link kvstore.KeyValueStore#clockLag}. */
     public Duration lag() {
-        var unused = clock.now();
+        var _ = clock.now();
         return Duration.ofMillis(clock.lagMillis());
     }
 

@@ -127,22 +127,6 @@ public record Inventory(long lastOperation, List<TableSeal> tables) {
         return tables;
     }
 
-    /**
-     * Implemented explicitly, because on Java 17 the generated method leaks the class loader of an undeployed
-     * application.
-     */
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Inventory inventory
-                && lastOperation == inventory.lastOperation
-                && tables.equals(inventory.tables);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * Long.hashCode(lastOperation) + tables.hashCode();
-    }
-
     byte[] encode() {
         StringBuilder text = new StringBuilder(ProductName.VALUE + " inventory format " + FORMAT_VERSION + "\n");
         text.append("operation ").append(lastOperation).append('\n');

@@ -49,7 +49,7 @@ final class MemoryFile implements OverlayDisk.OverlayFile, AppendFile, ReadFile 
                 chunks.add(new byte[CHUNK_BYTES]);
             }
             int piece = Math.min(length - done, CHUNK_BYTES - start);
-            System.arraycopy(bytes, offset + done, chunks.get(chunks.size() - 1), start, piece);
+            System.arraycopy(bytes, offset + done, chunks.getLast(), start, piece);
             done += piece;
         }
         size = end + length;

@@ -39,8 +39,7 @@ public record Explanation(List<Step> steps) {
      * Outcome#ABSENT}.
      */
     public Outcome result() {
-        Outcome last =
-                steps.isEmpty() ? Outcome.ABSENT : steps.get(steps.size() - 1).outcome();
+        Outcome last = steps.isEmpty() ? Outcome.ABSENT : steps.getLast().outcome();
         return last == Outcome.FOUND || last == Outcome.DELETED || last == Outcome.EXPIRED ? last : Outcome.ABSENT;
     }
 }

@@ -15,9 +15,8 @@ final class FileCopy {
     private FileCopy() {}
 
     /**
-     * Copies a file through the operating system and fsyncs the copy. With Java 25 on a file system that supports
-     * cloning, such as XFS, this takes almost no time or space, because the files share blocks until one is modified.
-     * Java 17 copies the bytes.
+     * Copies a file through the operating system and fsyncs the copy. On a file system that supports cloning, such as
+     * XFS, this takes almost no time or space, because the files share blocks until one is modified.
      */
     static void bySystem(Path existing, Path copy) throws IOException {
         boolean interrupted = Thread.interrupted(); // an interrupt would close the channels

@@ -1,7 +1,5 @@
 package kvstore.io;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Identifies a file or directory and its modification state, to detect that it was replaced or changed.
  *
@@ -13,19 +11,5 @@ public record FileIdentity(Object file, Object changed) {
     /** Returns whether both identify the same file, regardless of modifications. */
     public boolean isSameFileAs(FileIdentity other) {
         return file.equals(other.file);
-    }
-
-    /**
-     * Implemented explicitly, because on Java 17 the generated method leaks the class loader of an undeployed
-     * application.
-     */
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof FileIdentity identity && isSameFileAs(identity) && changed.equals(identity.changed);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * file.hashCode() + changed.hashCode();
     }
 }

@@ -22,7 +22,7 @@ final class LockEntry {
     private static final String LOCKED = "locked ";
 
     private final String key;
-    private final String id = Thread.currentThread().getId() + "." + System.nanoTime();
+    private final String id = Thread.currentThread().threadId() + "." + System.nanoTime();
     private String value = OPENING + id;
 
     private LockEntry(Path realPath) {

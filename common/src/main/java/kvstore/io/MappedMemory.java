@@ -10,7 +10,7 @@ import java.util.Arrays;
  * Copies between arrays and a memory-mapped file, and detects inaccessible pages, which occur if the disk fails,
  * another program truncates the file, or the file system becomes read-only.
  *
- * <p>The JVM skips a faulting access and throws an {@link InternalError} asynchronously. Java 17 may delay it until the
+ * <p>The JVM skips a faulting access and throws an {@link InternalError} asynchronously. It may delay that until the
  * next call from compiled code into the JVM that can throw, possibly in the application's code. Each method therefore
  * makes a cheap check that the copy completed. If the check is inconclusive, the method forces the JVM to throw any
  * pending error and catches it, so that none reaches the caller.
@@ -137,10 +137,9 @@ final class MappedMemory {
 
     /**
      * Forces the JVM to throw the pending {@link InternalError} of a skipped access, if there is one. Allocating a
-     * multidimensional array calls into the JVM, which throws pending errors when it returns to compiled code. On Java
-     * 17, {@code Thread.yield}, sleeping, exceptions and small arrays do not have that effect.
+     * multidimensional array calls into the JVM, which throws pending errors when it returns to compiled code.
      */
     private static void throwPendingError() {
-        byte[][] unused = new byte[0][0];
+        var _ = new byte[0][0];
     }
 }

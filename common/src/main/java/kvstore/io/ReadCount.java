@@ -28,7 +28,7 @@ final class ReadCount {
      * @return the token to pass to {@link #end}
      */
     int begin() throws ClosedChannelException {
-        int place = (int) (Thread.currentThread().getId() & (PLACES - 1)) * PLACE_SPACING;
+        int place = (int) (Thread.currentThread().threadId() & (PLACES - 1)) * PLACE_SPACING;
         counts.incrementAndGet(place);
         if (closed.get()) {
             counts.decrementAndGet(place);

@@ -104,6 +104,7 @@ final class RealReadFile implements ReadFile {
         channel.close();
     }
 
+    @SuppressWarnings("ReferenceEquality") // another reader may have replaced the channel
     private synchronized void reopen(FileChannel broken) throws IOException {
         if (closed) {
             throw new ClosedChannelException();

@@ -16,6 +16,7 @@ public interface StoreListener {
     void happened(StoreEvent event);
 
     /** Returns a listener that delegates to this one and logs its exceptions instead of propagating them. */
+    @SuppressWarnings("ReferenceEquality") // NONE is a sentinel
     default StoreListener harmless() {
         return this == NONE ? this : new GuardedListener(this);
     }

@@ -26,7 +26,7 @@ public final class History implements Consumer<Step> {
     @Override
     public void accept(Step step) {
         if (steps > 0 && (steps - 1) % every != 0) {
-            kept.remove(kept.size() - 1); // drop the previous step, which was kept only for being the latest
+            kept.removeLast(); // drop the previous step, which was kept only for being the latest
         }
         kept.add(step);
         steps++;
@@ -58,7 +58,7 @@ public final class History implements Consumer<Step> {
     }
 
     public Step last() {
-        return kept.get(kept.size() - 1);
+        return kept.getLast();
     }
 
     /** Returns the last retained non-idle step with at most the given number of writes. */

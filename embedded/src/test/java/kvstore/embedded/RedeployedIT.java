@@ -54,6 +54,7 @@ class RedeployedIT {
 
     /** When the server owns the store, the store's threads serve successive applications. */
     @Test
+    @SuppressWarnings("ReferenceEquality") // class loaders have no other equality
     void threadsThatOutliveAStoreDoNotHoldTheApplicationThatOpenedIt() throws Exception {
         Thread caller = Thread.currentThread();
         ClassLoader ours = caller.getContextClassLoader();

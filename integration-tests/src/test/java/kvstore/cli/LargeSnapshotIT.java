@@ -68,7 +68,7 @@ class LargeSnapshotIT {
                         .setVersion(2)
                         .build());
             }
-            var unused = loader.finish(3L + KEYS);
+            var _ = loader.finish(3L + KEYS);
             new SnapshotWriter(new MvccKeys(store, Budget.UNLIMITED)).writeTo(out);
         }
     }

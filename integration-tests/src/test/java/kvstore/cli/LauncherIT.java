@@ -31,7 +31,7 @@ class LauncherIT {
 
     private static final String FAKE_MAVEN = """
             #!/bin/sh
-            [ "$2" != -v ] || exec echo "Apache Maven 3.8.7"
+            [ "$2" != -v ] || exec echo "Apache Maven 3.10.0"
             echo built >>"$BUILDS"
             mkdir -p cli/target && echo program | tee cli/target/kv-course.jar >cli/target/kv.jar
             cp "$BUILDS" cli/target/build.properties
@@ -146,9 +146,9 @@ class LauncherIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.6.3", "3.8.6", "4.0.0-rc-5"})
+    @ValueSource(strings = {"3.8.1", "3.9.11", "4.0.0-rc-5"})
     void unsupportedMavenIsReplacedByTheWrapperEvenIfThatIsNotExecutable(String version) throws Exception {
-        program("bin/mvn", FAKE_MAVEN.replace("3.8.7", version));
+        program("bin/mvn", FAKE_MAVEN.replace("3.10.0", version));
         Path repository = repository("repository");
         Files.writeString(repository.resolve("mvnw"), FAKE_MAVEN.replace("built", "wrapper"));
 
@@ -158,9 +158,9 @@ class LauncherIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"3.8.7", "3.9.11", "3.10.0"})
+    @ValueSource(strings = {"3.10.0", "3.11.2"})
     void prefersAnInstalledMavenToTheWrapper(String version) throws Exception {
-        program("bin/mvn", FAKE_MAVEN.replace("3.8.7", version));
+        program("bin/mvn", FAKE_MAVEN.replace("3.10.0", version));
         Path repository = repository("repository");
         program("repository/mvnw", FAKE_MAVEN.replace("built", "wrapper"));
 
@@ -291,7 +291,7 @@ class LauncherIT {
         KvProcess.Ended ended = run(repository("repository"));
 
         assertThat(ended.status()).isEqualTo(127);
-        assertThat(ended.err()).contains("is Java 1.8.0_402; kv needs Java 17 or later");
+        assertThat(ended.err()).contains("is Java 1.8.0_402; kv needs Java 25 or later");
     }
 
     /** A file blocks the launcher's output path, because permissions do not restrict a test that runs as root. */

@@ -118,7 +118,7 @@ class OperatorsFirstDayIT {
             Eventually.present(
                     () -> Optional.of(answers(web, query)).filter(series -> series > 0), () -> "no data for " + query);
         }
-        running.remove(running.size() - 1).destroyForcibly().waitFor();
+        running.removeLast().destroyForcibly().waitFor();
     }
 
     /** Returns the number of series that a query matches; 0 while Prometheus starts. */
@@ -149,7 +149,7 @@ class OperatorsFirstDayIT {
         Path log = directory.resolve(name + ".log");
         Eventually.isTrue(() -> {
             String said = Files.exists(log) ? Files.readString(log) : "";
-            assertThat(running.get(running.size() - 1).isAlive()).as(said).isTrue();
+            assertThat(running.getLast().isAlive()).as(said).isTrue();
             return said.contains(" leads");
         });
     }

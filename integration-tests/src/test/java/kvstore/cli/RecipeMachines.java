@@ -27,6 +27,7 @@ final class RecipeMachines implements AutoCloseable {
     private static final Pattern PORT = Pattern.compile("\\b(" + String.join("|", PORTS) + ")\\b");
 
     /** Replaces {@code scp} with a local copy, and bounds the page's polling loops. */
+    @SuppressWarnings("InlineFormatString") // a script of its own
     private static final String PRELUDE = """
             set -eo pipefail
             export PATH='%s':'%s':$PATH IP=%s KV_JAVA_OPTS='-XX:TieredStopAtLevel=1 -Xmx256m'

@@ -116,7 +116,7 @@ class RedisMigrationIT {
     @Test
     void unreachableMasterFailsTheMigration() throws Exception {
         startRedisCluster();
-        servers.get(servers.size() - 1).destroyForcibly().onExit().join();
+        servers.getLast().destroyForcibly().onExit().join();
 
         assertThat(migrate(0).status()).isNotZero();
     }

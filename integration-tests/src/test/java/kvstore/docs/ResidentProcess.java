@@ -18,6 +18,7 @@ final class ResidentProcess implements Closeable {
      * a page, run in a separate process.
      */
     // The subshell and "read -u" avoid redirections that would briefly replace the script's own stdin or stdout.
+    @SuppressWarnings("InlineFormatString") // a script of its own
     private static final String SCRIPT = """
             #!/bin/bash
             [ "$KV_JAVA_OPTS $PWD$STORE_PASSWORD" = "%2$s" ] || exec %1$s "$@"

@@ -25,7 +25,7 @@ record Transcript(String command, List<String> lines, int line) {
             } else if (transcripts.isEmpty()) {
                 throw new IllegalArgumentException("a console block begins with \"$ \", not with: " + line);
             } else {
-                transcripts.get(transcripts.size() - 1).lines().add(line);
+                transcripts.getLast().lines().add(line);
             }
         }
         return transcripts;

@@ -73,7 +73,7 @@ public final class NodeHosts {
     /** Returns the numbers of the nodes that have a directory. */
     public Set<Integer> directories() throws IOException {
         if (!Files.isDirectory(cluster)) {
-            return Set.of();
+            return new TreeSet<>();
         }
         try (Stream<Path> inside = Files.list(cluster)) {
             return inside.filter(node -> Files.exists(node.resolve("NODE")))
@@ -139,13 +139,13 @@ public final class NodeHosts {
 
     /** Simulates the permanent loss of a machine. */
     public void lose(int node) throws IOException {
-        var unused = kill(node);
+        var _ = kill(node);
         FileTree.delete(directory(node));
     }
 
     /** Stops a node and copies its disk into a directory. */
     public void copy(int node, Path to) throws IOException {
-        var unused = kill(node);
+        var _ = kill(node);
         Path from = directory(node);
         try (Stream<Path> inside = Files.walk(from)) {
             for (Path each : inside.toList()) {

@@ -236,7 +236,7 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Kills all nodes almost simultaneously, so that none can finish another's work. */
     public void killAll() {
-        var unused = hosts.kill(0);
+        var _ = hosts.kill(0);
     }
 
     public void restartAll() throws IOException, InterruptedException {
@@ -253,14 +253,14 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Reserves a client address that no node has had. */
     public String unusedAddress() throws IOException {
-        var unused = nodes();
+        var _ = nodes();
         highestPort++;
         return "127.0.0.1:" + highestPort;
     }
 
     /** Moves a machine with its disk to a new address, and returns that address. */
     public String move(int node) throws IOException {
-        var unused = hosts.kill(node);
+        var _ = hosts.kill(node);
         String address = unusedAddress();
         String logAddress = "127.0.0.1:" + (Address.parse(address).port() + LOG_PORT_DISTANCE);
         ClusterNode.move(hosts.directory(node), address, logAddress, RealDisk.instance());

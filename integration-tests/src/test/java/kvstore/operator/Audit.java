@@ -15,7 +15,7 @@ final class Audit {
     static void perform(Session session) throws IOException, InterruptedException {
         verify(session); // before the restart, after which a snapshot may replace the corrupt store
         for (int node : Set.copyOf(session.disks().damaged())) {
-            var unused = session.cluster().hosts().kill(node); // a node reads most of its files only at startup
+            var _ = session.cluster().hosts().kill(node); // a node reads most of its files only at startup
             session.log("n" + node + " is killed, so that it reads its files again");
             verify(session);
         }

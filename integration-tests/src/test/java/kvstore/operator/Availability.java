@@ -62,7 +62,7 @@ final class Availability {
                         + recovery + " after the fault: " + outage.get() + " (" + overload + ")");
             }
             allowed = isLate ? Deadline.after(RECOVERY_MILLIS) : allowed;
-            var unused = allowed.pause();
+            var _ = allowed.pause();
         }
         session.log("all keys are available");
     }

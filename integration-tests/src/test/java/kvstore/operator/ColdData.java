@@ -66,7 +66,7 @@ final class ColdData {
         rewriteLargeValues(client);
         Update update = new Update();
         withTtl.forEach((key, value) -> update.put(bytes(key), bytes(value), ttl));
-        var unused = client.update(update);
+        var _ = client.update(update);
     }
 
     /** Writes the same values again, so that a write with an unknown outcome changes no expected value. */

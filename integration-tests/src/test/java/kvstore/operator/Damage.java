@@ -60,7 +60,7 @@ record Damage(int node, NodeFile kind, FileDamage how, int seed) {
             session.flush(node);
         }
         if (kind == NodeFile.IDENTITY && how == FileDamage.DELETE) {
-            var unused = session.cluster().hosts().kill(node); // without this file, no command could stop the process
+            var _ = session.cluster().hosts().kill(node); // without this file, no command could stop the process
         }
         Optional<String> change = corruptOneOf(kind.in(directory));
         session.log(line() + " → " + change.orElse("nothing, because there is no such file"));

@@ -69,7 +69,7 @@ final class DoubleFaultTrial {
                 case HUNG_LEADER -> administerBesideAHungLeader();
                 case TWO_DAMAGED_STORES -> crashWithTwoDamagedStores();
             }
-            var unused = cluster.status(); // rejects advice that loses writes
+            var _ = cluster.status(); // rejects advice that loses writes
             new SuggestedCommands(session).followUntilAllIsWell();
             try (KvClient client = connect()) {
                 entries.read(client, Availability.RECOVERY_MILLIS);
@@ -101,7 +101,7 @@ final class DoubleFaultTrial {
                 writeEntries();
                 Matcher removal = REMOVAL.matcher(cluster.status().err());
                 if (byAdvice && removal.find()) {
-                    var unused = session.follow(Step.of(removal.group(1)));
+                    var _ = session.follow(Step.of(removal.group(1)));
                 }
             }
             writeEntries();
@@ -154,7 +154,7 @@ final class DoubleFaultTrial {
         cluster.start(3, false, "--memtable-size=200MB"); // so large that the values cause no idle flush
         List<Integer> damaged = votersOf(cluster.group());
         Collections.shuffle(damaged, random);
-        int intact = damaged.remove(0);
+        int intact = damaged.removeFirst();
         try (KvClient client = connect()) {
             byte[] value = new byte[200_000];
             random.nextBytes(value);
@@ -186,7 +186,7 @@ final class DoubleFaultTrial {
                 manifest.write(ByteBuffer.wrap("corrupt".getBytes(UTF_8)), 20);
             }
         }
-        var unused = session.follow(Step.of("start"));
+        var _ = session.follow(Step.of("start"));
     }
 
     private long watermarkOf(int node) throws IOException {

@@ -122,18 +122,18 @@ final class FaultInjection implements Closeable {
             case IDLE -> inject();
             case CONDITIONAL_WRITES -> {
                 inject();
-                var unused = client.updateAsync(ColdData.conditionalOn(ColdData.FAULTY));
+                var _ = client.updateAsync(ColdData.conditionalOn(ColdData.FAULTY));
             }
             case EXPIRY -> {
                 inject();
-                var unused = Deadline.ofCommand().await(expiry::hasPassed);
+                var _ = Deadline.ofCommand().await(expiry::hasPassed);
             }
             case MOVE -> injectDuring(combination.isSharded() ? removal() : "add");
             case BALANCE -> injectDuring(TrialCluster.BALANCE);
             case REPAIR_SOURCE -> injectIntoSource();
             case REPAIR_TARGET -> injectIntoTarget();
         }
-        var unused = Deadline.after(MEETING_MILLIS).await(fault()::isMet);
+        var _ = Deadline.after(MEETING_MILLIS).await(fault()::isMet);
     }
 
     private String removal() {
@@ -204,7 +204,7 @@ final class FaultInjection implements Closeable {
         place.flip(random);
         session.record(Step.of(Damage.VERB + " " + target));
         session.log("n" + target + " needs a repair, because of a flipped bit at " + place);
-        var unused = client.updateAsync(ColdData.conditionalOn(ColdData.REPAIRED));
+        var _ = client.updateAsync(ColdData.conditionalOn(ColdData.REPAIRED));
         require(
                 () -> pause.wasHit() || (fault != null && fault.isMet()),
                 "the repair of n" + target + " does not begin");

@@ -99,7 +99,7 @@ final class FaultTrial {
         DiskFault fault = injection.fault();
         String metBy = "the activity";
         if (!fault.isMet()) {
-            var unused = availability.outage();
+            var _ = availability.outage();
             metBy = fault.isMet() ? "a client" : provoke(injection);
         }
         session.log("the fault was met by " + metBy);
@@ -133,7 +133,7 @@ final class FaultTrial {
             }
         }
         try (NodeClient node = new NodeClient(cluster.addressOf(cluster.group().leader()))) {
-            var unused = node.takeChecksum(cluster.group().id());
+            var _ = node.takeChecksum(cluster.group().id());
         }
         return isMetSoon(fault) ? "a consistency check" : "nothing";
     }
@@ -157,7 +157,7 @@ final class FaultTrial {
 
     /** If the node hangs while it starts, only the command is killed. */
     private void restartWithFault(FaultInjection injection) throws IOException, InterruptedException {
-        var unused = session.cluster().hosts().kill(injection.node());
+        var _ = session.cluster().hosts().kill(injection.node());
         String line = "cluster restart " + injection.node();
         Future<Program.Ended> restart = session.program().begin(line);
         boolean hangs = combination.fault() == Fault.HUNG_READ;

@@ -116,7 +116,7 @@ class LargeDataIT {
         // The nodes share the processors, so each may pause for seconds.
         Collections.addAll(options, "--memtable-size=1MB", "--election-timeout=3s");
         Collections.addAll(options, more);
-        var unused = cluster.launch(node, BuiltJar.kv("-Xmx128m"), options, logOf(data));
+        var _ = cluster.launch(node, BuiltJar.kv("-Xmx128m"), options, logOf(data));
     }
 
     private static Path logOf(Path data) {
@@ -147,7 +147,7 @@ class LargeDataIT {
     /** Repeats a command until it succeeds. */
     private void await(ProcessCluster cluster, String line) throws Exception {
         List<Program.Ended> results = new ArrayList<>();
-        var unused = Eventually.present(
+        var _ = Eventually.present(
                 () -> {
                     results.add(0, attempt(cluster, line));
                     return Optional.of(results.get(0)).filter(Program.Ended::isDone);
@@ -194,7 +194,7 @@ class LargeDataIT {
         start(cluster, 8, DISK_MEBIBYTES);
         run(cluster, "cluster balance");
 
-        var unused = cluster.hosts().kill(2);
+        var _ = cluster.hosts().kill(2);
         Objects.requireNonNull(disks.remove(cluster.hosts().directory(2))).close();
         start(cluster, 9, DISK_MEBIBYTES, "--replaces", "n2");
         await(cluster, "cluster status");
@@ -213,7 +213,7 @@ class LargeDataIT {
         Path largest = NodeFile.TABLE.in(cluster.hosts().directory(3)).stream()
                 .max(Comparator.comparingLong(table -> table.toFile().length()))
                 .orElseThrow();
-        var unused = FileDamage.FLIP.applyTo(largest, new Random(seed));
+        var _ = FileDamage.FLIP.applyTo(largest, new Random(seed));
         var findsTheCorruption = attempt(cluster, "cluster check");
         await(cluster, "cluster status");
         return !findsTheCorruption.isDone()

@@ -97,14 +97,12 @@ final class MachineFailures {
     String happens(Step accident) throws IOException, InterruptedException {
         int node = accident.node();
         count = 1;
-        switch (accident.verb()) {
+        return switch (accident.verb()) {
             case LOSE -> {
                 nodes.hosts().lose(node);
-                return "its process is killed, and its directory deleted";
+                yield "its process is killed, and its directory deleted";
             }
-            case NEW_ADDRESS -> {
-                return "its process is killed, and will be at " + nodes.move(node);
-            }
+            case NEW_ADDRESS -> "its process is killed, and will be at " + nodes.move(node);
             case POWER_CUT -> {
                 awaitUnsynced(node);
                 Set<Integer> killed = nodes.hosts().kill(node);
@@ -113,19 +111,17 @@ final class MachineFailures {
                 for (int each : killed) {
                     pages += machines.isPresent() ? machines.get().losePages(each, random) : 0;
                 }
-                return "nodes " + killed + " are killed, and " + pages + " pages of their logs are missing";
+                yield "nodes " + killed + " are killed, and " + pages + " pages of their logs are missing";
             }
             case SUSPEND -> {
                 if (machines.isPresent()) {
                     machines.get()
                             .suspended(node, Long.parseLong(accident.words().get(2)));
                 }
-                return "";
+                yield "";
             }
-            default -> {
-                return endOfTrouble(Objects.requireNonNull(TROUBLES.get(accident.verb())), node);
-            }
-        }
+            default -> endOfTrouble(Objects.requireNonNull(TROUBLES.get(accident.verb())), node);
+        };
     }
 
     /** Slows down fsyncs so that a power cut finds unsynced data. */

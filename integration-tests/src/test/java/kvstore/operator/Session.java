@@ -270,7 +270,7 @@ final class Session implements AutoCloseable {
     }
 
     void showStatus() throws IOException, InterruptedException {
-        var unused = execute(Step.of("status"), Deadline.after(TIMEOUT_MILLIS));
+        var _ = execute(Step.of("status"), Deadline.after(TIMEOUT_MILLIS));
     }
 
     private void execute(Step step) throws IOException, InterruptedException {

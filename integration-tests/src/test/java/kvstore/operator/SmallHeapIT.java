@@ -45,7 +45,7 @@ class SmallHeapIT {
             write(cluster, 640); // a snapshot is then larger than the backlog, so the leaders retain their logs
             Map<String, Long> backlog = new HashMap<>(appliedOn(cluster, FOLLOWER));
             assertThat(backlog).as("the metadata group and the shards").hasSize(7);
-            var unused = cluster.hosts().kill(FOLLOWER);
+            var _ = cluster.hosts().kill(FOLLOWER);
             write(cluster, 512);
             for (int node : List.of(1, 2)) { // each shard has a replica on one of them
                 appliedOn(cluster, node).forEach((group, index) -> backlog.replace(group, index));
@@ -70,7 +70,7 @@ class SmallHeapIT {
             List<String> options = new ArrayList<>(List.of("--no-redis", "--election-timeout=3s"));
             options.add("--address=127.0.0.1:" + FreePorts.one());
             options.add("--log-address=127.0.0.1:" + FreePorts.one());
-            var unused = cluster.launch(node, BuiltJar.kv("-Xmx512m"), options, directory.resolve(node + ".log"));
+            var _ = cluster.launch(node, BuiltJar.kv("-Xmx512m"), options, directory.resolve(node + ".log"));
         }
         try (Program program = new Program(directory, Map.of())) {
             Program.Ended ended = program.run(

@@ -58,7 +58,7 @@ record SplitOutage(int replicas, Step outage) {
         ProcessCluster nodes = session.cluster();
         switch (outage.verb()) {
             case "kill" -> {
-                var unused = nodes.hosts().kill(outage.node());
+                var _ = nodes.hosts().kill(outage.node());
             }
             case "pause" -> nodes.pause(outage.node());
             case "cut" -> {

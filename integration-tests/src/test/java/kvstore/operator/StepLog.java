@@ -28,8 +28,7 @@ final class StepLog {
     void add(String line) throws IOException {
         double seconds = (double) (System.nanoTime() - startedNanos) / TimeUnit.SECONDS.toNanos(1);
         lines.add(String.format(Locale.ROOT, "%6.1f s  %s", seconds, line));
-        Files.writeString(
-                file, lines.get(lines.size() - 1) + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        Files.writeString(file, lines.getLast() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     /** Returns the last lines. */

@@ -171,7 +171,7 @@ final class Bank implements Closeable {
     private boolean timeOut(Transfer transfer, int millis) throws IOException {
         Update update = asUpdate(transfer);
         try {
-            var unused = client.withTimeout(Duration.ofMillis(millis)).update(update);
+            var _ = client.withTimeout(Duration.ofMillis(millis)).update(update);
             return false;
         } catch (IOException timedOut) {
             return true;
@@ -222,7 +222,7 @@ final class Bank implements Closeable {
                 source.restore(next);
                 next.finish();
             }
-            var unused = audit(
+            var _ = audit(
                     name, StoredEntries.contents(new LocalNode(data, self)).values());
         } catch (IOException e) {
             throw new AssertionError("cannot restore " + name, e);

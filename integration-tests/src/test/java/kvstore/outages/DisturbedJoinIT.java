@@ -41,7 +41,7 @@ class DisturbedJoinIT {
     @Test
     void nodeJoinsAlthoughItsFirstSeedHasDied() throws Exception {
         try (ProcessCluster nodes = ProcessCluster.start(directory)) {
-            var unused = nodes.cluster().members().moveLeader(Optional.of("n2"));
+            var _ = nodes.cluster().members().moveLeader(Optional.of("n2"));
             ProcessHandle seed =
                     ProcessHandle.of(nodes.node("n1").pid().orElseThrow()).orElseThrow();
 
@@ -59,7 +59,7 @@ class DisturbedJoinIT {
             assertThatThrownBy(() -> members.add((bytes, all) -> cancelOnceItIsAMember(nodes, "n4")))
                     .isInstanceOf(CancellationException.class);
 
-            var unused = nodes.add(); // takes longer than the exit of a stopped node
+            var _ = nodes.add(); // takes longer than the exit of a stopped node
 
             assertThat(nodes.node("n4").pid()).as("the process of n4").isPresent();
         }
@@ -146,7 +146,7 @@ class DisturbedJoinIT {
     @Test
     void repeatedReplacementDoesNotRestartTheNewNode() throws Exception {
         try (ProcessCluster nodes = ProcessCluster.start(directory)) {
-            var unused = interruptReplacement(nodes);
+            var _ = interruptReplacement(nodes);
             long pid = nodes.node("n1").pid().orElseThrow();
 
             LocalNode successor = nodes.cluster().members().replace("n1", (bytes, all) -> {});
@@ -158,7 +158,7 @@ class DisturbedJoinIT {
     @Test
     void newNodeCannotBeRemovedWhileItIsJoining() throws Exception {
         try (ProcessCluster nodes = ProcessCluster.start(directory)) {
-            var unused = interruptReplacement(nodes);
+            var _ = interruptReplacement(nodes);
             String id = nodes.node("n1").self().getId();
 
             assertThatThrownBy(() -> nodes.cluster().members().remove(id)).hasMessageContaining("n1 is still joining");
@@ -171,7 +171,7 @@ class DisturbedJoinIT {
             String lost = interruptReplacement(nodes);
             LocalNode successor = nodes.node("n1");
             nodes.kill(successor);
-            var unused = nodes.cluster().restart("n1");
+            var _ = nodes.cluster().restart("n1");
             LocalMembers members = nodes.cluster().members();
             String id = successor.self().getId();
 
@@ -186,7 +186,7 @@ class DisturbedJoinIT {
     /** Shards the cluster, loses n1, and interrupts its replacement. Returns the ID of the lost node. */
     private static String interruptReplacement(ProcessCluster nodes) throws Exception {
         LocalCluster cluster = nodes.cluster();
-        var unused = nodes.add();
+        var _ = nodes.add();
         assertThat(RebalanceDriver.of(cluster, SHARDS).finish(progress -> {}).getEven())
                 .isTrue();
         LocalNode lost = nodes.node("n1");

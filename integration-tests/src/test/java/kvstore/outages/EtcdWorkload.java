@@ -230,7 +230,7 @@ final class EtcdWorkload implements Outages.Clients, AutoCloseable {
                                 .setTTL(TTL_SECONDS)
                                 .build())
                         .getID();
-                var unused = kv(i).put(PutRequest.newBuilder()
+                var _ = kv(i).put(PutRequest.newBuilder()
                         .setKey(key)
                         .setLease(lease)
                         .build());
@@ -255,16 +255,14 @@ final class EtcdWorkload implements Outages.Clients, AutoCloseable {
     /** Collects the events up to the end marker. Resumes at the next node after an error or a silence. */
     private void watch(List<kvstore.etcd.v3.Event> events, boolean isLive) throws InterruptedException {
         for (int node = 0;
-                events.isEmpty()
-                        || !events.get(events.size() - 1).getKv().getKey().equals(key("end"));
+                events.isEmpty() || !events.getLast().getKv().getKey().equals(key("end"));
                 node++) {
             BlockingClientCall<WatchRequest, WatchResponse> stream = WatchGrpc.newBlockingV2Stub(
                             nodes.get(node % nodes.size()))
                     .withDeadlineAfter(CALL_MILLIS, TimeUnit.MILLISECONDS)
                     .watch();
-            long next = events.isEmpty()
-                    ? firstRevision
-                    : events.get(events.size() - 1).getKv().getModRevision() + 1;
+            long next =
+                    events.isEmpty() ? firstRevision : events.getLast().getKv().getModRevision() + 1;
             try {
                 stream.write(WatchRequest.newBuilder()
                         .setCreateRequest(WatchCreateRequest.newBuilder()
@@ -317,7 +315,7 @@ final class EtcdWorkload implements Outages.Clients, AutoCloseable {
         for (Future<?> client : clients) {
             client.get();
         }
-        var unused = put("end");
+        var _ = put("end");
         watcher.get(5, TimeUnit.MINUTES);
         List<kvstore.etcd.v3.Event> stored = new ArrayList<>();
         watch(stored, false);

@@ -33,8 +33,7 @@ final class Hosts {
             options.add("--address=" + NameServer.nameOf(node) + ":" + CLIENT_PORT);
             options.add("--listen=0.0.0.0:" + CLIENT_PORT); // the host may get another address
             Setting.ELECTION_TIMEOUT.text().ifPresent(timeout -> options.add("--election-timeout=" + timeout));
-            var unused =
-                    cluster.launch(node, PrivateNetwork.onHost(node, kv()), options, logs.resolve("n" + node + ".log"));
+            var _ = cluster.launch(node, PrivateNetwork.onHost(node, kv()), options, logs.resolve("n" + node + ".log"));
         }
         return cluster;
     }

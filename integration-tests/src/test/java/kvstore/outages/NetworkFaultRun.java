@@ -224,7 +224,7 @@ final class NetworkFaultRun {
 
     private double awaitDiagnosis(NetworkFault fault) throws Exception {
         long start = System.nanoTime();
-        var unused = probe.failuresAfter(HOLD, nodes()); // sends the large packets
+        var _ = probe.failuresAfter(HOLD, nodes()); // sends the large packets
         Predicate<String> namesCause = Pattern.compile(fault.cause()).asPredicate();
         awaitStatus(
                 start,

@@ -89,7 +89,7 @@ class ReturningLeaderIT {
             admin.cutOff(cluster.othersThan(leader).stream()
                     .map(node -> node.self().getId())
                     .toList());
-            var unused = client.putAsync(KEY, value.getBytes(UTF_8));
+            var _ = client.putAsync(KEY, value.getBytes(UTF_8));
             leaderAmong(cluster.othersThan(leader), shard);
             if (logContains(leader, shard, value)) {
                 return Optional.of(leader);

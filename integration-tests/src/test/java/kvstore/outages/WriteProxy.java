@@ -68,7 +68,7 @@ final class WriteProxy implements StoreService, Closeable {
     @Override
     public void ask(List<Request> requests, Consumer<Reply> answer) {
         for (Request request : requests) {
-            var unused = (request.hasWrite() ? way.of(request, node) : node.ask(request))
+            var _ = (request.hasWrite() ? way.of(request, node) : node.ask(request))
                     .exceptionally(failure -> Failures.reply(request.getId(), Failures.of(failure)))
                     .thenAccept(reply -> answer.accept(reply.toBuilder()
                             .setId(request.getId())

@@ -179,13 +179,13 @@ class SystemCallOrderIT {
 
         SystemCall first(Predicate<SystemCall> which) {
             return all(which).stream()
-                    .min(Comparator.comparing(SystemCall::begin))
+                    .min(Comparator.comparingInt(SystemCall::begin))
                     .orElseThrow();
         }
 
         SystemCall last(Predicate<SystemCall> which) {
             return all(which).stream()
-                    .max(Comparator.comparing(SystemCall::begin))
+                    .max(Comparator.comparingInt(SystemCall::begin))
                     .orElseThrow();
         }
 

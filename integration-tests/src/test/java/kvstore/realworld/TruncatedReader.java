@@ -84,7 +84,7 @@ final class TruncatedReader {
     /** Allocating a multidimensional array enters the JVM runtime, which throws any deferred error. */
     private static void requireNothingPending(String what) {
         try {
-            byte[][] unused = new byte[0][0];
+            var _ = new byte[0][0];
         } catch (InternalError e) {
             throw new AssertionError(what + " has left an error for its caller", e);
         }

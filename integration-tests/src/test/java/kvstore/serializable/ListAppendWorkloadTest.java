@@ -77,7 +77,7 @@ class ListAppendWorkloadTest {
         }
 
         List<Transaction> history = workload.history();
-        assertThat(history.get(history.size() - 1).outcome()).isEqualTo(Outcome.UNKNOWN);
+        assertThat(history.getLast().outcome()).isEqualTo(Outcome.UNKNOWN);
     }
 
     private KeyValueStore open() throws IOException {

@@ -128,7 +128,6 @@ record TestProcess(
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xmx" + heap,
-                "-Dfile.encoding=UTF-8",
                 "-Djava.io.tmpdir=" + scratch,
                 "-Dkvstore.laboratory=true",
                 "-Dkvstore.soak=true",

@@ -134,7 +134,7 @@ class WindowsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"3.8.6, wrapper", "3.8.7, built", "3.10.0, built", "4.0.0-rc-5, wrapper"})
+    @CsvSource({"3.9.11, wrapper", "3.10.0, built", "4.0.0-rc-5, wrapper"})
     void theWrapperReplacesAnUnsupportedMaven(String version, String expected) throws Exception {
         Path pom = wine.repository().resolve("pom.xml");
         Files.writeString(pom, Files.readString(pom));
@@ -166,7 +166,7 @@ class WindowsIT {
     @Test
     void aServerAnswersAndOwnsItsDirectory() throws Exception {
         Address address = new Address("127.0.0.1", FreePorts.one());
-        var unused = wine.line("kv serve --data served --port " + address.port(), Map.of())
+        var _ = wine.line("kv serve --data served --port " + address.port(), Map.of())
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.DISCARD)
                 .start(); // it exits with this Wine instance

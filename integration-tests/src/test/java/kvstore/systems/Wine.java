@@ -20,7 +20,7 @@ import kvstore.programs.ShortLivedJvm;
 final class Wine {
     private static final Path PROGRAMS = Path.of("/usr/lib/wine");
     private static final Path JDK =
-            Path.of(System.getProperty("user.home"), ".cache/kvstore/windows-jdk/Library/lib/jvm");
+            Path.of(System.getProperty("user.home"), ".cache/kvstore/windows-jdk-25/Library/lib/jvm");
     private static final Path ROOT = Path.of("..").toAbsolutePath().normalize();
     private static final List<String> MODULES = List.of("common", "store/wal", "store/lsm", "store/leveled");
 
@@ -129,8 +129,7 @@ final class Wine {
 
     /** Runs tests of this module under Wine. */
     ProcessResult test(String... tests) throws IOException, InterruptedException {
-        List<String> arguments = new ArrayList<>(
-                List.of("-ea", "-Xmx768m", "-Dfile.encoding=UTF-8", "-Djava.io.tmpdir=C:\\temp", "-cp"));
+        List<String> arguments = new ArrayList<>(List.of("-ea", "-Xmx768m", "-Djava.io.tmpdir=C:\\temp", "-cp"));
         arguments.addAll(List.of(classPath(System.getProperty("java.class.path")), "kvstore.soak.TestProcess"));
         arguments.addAll(List.of(tests));
         return java(arguments.toArray(String[]::new));
@@ -149,7 +148,7 @@ final class Wine {
         variables.put("WINEDEBUG", "-all");
         variables.put("WINEDLLOVERRIDES", "mscoree,mshtml,winemenubuilder.exe="); // no download prompts
         variables.put("WINEPATH", "C:\\temp");
-        variables.put("STUB_VERSION", "3.8.7");
+        variables.put("STUB_VERSION", "3.10.0");
         variables.put("LC_ALL", "C.UTF-8");
         variables.put("JAVA_HOME", windows(JDK));
         variables.put("KV_JAVA_OPTS", String.join(" ", ShortLivedJvm.OPTIONS));
@@ -159,7 +158,7 @@ final class Wine {
     /** Terminates all processes of this Wine prefix. */
     void shutDown() throws IOException, InterruptedException {
         for (String option : List.of("--kill", "--wait")) {
-            var unused = ProcessResult.of(
+            var _ = ProcessResult.of(
                     withVariables(
                             new ProcessBuilder(PROGRAMS.resolve("wineserver64").toString(), option)),
                     "");

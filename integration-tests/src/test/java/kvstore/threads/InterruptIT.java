@@ -70,7 +70,7 @@ class InterruptIT {
     }
 
     /** Planted bugs in interrupt handling, of kinds that real stores have had. */
-    private enum PlantedHarm implements UnaryOperator<KeyValueStore> {
+    enum PlantedHarm implements UnaryOperator<KeyValueStore> {
         /** Swallows an InterruptedException. */
         FLAG_TAKEN_AWAY("the interrupt flag was taken away by put") {
             @Override
@@ -79,7 +79,7 @@ class InterruptIT {
                     @Override
                     public void put(byte[] key, byte[] value) throws IOException {
                         store.put(key, value);
-                        boolean unused = Thread.interrupted();
+                        var _ = Thread.interrupted();
                     }
                 };
             }

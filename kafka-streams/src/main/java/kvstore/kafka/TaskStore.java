@@ -55,7 +55,7 @@ final class TaskStore implements Closeable {
         this.commitOnClose = environment.kafka().usesCheckpointFile() && Recovery.isGlobal(context);
         // Commits cannot drive the flush: under exactly-once, Kafka does not commit the stores of a running task.
         this.periodicFlush = shared.repeat(environment.flushInterval(), () -> {
-            var unused = engine.flushAsync(); // after a failed flush, the next write or commit throws
+            var _ = engine.flushAsync(); // after a failed flush, the next write or commit throws
         });
     }
 

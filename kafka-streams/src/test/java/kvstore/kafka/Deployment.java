@@ -109,7 +109,7 @@ final class Deployment implements AutoCloseable {
     }
 
     void send(String store, String key) {
-        var unused = producer.send(new ProducerRecord<>(id + "-" + store, key, 1L)); // process() detects a loss
+        var _ = producer.send(new ProducerRecord<>(id + "-" + store, key, 1L)); // process() detects a loss
         sentToTasks += store.equals(GLOBAL) ? 0 : 1;
     }
 

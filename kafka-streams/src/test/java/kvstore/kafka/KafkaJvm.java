@@ -18,7 +18,7 @@ final class KafkaJvm {
 
     /** Runs the class that the first argument names, with the remaining arguments. */
     public static void main(String[] arguments) throws ReflectiveOperationException {
-        var unused = ProcessHandle.current()
+        var _ = ProcessHandle.current()
                 .parent()
                 .orElseThrow()
                 .onExit()

@@ -165,7 +165,7 @@ class TopologyTest {
                 manager,
                 CHANGELOG);
         Method restore = ProcessorStateManager.class.getDeclaredMethod(
-                "restore", store.getClass(), List.class, OptionalLong.class);
+                "restore", Objects.requireNonNull(store).getClass(), List.class, OptionalLong.class);
         ReflectionSupport.invokeMethod(restore, manager, store, records, OptionalLong.empty());
     }
 }

@@ -68,9 +68,7 @@ public record Comparison(
             for (Contender contender : StoreRound.order(contenders, run)) {
                 listener.measuring(contender.name(), run, turns++);
                 StoreRound turn = StoreRound.take(
-                        directory,
-                        contender.engine().name(),
-                        (own, unused) -> done.add(measure(contender, round, own)));
+                        directory, contender.engine().name(), (own, _) -> done.add(measure(contender, round, own)));
                 if (turn.failed()) {
                     failures.add(contender.name() + " in run " + (run + 1) + ": " + withAdvice(turn.failure()));
                 }

@@ -47,7 +47,7 @@ final class Timeline {
 
     /** Appends an interval, or extends the last one if the new one begins within it. */
     private static void append(List<Interval> intervals, long from, long to) {
-        Interval last = intervals.isEmpty() ? null : intervals.get(intervals.size() - 1);
+        Interval last = intervals.isEmpty() ? null : intervals.getLast();
         if (last != null && last.from <= from && from <= last.to) {
             last.to = Math.max(last.to, to);
         } else {

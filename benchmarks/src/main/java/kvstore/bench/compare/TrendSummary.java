@@ -92,7 +92,7 @@ final class TrendSummary {
         List<Double> trend = metric.trend(outcome, name);
         String bars = trend.stream().map(value -> bar(value, max)).collect(Collectors.joining());
         String first = trend.size() == 1 ? "" : ReportLabels.brief(trend.get(0));
-        return String.format(Locale.ROOT, "%5s %s %-5s", first, bars, ReportLabels.brief(trend.get(trend.size() - 1)));
+        return String.format(Locale.ROOT, "%5s %s %-5s", first, bars, ReportLabels.brief(trend.getLast()));
     }
 
     private static String bar(double value, double max) {

@@ -54,7 +54,7 @@ public final class Trends {
     /** Describes the latest samples in one line. */
     public String latest() {
         StringJoiner line = new StringJoiner("; ");
-        series.forEach((name, values) -> line.add(name + ": " + number(values.get(values.size() - 1))));
+        series.forEach((name, values) -> line.add(name + ": " + number(values.getLast())));
         return line.toString();
     }
 

@@ -95,7 +95,7 @@ public record LogLogPlot(
     /** Returns an axis from the first step to the last. A single step is centered. */
     private LogAxis xAxis(Frame frame) {
         double first = steps.get(0);
-        double last = steps.get(steps.size() - 1);
+        double last = steps.getLast();
         return first == last
                 ? new LogAxis(first / 2, last * 2, frame.left(), frame.right())
                 : new LogAxis(first, last, frame.left(), frame.right());

@@ -14,7 +14,7 @@ public final class Jcmd {
 
     /** Pauses a JVM for a full garbage collection. */
     public static void collectGarbage(ProcessHandle jvm) throws IOException, InterruptedException {
-        var unused = run(jvm, "GC.run");
+        var _ = run(jvm, "GC.run");
     }
 
     /** Returns the size of a JVM's reachable objects, measured in the pause of a full garbage collection. */

@@ -37,7 +37,7 @@ public final class ClosedLoop {
         long sent = 0;
         while (firstFailure.get() == null && condition.test(sent)) {
             await(free, 1);
-            var unused = request.apply(sent++).whenComplete((response, failure) -> {
+            var _ = request.apply(sent++).whenComplete((response, failure) -> {
                 firstFailure.compareAndSet(null, failure);
                 free.release();
             });

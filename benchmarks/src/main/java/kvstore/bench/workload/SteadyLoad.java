@@ -79,7 +79,7 @@ public final class SteadyLoad implements Closeable {
                 LockSupport.parkNanos(left);
             }
             try {
-                var unused = request.apply(number)
+                var _ = request.apply(number)
                         .whenComplete((response, failure) -> complete(number, System.nanoTime() - due, failure));
             } catch (RuntimeException e) {
                 complete(number, 0, e);

@@ -38,7 +38,7 @@ public final class Threads {
 
     /** Returns the total heap bytes that the calling thread has allocated. */
     public static long allocatedBytes() {
-        return BEAN.getThreadAllocatedBytes(Thread.currentThread().getId());
+        return BEAN.getThreadAllocatedBytes(Thread.currentThread().threadId());
     }
 
     /** Initializes this class for {@link #allocatedBytes}, which takes milliseconds. Call it before timing starts. */

@@ -47,7 +47,7 @@ public final class ClusterState {
         return nodes.stream()
                 .flatMap(node -> node.status().stream())
                 .map(NodeStatus::getPlacement)
-                .max(Comparator.comparing(Placement::getVersion))
+                .max(Comparator.comparingLong(Placement::getVersion))
                 .orElse(Placement.getDefaultInstance());
     }
 
@@ -56,7 +56,7 @@ public final class ClusterState {
         return nodes.stream()
                 .flatMap(node -> node.groups().stream().limit(1))
                 .filter(group -> group.getRole() == GroupStatus.Role.LEADER)
-                .max(Comparator.comparing(GroupStatus::getTerm))
+                .max(Comparator.comparingLong(GroupStatus::getTerm))
                 .map(GroupStatus::getMembersList)
                 .orElse(List.of());
     }
@@ -113,9 +113,9 @@ public final class ClusterState {
 
     /** Returns the status of each group, from the replica that knows its members best. */
     List<GroupStatus> groups() {
-        Comparator<GroupStatus> knowsMore = Comparator.comparing(GroupStatus::getTerm)
+        Comparator<GroupStatus> knowsMore = Comparator.comparingLong(GroupStatus::getTerm)
                 .thenComparing(group -> group.getRole() == GroupStatus.Role.LEADER)
-                .thenComparing(GroupStatus::getCommitted);
+                .thenComparingLong(GroupStatus::getCommitted);
         return List.copyOf(nodes.stream()
                 .flatMap(node -> node.groups().stream())
                 .collect(Collectors.toMap(GroupStatus::getGroup, group -> group, BinaryOperator.maxBy(knowsMore)))

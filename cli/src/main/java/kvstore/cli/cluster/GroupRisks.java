@@ -46,7 +46,7 @@ final class GroupRisks {
         state.nodes().stream()
                 .flatMap(node -> node.groups().stream())
                 .filter(group -> group.getRole() == GroupStatus.Role.LEADER)
-                .sorted(Comparator.comparing(this::firstSlot))
+                .sorted(Comparator.comparingInt(this::firstSlot))
                 .forEach(group -> leaders.merge(
                         group.getGroup(), group, (one, other) -> one.getTerm() < other.getTerm() ? other : one));
         return leaders.values().stream();

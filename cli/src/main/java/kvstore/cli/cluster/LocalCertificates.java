@@ -35,7 +35,7 @@ public final class LocalCertificates {
 
     /** Creates the certificates. The admin's is written last, so it marks the set as complete. */
     public void create() throws IOException {
-        var unused = directories.begin();
+        var _ = directories.begin();
         directories.forNode(HOSTS, CertificateAuthority.DEFAULT_VALIDITY);
         directories.forUser(Claim.ADMIN.name(), CertificateAuthority.DEFAULT_VALIDITY);
     }

@@ -282,7 +282,7 @@ public final class LocalCluster implements ClusterNodes {
             }
         }
         start(stopped);
-        return stopped;
+        return List.copyOf(stopped);
     }
 
     /** Returns whether a node has a directory. If not, {@link #restart} replaces the node. */

@@ -42,7 +42,7 @@ final class NoResponseDiagnosis {
     /** Returns the certificate or login failure at an address, if any. Such rejections are fast. */
     private static Optional<RefusedException> refusalAt(String address, Login login) {
         try (NodeClient node = new NodeClient(address, login)) {
-            var unused = node.status(REFUSES_WITHIN);
+            var _ = node.status(REFUSES_WITHIN);
             return Optional.empty();
         } catch (IOException e) {
             return e instanceof RefusedException refused ? Optional.of(refused) : Optional.empty();

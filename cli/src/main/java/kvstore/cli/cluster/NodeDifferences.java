@@ -40,7 +40,7 @@ final class NodeDifferences {
             warnings.add("it has no zone, so it counts as a zone of its own even if it shares one with other nodes;"
                     + " restart it with --zone");
         }
-        return warnings;
+        return List.copyOf(warnings);
     }
 
     private static long countWith(Function<NodeStatus, String> option, List<NodeStatus> nodes) {

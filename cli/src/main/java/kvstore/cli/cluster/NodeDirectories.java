@@ -59,7 +59,7 @@ final class NodeDirectories {
                 }
             }
         }
-        return nodes;
+        return List.copyOf(nodes);
     }
 
     private static Optional<Member> named(String name, List<LocalNode> others) throws IOException {

@@ -14,9 +14,6 @@ import kvstore.io.OperatingSystem;
 public final class NodeProcesses {
     private static final Path SETSID = Path.of("/usr/bin/setsid");
 
-    /** From this Java version on, Netty's native and unsafe memory access causes warnings unless explicitly allowed. */
-    private static final int ASKS_FOR_PERMISSION = 24;
-
     /** By default, glibc keeps the compilers' freed memory in up to eight arenas per processor. */
     private static final String MALLOC_ARENAS = "2";
 
@@ -64,9 +61,8 @@ public final class NodeProcesses {
         if (!archive.isEmpty()) {
             program.addAll(List.of("-Xshare:auto", "-XX:SharedArchiveFile=" + archive));
         }
-        if (Runtime.version().feature() >= ASKS_FOR_PERMISSION) {
-            program.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
-        }
+        // Java would warn about Netty's native and unsafe memory access.
+        program.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
         program.addAll(NodeJvmOptions.with(javaOptions, System.getenv()));
         program.addAll(List.of("-cp", classPath, "kvstore.cli.Main"));
         return new NodeProcesses(program);
@@ -112,7 +108,7 @@ public final class NodeProcesses {
             if (lines.isEmpty()) {
                 return "it exited with status " + status + " and no output";
             }
-            String last = lines.get(lines.size() - 1);
+            String last = lines.getLast();
             return last.startsWith(ERROR)
                     ? last.substring(ERROR.length())
                     : String.join(" ", lines.subList(Math.max(0, lines.size() - LINES_OF_TROUBLE), lines.size()));

@@ -73,7 +73,7 @@ record DirectoryCheck(Path path, String engine, boolean required) {
         }
         List<Finding> findings = new ArrayList<>(List.of(permissions()));
         findings.addAll(store());
-        return findings;
+        return List.copyOf(findings);
     }
 
     private Finding permissions() throws IOException {

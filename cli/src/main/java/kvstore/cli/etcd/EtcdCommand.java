@@ -185,7 +185,7 @@ public final class EtcdCommand extends CommandGroup {
                 try (ProgressDisplay bar = new ProgressDisplay(context, "import", "reads")) {
                     result = copy.into(cluster, bar::of);
                 }
-                var unused = cluster.finish();
+                var _ = cluster.finish();
                 result.warning().ifPresent(warning -> context.note("kv: warning: " + warning));
                 context.note("kv: etcd's users are not imported; with TLS, add each client with 'kv users add', and"
                         + " give every node --etcd-client-ca to keep the clients' certificates");

@@ -60,7 +60,7 @@ public final class StepTable {
         for (Step.Count count : step.counts()) {
             String part = words(count.figure(), count.value());
             if (part.startsWith("of ")) { // joins the previous count: "block 3 of 10"
-                parts.add(parts.remove(parts.size() - 1) + " " + part);
+                parts.add(parts.removeLast() + " " + part);
             } else if (!part.isEmpty()) {
                 parts.add(part);
             }

@@ -48,7 +48,7 @@ public final class InspectCommand extends Subcommand {
     private static final long PARTS_OF_A_PAGE = 500;
 
     /** The mutually exclusive byte-level output formats. */
-    private static final class Form {
+    static final class Form {
         @SuppressWarnings("UnusedVariable") // --hex is implied if the other two options are false
         @Option(names = "--hex", description = "Show every byte: its offset, field, value, and whether it is valid.")
         boolean hex;

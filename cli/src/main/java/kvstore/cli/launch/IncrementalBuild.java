@@ -163,7 +163,7 @@ public final class IncrementalBuild {
         for (String input : inputs) {
             Matcher source = PATCHABLE.matcher(input);
             if (source.matches()) {
-                owners.computeIfAbsent(source.group("package"), unused -> new HashSet<>())
+                owners.computeIfAbsent(source.group("package"), _ -> new HashSet<>())
                         .add(source.group("module"));
             }
         }

@@ -63,7 +63,7 @@ public final class Sources {
                 return FileVisitResult.CONTINUE;
             }
 
-            /** A module may have no sources, and an editor may delete a file during the scan. */
+            // A module may have no sources, and an editor may delete a file during the scan.
             @Override
             public FileVisitResult visitFileFailed(Path file, IOException failure) throws IOException {
                 return failure instanceof NoSuchFileException

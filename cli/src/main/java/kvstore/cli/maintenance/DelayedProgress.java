@@ -40,7 +40,7 @@ final class DelayedProgress {
 
     void run(Work work) throws IOException {
         if (context.environment().terminals().err()) {
-            var unused = clock.scheduleWithFixedDelay(this::look, TIMEOUT_MILLIS, MILLIS_A_LOOK, TimeUnit.MILLISECONDS);
+            var _ = clock.scheduleWithFixedDelay(this::look, TIMEOUT_MILLIS, MILLIS_A_LOOK, TimeUnit.MILLISECONDS);
         }
         try {
             work.run();

@@ -32,7 +32,7 @@ final class MergeDisplay {
 
     void compact(KeyRange range) throws IOException {
         if (context.environment().terminals().err()) {
-            var unused = clock.scheduleWithFixedDelay(this::look, TIMEOUT_MILLIS, MILLIS_A_LOOK, TimeUnit.MILLISECONDS);
+            var _ = clock.scheduleWithFixedDelay(this::look, TIMEOUT_MILLIS, MILLIS_A_LOOK, TimeUnit.MILLISECONDS);
         }
         try {
             store.compact(range);

@@ -80,7 +80,7 @@ final class Libraries {
             }
             libraries.add(new Library(name, version, Optional.of(host), List.of(), List.of()));
         }
-        return libraries;
+        return List.copyOf(libraries);
     }
 
     private static Map<String, String> versionsFromPoms(ZipFile jar) throws IOException {

@@ -53,7 +53,7 @@ final class ProcessWatchdog implements Closeable {
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
             try {
                 if (System.in.read() < 0) {
-                    var unused = ProcessTree.end(root, arguments[0], Duration.parse(arguments[2]));
+                    var _ = ProcessTree.end(root, arguments[0], Duration.parse(arguments[2]));
                 }
             } catch (IOException | InterruptedException e) {
                 throw new IllegalStateException("the watchdog cannot supervise its processes", e);

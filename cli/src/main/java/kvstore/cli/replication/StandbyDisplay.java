@@ -35,7 +35,7 @@ public final class StandbyDisplay implements AutoCloseable {
         this.err = environment.err();
         this.terminal = environment.terminals().err();
         this.progress = progress;
-        Future<?> unused = thread.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        Future<?> _ = thread.scheduleWithFixedDelay(this::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void look() {

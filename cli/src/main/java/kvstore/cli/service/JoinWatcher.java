@@ -25,7 +25,7 @@ final class JoinWatcher implements AutoCloseable {
     }
 
     JoinWatcher(StatusSource node, Consumer<String> notes) {
-        var unused = timer.scheduleWithFixedDelay(
+        var _ = timer.scheduleWithFixedDelay(
                 () -> check(node, notes), INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
     }
 

@@ -23,6 +23,7 @@ final class Arguments {
     }
 
     /** The first word. It ends at a blank outside of quotes. */
+    @SuppressWarnings("ReferenceEquality") // a word that needs no decoding is returned itself
     byte[] key() {
         byte[] word = Arrays.copyOf(rest, KeySyntax.end(rest, 0));
         byte[] key = KeySyntax.read(word);
@@ -31,7 +32,7 @@ final class Arguments {
 
     /** Returns whether a value follows the key. A line that ends with one space after the key has an empty value. */
     boolean hasValue() {
-        byte[] unused = key(); // reports a missing closing quote first
+        var _ = key(); // reports a missing closing quote first
         return KeySyntax.end(rest, 0) < rest.length;
     }
 

@@ -38,7 +38,7 @@ final class ScanVerb implements Verb {
 
     @Override
     public ExpectedTokens expected(List<String> before) {
-        String last = before.isEmpty() ? "" : before.get(before.size() - 1).toUpperCase(Locale.ROOT);
+        String last = before.isEmpty() ? "" : before.getLast().toUpperCase(Locale.ROOT);
         if (last.equals("LIMIT")) {
             return ExpectedTokens.NOTHING;
         }

@@ -74,7 +74,7 @@ public record Environment(
         return terminals.err() && !"dumb".equals(variables.get("TERM"));
     }
 
-    /** Detects the terminals. Without the launcher, uses a heuristic that is correct on JDK 17 to 21 and from 25 on. */
+    /** Detects the terminals. Without the launcher, Java tells only whether both input and output are terminals. */
     @SuppressWarnings("SystemConsoleNull")
     private static Terminals terminalsOfProcess() {
         String said = System.getProperty("kv.terminals");

@@ -27,6 +27,7 @@ public final class EscapeTable {
     private final long quotes;
 
     /** @param escape returns the escape of a one-character string, or the string itself */
+    @SuppressWarnings("ReferenceEquality") // NONE is a sentinel
     public EscapeTable(UnaryOperator<String> escape) {
         for (int c = 0; c < escapes.length; c++) {
             String plain = String.valueOf((char) c);
@@ -61,6 +62,7 @@ public final class EscapeTable {
     }
 
     /** Returns the index of the next byte that has an escape, or the length of the array. */
+    @SuppressWarnings("ReferenceEquality") // NONE is a sentinel
     private int next(byte[] bytes, int from) {
         for (int at = from; at < bytes.length; at++) {
             for (; at < bytes.length - Long.BYTES; at += Long.BYTES) {

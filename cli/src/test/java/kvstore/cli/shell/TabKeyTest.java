@@ -45,7 +45,7 @@ class TabKeyTest {
             LineReader reader = LineReaderBuilder.builder()
                     .terminal(terminal)
                     .parser(new VerbatimParser())
-                    .completer((unused, line, candidates) -> {
+                    .completer((_, line, candidates) -> {
                         candidates.add(new Candidate("user:10"));
                         type(then);
                     })

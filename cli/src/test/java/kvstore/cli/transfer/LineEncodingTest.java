@@ -48,8 +48,7 @@ class LineEncodingTest {
     @Test
     void exportWritesWhatGsonWrites() {
         for (byte[] value : values()) {
-            Optional<Instant> deadline =
-                    Optional.of(Instant.ofEpochMilli(1234)).filter(unused -> value.length % 2 == 0);
+            Optional<Instant> deadline = Optional.of(Instant.ofEpochMilli(1234)).filter(_ -> value.length % 2 == 0);
             byte[] key = value.length % 3 == 0 ? value : KEY;
             JsonObject expected = new JsonObject();
             add(expected, "key", key);

@@ -49,7 +49,7 @@ class RoundTripTest {
 
     private final Random random = new Random(Setting.seed());
 
-    private enum Form {
+    enum Form {
         JSON,
         PIPED,
         SHOWN;

@@ -121,7 +121,7 @@ public final class DiskHistory {
                 milestones.add(base.copy());
             }
             while (milestones.size() <= number) {
-                FileTree next = milestones.get(milestones.size() - 1).copy();
+                FileTree next = milestones.getLast().copy();
                 int from = (milestones.size() - 1) * MILESTONE;
                 for (DiskOperation operation : operations.subList(from, from + MILESTONE)) {
                     operation.applyTo(next, SurvivingData.WHOLE);

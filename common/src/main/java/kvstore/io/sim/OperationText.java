@@ -27,16 +27,12 @@ public final class OperationText {
      * Describes the category of an operation, which is the same for tables or logs that differ only in their number.
      */
     public static String sortOf(DiskOperation operation) {
-        String text;
-        if (operation instanceof DiskOperation.Append append) {
-            text = "append to " + name(append.path());
-        } else if (operation instanceof DiskOperation.Truncate truncate) {
-            text = "cut " + name(truncate.path());
-        } else if (operation instanceof DiskOperation.Rename rename) {
-            text = "rename to " + name(rename.to());
-        } else {
-            text = plain(operation);
-        }
+        String text = switch (operation) {
+            case DiskOperation.Append append -> "append to " + name(append.path());
+            case DiskOperation.Truncate truncate -> "cut " + name(truncate.path());
+            case DiskOperation.Rename rename -> "rename to " + name(rename.to());
+            default -> plain(operation);
+        };
         return NUMBER.matcher(text).replaceAll(number -> number.group().startsWith("_") ? "_N." : "-N");
     }
 

@@ -96,7 +96,7 @@ final class ReadingOrder {
             }
         }
         Comparator<String> order = Comparator.comparingInt(this::placeOnMainPath)
-                .thenComparing(ReadingOrder::rank)
+                .thenComparingInt(ReadingOrder::rank)
                 .thenComparing(Comparator.naturalOrder());
         weeks.values().forEach(chapters -> chapters.sort(order));
         return weeks;

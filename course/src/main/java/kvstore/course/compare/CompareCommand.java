@@ -325,14 +325,7 @@ public final class CompareCommand extends Subcommand {
         long valueBytes = ByteSize.parse(valueSize);
         CommonOptions.requireWithin("--value-size", valueBytes, 1, Limits.MAX_VALUE_BYTES);
         return new LoadSettings(
-                chosen(),
-                sizes.get(sizes.size() - 1),
-                (int) valueBytes,
-                threads,
-                compressible,
-                keyChoice(),
-                seed,
-                sizes);
+                chosen(), sizes.getLast(), (int) valueBytes, threads, compressible, keyChoice(), seed, sizes);
     }
 
     /** Returns the store sizes in ascending order. */

@@ -149,7 +149,7 @@ final class SideBySide {
     /** Measures the average number of puts per log entry at the highest concurrency. */
     private static double putsInEntry(Side side) throws IOException, InterruptedException {
         long before = side.entries();
-        int inFlight = IN_FLIGHT.get(IN_FLIGHT.size() - 1);
+        int inFlight = IN_FLIGHT.getLast();
         long begun = System.nanoTime();
         double puts = perSecond(side, true, inFlight) * (System.nanoTime() - begun) / 1e9;
         return puts / Math.max(1, side.entries() - before);

@@ -273,7 +273,7 @@ public final class CrashLabCommand extends Subcommand {
                         display.of(before + soFar, Math.max(states, before + soFar)); // the last seed may overshoot
                     }
                 }));
-                totals = totals.plus(results.get(results.size() - 1).totals());
+                totals = totals.plus(results.getLast().totals());
             }
         }
         return results;

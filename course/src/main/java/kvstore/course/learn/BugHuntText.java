@@ -63,6 +63,6 @@ final class BugHuntText {
                         .forEach(line -> lines.addAll(FailureText.wrapped("    " + line)));
             }
         }
-        return lines;
+        return List.copyOf(lines);
     }
 }

@@ -70,7 +70,7 @@ public final class Compilation {
                     "-nowarn",
                     "-g",
                     "--release",
-                    "17",
+                    "25",
                     "-d",
                     into.toString(),
                     "-sourcepath",

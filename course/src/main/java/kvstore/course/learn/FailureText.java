@@ -70,7 +70,7 @@ final class FailureText {
         String hanging = indent + CONTINUATION;
         List<String> lines = new ArrayList<>(WordWrap.lines(abbreviated(text), hanging, COLUMNS));
         lines.set(0, indent + lines.get(0).substring(hanging.length()));
-        return lines;
+        return List.copyOf(lines);
     }
 
     private static String abbreviated(String text) {

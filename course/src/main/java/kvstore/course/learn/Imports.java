@@ -67,13 +67,7 @@ final class Imports {
                     && (isWildcard(candidate) || uses(source, candidate.group(2)))) {
                 result = present.isEmpty()
                         ? withBlock(result, candidate.group() + "\n\n")
-                        : insert(
-                                result,
-                                result.indexOf(
-                                                '\n',
-                                                present.get(present.size() - 1).end())
-                                        + 1,
-                                candidate.group() + "\n");
+                        : insert(result, result.indexOf('\n', present.getLast().end()) + 1, candidate.group() + "\n");
             }
         }
         return result;

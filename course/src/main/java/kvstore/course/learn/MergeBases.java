@@ -115,7 +115,7 @@ final class MergeBases {
     }
 
     private Map<String, String> versionsOf(String name) {
-        return later.computeIfAbsent(name, unused -> new LinkedHashMap<>());
+        return later.computeIfAbsent(name, _ -> new LinkedHashMap<>());
     }
 
     private static String encode(String text) throws IOException {

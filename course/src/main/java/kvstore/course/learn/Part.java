@@ -60,7 +60,7 @@ record Part(Region region, String owner, String method, String parameters, List<
                     positions.getStartPosition(unit, tree) <= offset && offset < positions.getEndPosition(unit, tree);
             parts.add(locate(region, List.copyOf(region.in(lines)), unit, encloses));
         }
-        return parts;
+        return List.copyOf(parts);
     }
 
     private static Part locate(Region region, List<String> body, CompilationUnitTree unit, Predicate<Tree> encloses) {

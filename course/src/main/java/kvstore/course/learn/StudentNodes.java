@@ -219,7 +219,7 @@ public final class StudentNodes implements Closeable {
     Optional<Findings> shortestFailure(Rule rule) {
         List<RaftBug> known = new ArrayList<>(RaftBug.all());
         known.sort(Comparator.comparing((RaftBug bug) -> bug.rule() != rule.number())
-                .thenComparing(bug -> bug.run().lines().count()));
+                .thenComparingLong(bug -> bug.run().lines().count()));
         List<Findings> failures = known.stream()
                 .map(bug -> simulator.replay(bug.run()))
                 .filter(findings -> findings.found().isPresent())

@@ -112,8 +112,7 @@ final class TaskFile {
             }
             if (TRACKS.containsKey(line)) {
                 track = TRACKS.get(line);
-            } else if (!line.isBlank()
-                    && (blocks.isEmpty() || !blocks.get(blocks.size() - 1).add(line))) {
+            } else if (!line.isBlank() && (blocks.isEmpty() || !blocks.getLast().add(line))) {
                 throw new IllegalStateException("not a line of a task: place=" + name + ":" + (i + 1));
             }
         }
@@ -144,9 +143,9 @@ final class TaskFile {
                         TASK, field(TASK) + "/" + line.substring(key.length()).strip());
                 stages.add(stage);
             } else if (!stages.isEmpty()) {
-                return stages.get(stages.size() - 1).add(line);
+                return stages.getLast().add(line);
             } else if (line.startsWith("    ") && !tests.isEmpty()) {
-                testHints.merge(tests.get(tests.size() - 1), line.strip(), (first, next) -> first + " " + next);
+                testHints.merge(tests.getLast(), line.strip(), (first, next) -> first + " " + next);
             } else if (line.startsWith("  ") && fields.containsKey(TESTS)) {
                 tests.add(line.strip());
             } else if (KEYS.contains(key)) {
@@ -197,7 +196,7 @@ final class TaskFile {
                 return stages.stream().flatMap(stage -> stage.tests().stream()).toList();
             }
             field(TESTS);
-            return tests;
+            return List.copyOf(tests);
         }
 
         private String field(String key) {

@@ -181,7 +181,6 @@ public record TestRun(List<Path> classPath, Path workingDirectory, Duration limi
                 "-XX:TieredStopAtLevel=1", // most tests end before C2 compilation pays off
                 "-XX:+UnlockDiagnosticVMOptions",
                 "-XX:-BytecodeVerificationRemote", // verifying javac's own output only delays the start
-                "-Dfile.encoding=UTF-8",
                 GRADING,
                 "-cp",
                 classPath.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator))));

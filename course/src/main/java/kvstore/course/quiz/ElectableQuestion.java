@@ -60,6 +60,7 @@ final class ElectableQuestion implements QuestionKind {
     }
 
     /** Counts the other logs that are less up to date than this node's. */
+    @SuppressWarnings("ReferenceEquality") // another node may have an equal log
     private static long newerThan(int node, List<List<Long>> logs) {
         List<Long> own = logs.get(node);
         return logs.stream()
@@ -68,7 +69,7 @@ final class ElectableQuestion implements QuestionKind {
     }
 
     private static int compare(List<Long> one, List<Long> other) {
-        int terms = Long.compare(one.get(one.size() - 1), other.get(other.size() - 1));
+        int terms = Long.compare(one.getLast(), other.getLast());
         return terms == 0 ? Integer.compare(one.size(), other.size()) : terms;
     }
 

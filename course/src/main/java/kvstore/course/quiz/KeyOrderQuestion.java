@@ -45,7 +45,7 @@ final class KeyOrderQuestion implements QuestionKind {
                         new CandidateAnswer(
                                 sorted(
                                         keys,
-                                        Comparator.comparing(KeyOrderQuestion::asNumber)
+                                        Comparator.comparingLong(KeyOrderQuestion::asNumber)
                                                 .thenComparing(KeyOrderQuestion::bytewise)),
                                 "A key is a sequence of bytes. The store does not know that some of them are the"
                                         + " digits of a number. To sort numbers by value, write them with leading"

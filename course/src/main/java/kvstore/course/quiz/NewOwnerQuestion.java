@@ -54,7 +54,7 @@ final class NewOwnerQuestion implements QuestionKind {
     /** Ranks the nodes by descending score: each owns the key once all earlier nodes are removed. */
     private static List<String> ranked(String key) {
         List<String> ranked = new ArrayList<>();
-        for (List<String> left = NODES; !left.isEmpty(); left = without(left, ranked.get(ranked.size() - 1))) {
+        for (List<String> left = NODES; !left.isEmpty(); left = without(left, ranked.getLast())) {
             ranked.add(new Rendezvous(left).nodeOf(Hash.of(key)));
         }
         return ranked;

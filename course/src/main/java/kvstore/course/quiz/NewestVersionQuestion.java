@@ -47,7 +47,7 @@ final class NewestVersionQuestion implements QuestionKind {
     }
 
     private static List<CandidateAnswer> theories(List<LayeredWrites.Operation> versions) {
-        String newest = value(versions.get(versions.size() - 1));
+        String newest = value(versions.getLast());
         String lastPut = versions.stream()
                 .filter(version -> version.value() != null)
                 .reduce((one, other) -> other)

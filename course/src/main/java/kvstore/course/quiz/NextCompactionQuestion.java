@@ -58,7 +58,7 @@ final class NextCompactionQuestion implements QuestionKind {
 
     private static List<CandidateAnswer> theories(Levels levels) {
         List<TableInfo> zero = levels.level(0);
-        TableInfo oldest = zero.get(zero.size() - 1);
+        TableInfo oldest = zero.getLast();
         List<TableInfo> apart = apart(levels);
         return List.of(
                 new CandidateAnswer(

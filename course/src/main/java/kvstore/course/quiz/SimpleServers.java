@@ -92,15 +92,14 @@ final class SimpleServers {
     }
 
     private static String shown(Reply reply) throws IOException {
-        if (reply instanceof Reply.Int number) {
-            return Long.toString(number.value());
-        } else if (reply instanceof Reply.Bulk bulk) {
-            return EngineFixture.text(bulk.value());
-        } else if (reply instanceof Reply.Array array) {
-            return EngineFixture.shown(
-                    array.items().stream().map(EngineFixture::text).toList());
-        }
-        return reply.as(Reply.Status.class).text();
+        return switch (reply) {
+            case Reply.Int number -> Long.toString(number.value());
+            case Reply.Bulk bulk -> EngineFixture.text(bulk.value());
+            case Reply.Array array ->
+                EngineFixture.shown(
+                        array.items().stream().map(EngineFixture::text).toList());
+            default -> reply.as(Reply.Status.class).text();
+        };
     }
 
     private Handler client(int port) {

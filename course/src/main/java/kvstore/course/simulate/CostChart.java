@@ -29,7 +29,7 @@ final class CostChart {
             double y = TOP + HEIGHT * (1 - stat.applyAsDouble(steps.get(i).amplification()) / most);
             points.append(String.format(Locale.ROOT, "%.1f,%.1f ", x, y));
         }
-        double last = stat.applyAsDouble(steps.get(steps.size() - 1).amplification());
+        double last = stat.applyAsDouble(steps.getLast().amplification());
         int bottom = TOP + HEIGHT;
         return String.format(
                 Locale.ROOT,

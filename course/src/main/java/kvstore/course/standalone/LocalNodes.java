@@ -47,7 +47,7 @@ final class LocalNodes {
      */
     void addGroup(String group, int firstPort, Function<KeyValueStore, Handler> commands) throws IOException {
         Path directory = invocation.directory().resolve(group);
-        addNodes(group, firstPort, name -> unused -> {
+        addNodes(group, firstPort, name -> _ -> {
             try (RaftServer node = new RaftServer(directory, name, new ServerEngine(), commands)) {
                 node.listen();
                 node.run(line -> System.out.println(group + name + " " + line), answer -> {});

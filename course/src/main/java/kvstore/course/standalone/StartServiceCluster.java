@@ -15,7 +15,7 @@ public final class StartServiceCluster {
             nodes.addNodes(
                     "",
                     invocation.port(),
-                    name -> unused -> ServiceNode.run(directory, name, ServiceProcess.backupsOf(directory)));
+                    name -> _ -> ServiceNode.run(directory, name, ServiceProcess.backupsOf(directory)));
             nodes.run(StartServiceCluster.class);
         });
     }

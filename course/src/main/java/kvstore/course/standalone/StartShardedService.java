@@ -40,7 +40,7 @@ public final class StartShardedService {
                 nodes.addNodes(
                         prefix,
                         RemoteGroups.port(invocation.port(), group, 1),
-                        name -> unused -> runNode(directory.resolve(prefix), name, prefix + name));
+                        name -> _ -> runNode(directory.resolve(prefix), name, prefix + name));
             }
             nodes.run(StartShardedService.class);
         });

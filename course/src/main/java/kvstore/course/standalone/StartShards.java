@@ -14,7 +14,7 @@ public final class StartShards {
                 ClusterFile.requireEmpty(invocation.directory());
             }
             LocalNodes nodes = new LocalNodes(invocation);
-            nodes.addRouter("router", invocation.port(), unused -> RemoteGroups.startRouter(invocation.port()));
+            nodes.addRouter("router", invocation.port(), _ -> RemoteGroups.startRouter(invocation.port()));
             for (int group = 1; group <= Groups.COUNT; group++) {
                 nodes.addGroup("g" + group, RemoteGroups.port(invocation.port(), group, 1), RemoteGroups::stateMachine);
             }

@@ -104,7 +104,7 @@ class StudentNodesTest {
         StudentNodes nodes = nodes(copy());
 
         List<RunTrace.Frame> frames = nodes.election().frames();
-        assertThat(frames.get(frames.size() - 1).nodes().get(0).role()).isEqualTo("leader");
+        assertThat(frames.getLast().nodes().get(0).role()).isEqualTo("leader");
         assertThat(nodes.shortestFailure(Rule.UP_TO_DATE)).isEmpty();
     }
 

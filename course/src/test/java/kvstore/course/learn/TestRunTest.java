@@ -111,7 +111,7 @@ class TestRunTest {
 
         @Test
         void other() throws InterruptedException {
-            one();
+            new CountDownLatch(1).await();
         }
     }
 

@@ -190,7 +190,7 @@ final class WrongBodyHarness implements Closeable {
 
     private Set<String> red(List<Path> classes, Collection<String> wanted, List<String> properties) throws IOException {
         if (wanted.isEmpty()) {
-            return Set.of();
+            return new TreeSet<>();
         }
         List<Path> version = new ArrayList<>(classes);
         version.addAll(reference);

@@ -124,7 +124,7 @@ final class PausingScheduler extends Scheduler {
     }
 
     private Progress progress(Thread thread) {
-        return threads.computeIfAbsent(thread, unused -> new Progress());
+        return threads.computeIfAbsent(thread, _ -> new Progress());
     }
 
     private static String stacks(Collection<ThreadContext> all) {

@@ -172,14 +172,12 @@ class ProjectExamplesTest {
     }
 
     private static String text(Reply reply) {
-        if (reply instanceof Reply.Status status) {
-            return status.text();
-        } else if (reply instanceof Reply.Int number) {
-            return Long.toString(number.value());
-        } else if (reply instanceof Reply.Bulk bulk) {
-            return text(bulk.value(), "nil");
-        }
-        return reply instanceof Reply.Failure ? "an error" : reply.toString();
+        return switch (reply) {
+            case Reply.Status status -> status.text();
+            case Reply.Int number -> Long.toString(number.value());
+            case Reply.Bulk bulk -> text(bulk.value(), "nil");
+            default -> reply instanceof Reply.Failure ? "an error" : reply.toString();
+        };
     }
 
     private static String text(byte @Nullable [] value, String absent) {

@@ -113,7 +113,7 @@ class ReplicationExamplesTest {
     }
 
     private void assertRoles(WorkedExample example, String after) throws IOException {
-        Exchange last = exchanges.get(exchanges.size() - 1);
+        Exchange last = exchanges.getLast();
         example.hasRow(after, last.message(), last.reply(), role(A), role(B), role(C));
     }
 

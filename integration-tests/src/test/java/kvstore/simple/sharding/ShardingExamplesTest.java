@@ -90,7 +90,7 @@ class ShardingExamplesTest {
             example.hasRow(
                     request,
                     text(items.get(0)) + " to " + text(items.get(items.size() - 2)),
-                    page.get(0) + " to " + page.get(page.size() - 1),
+                    page.get(0) + " to " + page.getLast(),
                     next == null ? null : text(next));
         }
     }

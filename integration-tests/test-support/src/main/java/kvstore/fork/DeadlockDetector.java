@@ -24,12 +24,11 @@ final class DeadlockDetector {
     private int idleSamples;
 
     /** Observes {@code test} and all threads that start later. The JVM's own threads always appear runnable. */
-    @SuppressWarnings("deprecation") // Thread.threadId needs Java 19
     DeadlockDetector(Thread test) {
         this.test = test;
         this.ignored = Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> !thread.equals(test))
-                .map(Thread::getId)
+                .map(Thread::threadId)
                 .collect(Collectors.toSet());
     }
 
@@ -44,12 +43,11 @@ final class DeadlockDetector {
     }
 
     /** Returns an empty map if a thread is runnable or has just ended. */
-    @SuppressWarnings("deprecation") // Thread.threadId needs Java 19
     private Map<Long, Long> waitCounts() {
         ThreadMXBean threads = ManagementFactory.getThreadMXBean();
         Map<Long, Long> counts = new HashMap<>();
         for (long id : threads.getAllThreadIds()) {
-            if (!ignored.contains(id) && id != Thread.currentThread().getId()) {
+            if (!ignored.contains(id) && id != Thread.currentThread().threadId()) {
                 ThreadInfo thread = threads.getThreadInfo(id);
                 if (thread == null || thread.getThreadState() == Thread.State.RUNNABLE) {
                     return Map.of();
@@ -57,6 +55,6 @@ final class DeadlockDetector {
                 counts.put(id, thread.getWaitedCount() + thread.getBlockedCount());
             }
         }
-        return counts;
+        return Map.copyOf(counts);
     }
 }

@@ -19,6 +19,7 @@ final class FailureText {
 
     private FailureText() {}
 
+    @SuppressWarnings("ReferenceEquality") // follows a chain of objects
     static String of(@Nullable Throwable failure) {
         if (failure == null) {
             return "it failed and did not say why";

@@ -60,7 +60,7 @@ final class FirstDifference {
         if (!text.isEmpty()) {
             elements.add(text.substring(start));
         }
-        return elements;
+        return List.copyOf(elements);
     }
 
     private static String excerpts(String expected, String actual) {

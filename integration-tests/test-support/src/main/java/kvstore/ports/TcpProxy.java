@@ -135,7 +135,7 @@ public final class TcpProxy implements Closeable {
 
     /** A failed write needs no handling: the thread that reads the same socket fails too, and closes the other end. */
     private void later(ScheduledExecutorService timer, Action action) {
-        var unused = timer.schedule(
+        var _ = timer.schedule(
                 () -> {
                     action.run();
                     return null;

@@ -24,7 +24,7 @@ public final class ShortLivedJvm {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(OPTIONS);
-        command.add("--enable-native-access=ALL-UNNAMED"); // otherwise JDK 24 and later warn about LZ4
+        command.add("--enable-native-access=ALL-UNNAMED"); // otherwise Java warns about LZ4
         command.addAll(List.of(arguments));
         return command;
     }

@@ -104,7 +104,7 @@ public final class Compaction {
     public List<List<TableInfo>> runs() {
         List<List<TableInfo>> runs = new ArrayList<>();
         for (TableInfo table : inputs()) {
-            List<TableInfo> last = runs.isEmpty() ? List.of() : runs.get(runs.size() - 1);
+            List<TableInfo> last = runs.isEmpty() ? List.of() : runs.getLast();
             if (table.level() == 0 || last.isEmpty() || last.get(0).level() != table.level()) {
                 last = new ArrayList<>();
                 runs.add(last);

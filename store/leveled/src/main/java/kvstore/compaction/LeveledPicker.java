@@ -97,7 +97,7 @@ public final class LeveledPicker implements CompactionPicker {
     }
 
     private static TableInfo oldest(List<TableInfo> levelZero) {
-        return levelZero.get(levelZero.size() - 1);
+        return levelZero.getLast();
     }
 
     /** Returns the table with the lowest ratio of overlapping bytes in the next level to its own size. */

@@ -36,7 +36,7 @@ public final class TieredPicker implements CompactionPicker {
     }
 
     private static boolean wastesSpace(List<SortedRun> runs) {
-        long oldest = runs.get(runs.size() - 1).bytes();
+        long oldest = runs.getLast().bytes();
         return runs.size() > 1 && bytes(runs) > MAX_SPACE_AMPLIFICATION * oldest;
     }
 

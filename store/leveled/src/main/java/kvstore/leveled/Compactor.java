@@ -410,6 +410,7 @@ final class Compactor {
      * even on the last level. Otherwise only the tables under range tombstones are.
      * Any merge that was running when the request arrived has finished by now.
      */
+    @SuppressWarnings("ReferenceEquality") // ALL is a sentinel
     private Levels seenBy(Request request, LevelSet current) {
         boolean rewritesAll =
                 tables.keyFilter() != KeyFilter.ALL || tables.now().mayHide();

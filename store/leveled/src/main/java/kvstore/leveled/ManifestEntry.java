@@ -6,7 +6,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import kvstore.codec.Crc32c;
 import kvstore.sorted.SortedTable;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The manifest's record of one table. All other metadata is stored in the table itself.
@@ -36,24 +35,6 @@ record ManifestEntry(long number, int level, long age, long bytes, int checksum)
     /** Returns a copy with a different level. */
     ManifestEntry atLevel(int other) {
         return new ManifestEntry(number, other, age, bytes, checksum);
-    }
-
-    /**
-     * Written explicitly: on Java 17, a generated {@code equals} leaks the class loader of an undeployed application.
-     */
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ManifestEntry entry
-                && number == entry.number
-                && level == entry.level
-                && age == entry.age
-                && bytes == entry.bytes
-                && checksum == entry.checksum;
-    }
-
-    @Override
-    public int hashCode() {
-        return Long.hashCode(number);
     }
 
     byte[] key() {

@@ -54,6 +54,7 @@ final class Merge {
      * @param now entries that have expired at this time are dropped
      * @param givesUpAt called periodically with the percentage of input read; returns true to cancel the merge
      */
+    @SuppressWarnings("ReferenceEquality") // ALL is a sentinel
     Merge(Compaction compaction, TableFiles files, KeyFilter keyFilter, ReadTime now, IntPredicate givesUpAt) {
         this.compaction = compaction;
         this.files = files;

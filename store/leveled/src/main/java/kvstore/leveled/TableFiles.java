@@ -319,7 +319,7 @@ final class TableFiles {
         if (BlockTable.recognises(disk, file)) {
             BlockTableVerifier.verifyChecksums(disk, file, bytes -> {});
         } else {
-            var unused = SsTableVerifier.verify(disk, file);
+            var _ = SsTableVerifier.verify(disk, file);
         }
     }
 

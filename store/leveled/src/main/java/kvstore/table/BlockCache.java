@@ -245,7 +245,7 @@ public final class BlockCache {
     void recordUse(CacheSlots<?> slots, int slot) {
         Cache<Key, Object> cache = mayEvict ? blocks() : null;
         if (cache != null) {
-            var unused = cache.getIfPresent(new Key(slots, slot));
+            var _ = cache.getIfPresent(new Key(slots, slot));
         }
     }
 
@@ -309,7 +309,7 @@ public final class BlockCache {
 
     private void removeOrphans() {
         for (CacheSlots<?> slots; (slots = orphans.poll()) != null; ) {
-            var unused = removeEntries(slots);
+            var _ = removeEntries(slots);
         }
     }
 

@@ -46,6 +46,7 @@ final class CacheSlots<T> extends AtomicReferenceArray<T> {
     }
 
     /** Empties a slot if it holds this entry, and returns whether it did. */
+    @SuppressWarnings("ReferenceEquality") // an equal entry may have replaced this one
     boolean clear(int slot, Object entry) {
         T held = get(slot);
         return held == entry && compareAndSet(slot, held, null);

@@ -25,7 +25,7 @@ final class StripedCounters {
      * @return the previous value of the counter in this thread's stripe
      */
     long add(int counter, long amount) {
-        int stripe = (int) (Thread.currentThread().getId() & (STRIPES - 1));
+        int stripe = (int) (Thread.currentThread().threadId() & (STRIPES - 1));
         int place = (stripe + 1) * SPACING + counter;
         long before = counts.getPlain(place);
         counts.setOpaque(place, before + amount);

@@ -104,7 +104,7 @@ final class TablePartitions {
 
     /** Allocates the slots now, instead of in the first read. */
     void createSlots(TableRoot root) {
-        var unused = slots(root);
+        var _ = slots(root);
     }
 
     private Slots slots(TableRoot root) {

@@ -85,7 +85,7 @@ class CompactionListenerTest {
 
             disk.limitBytes(Long.MAX_VALUE);
             store.compact(KeyRange.all());
-            assertThat(events.get(events.size() - 1)).isInstanceOf(CompactionEnded.class);
+            assertThat(events.getLast()).isInstanceOf(CompactionEnded.class);
         }
     }
 

@@ -126,6 +126,7 @@ final class DeletedRuns {
     /**
      * Returns the range without the keys that a scan would visit first and that are known to be deleted at its version.
      */
+    @SuppressWarnings("ReferenceEquality") // END is a sentinel
     KeyRange trim(KeyRange range, boolean descending, Version reader) {
         Run[] known = runs;
         if (known.length == 0) {
@@ -185,7 +186,7 @@ final class DeletedRuns {
     private static List<Run> merged(List<Run> sorted) {
         List<Run> merged = new ArrayList<>();
         for (Run run : sorted) {
-            Run last = merged.isEmpty() ? null : merged.get(merged.size() - 1);
+            Run last = merged.isEmpty() ? null : merged.getLast();
             if (last != null && last.confirmed() && run.confirmed() && compare(last.to(), run.from()) == 0) {
                 Version later = run.since().includes(last.since()) ? run.since() : last.since();
                 merged.set(merged.size() - 1, new Run(last.from(), run.to(), later, true));
@@ -249,6 +250,7 @@ final class DeletedRuns {
         return Arrays.copyOf(key, key.length + 1);
     }
 
+    @SuppressWarnings("ReferenceEquality") // END is a sentinel
     private static int compare(byte[] one, byte[] other) {
         return one == END || other == END
                 ? Boolean.compare(one == END, other == END)

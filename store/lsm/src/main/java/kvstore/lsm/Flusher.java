@@ -205,7 +205,7 @@ final class Flusher {
         synchronized (monitor) {
             List<FrozenMemtable> frozen = view.peek().frozen();
             flushing = !frozen.isEmpty() && !latch.failed();
-            return flushing ? frozen.get(frozen.size() - 1) : null;
+            return flushing ? frozen.getLast() : null;
         }
     }
 

@@ -145,7 +145,7 @@ final class LsmRecovery {
     }
 
     private long lastNumber() {
-        return numbers.get(numbers.size() - 1);
+        return numbers.getLast();
     }
 
     /** Returns the memtable of the replayed log at this index. */
@@ -165,7 +165,7 @@ final class LsmRecovery {
 
         @Override
         public void batch(ReadResult.Batch batch) {
-            apply(loaders.get(loaders.size() - 1), batch.sequence(), batch.operations());
+            apply(loaders.getLast(), batch.sequence(), batch.operations());
             lastOperations.set(lastOperations.size() - 1, batch.sequence() + batch.count() - 1);
         }
 

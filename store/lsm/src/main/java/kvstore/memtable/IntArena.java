@@ -5,8 +5,8 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
- * An arena of zero-filled ints, for all data that threads link concurrently. JDK 22 and later support atomic access to
- * the elements of an {@code int[]}, but no longer to ints within a {@code byte[]}.
+ * An arena of zero-filled ints, for all data that threads link concurrently. Java supports atomic access to the
+ * elements of an {@code int[]}, but not to ints within a {@code byte[]}.
  *
  * <p><b>Threads.</b> Chunks are looked up through a plain field. That is safe because a thread that reads an address
  * with acquire semantics sees everything that preceded its release, including the creation of the chunk. The field must

@@ -35,8 +35,11 @@ final class NodeSort {
 
     /** Sorts a range whose keys are equal in all words before {@code firstWord}. */
     private void sort(int from, int to, int firstWord) {
-        int word = firstWord;
-        while (to - from > FEW) {
+        if (to - from <= FEW) {
+            insertionSort(from, to);
+            return;
+        }
+        for (int word = firstWord; ; word += 2) {
             long differing = readNumbers(from, to, word);
             if (differing != 0) {
                 sortByNumbers(from, to, differing);
@@ -47,9 +50,7 @@ final class NodeSort {
                 sortByLength(from, to);
                 return;
             }
-            word += 2;
         }
-        insertionSort(from, to);
     }
 
     /** Loads the range's 8-byte prefixes into {@link #numbers}, and returns a mask of the bits in which they differ. */

@@ -65,6 +65,7 @@ public abstract class EntryCursor implements Closeable {
     }
 
     /** Sets the key of the current entry. */
+    @SuppressWarnings("ReferenceEquality") // asks whether it is the same array
     protected final void showKey(byte[] array, int offset, int length) {
         if (keyArray != array) { // comparing is cheaper than a reference store with its GC write barrier
             keyArray = array;
@@ -74,6 +75,7 @@ public abstract class EntryCursor implements Closeable {
     }
 
     /** Sets the value of the current entry. */
+    @SuppressWarnings("ReferenceEquality") // asks whether it is the same array
     protected final void showValue(byte[] array, int offset, int length) {
         tombstone = false;
         if (valueArray != array) {
@@ -95,6 +97,7 @@ public abstract class EntryCursor implements Closeable {
      * Exposes another cursor's current entry as this cursor's, until that cursor advances or this method is called
      * again.
      */
+    @SuppressWarnings("ReferenceEquality") // asks whether it is the same array
     protected final void show(EntryCursor other) {
         if (shown != other.shown) {
             shown = other.shown;

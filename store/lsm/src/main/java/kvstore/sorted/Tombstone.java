@@ -13,6 +13,7 @@ public final class Tombstone {
 
     private Tombstone() {}
 
+    @SuppressWarnings("ReferenceEquality") // the mark is a sentinel
     public static boolean is(byte @Nullable [] answer) {
         return answer == MARK;
     }

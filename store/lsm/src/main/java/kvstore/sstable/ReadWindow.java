@@ -100,6 +100,7 @@ final class ReadWindow {
     }
 
     /** Resizes the buffer if necessary, and moves the bytes that are still needed. */
+    @SuppressWarnings("ReferenceEquality") // asks whether it is the same array
     private void keep(int from, int count, int to, int capacity) {
         byte[] target = bytes;
         if (capacity > bytes.length || (bytes.length > KEPT_BYTES && capacity <= KEPT_BYTES)) {

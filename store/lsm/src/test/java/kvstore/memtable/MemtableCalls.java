@@ -53,6 +53,7 @@ public class MemtableCalls {
 
     /** Returns the number that the value was put with, 0 for a tombstone, or null if the key is absent. */
     @Operation
+    @SuppressWarnings("ReferenceEquality") // the mark is a sentinel
     public @Nullable Integer get(@Param(name = "key") int key, @Param(name = "upTo") int upTo) {
         byte[] value = memtable.get(KEYS.get(key).getBytes(UTF_8), sequence(upTo));
         if (value == null) {

@@ -251,7 +251,7 @@ public final class PatientService implements StoreService, Closeable {
                 attempt.run();
             }
         };
-        var unused = client.timer.schedule(next, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = client.timer.schedule(next, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Stops retrying; pending retries never get a reply. Close all users of this service first. */

@@ -72,7 +72,7 @@ class HotKeyTest {
         expect(2, 3, 4).acknowledge(20, 30L, 40L);
 
         assertThat(puts).map(put -> put.join().version()).containsExactly(20L, 30L, 40L);
-        var unused = put(1);
+        var _ = put(1);
         assertThat(expect(5).request().getWrite().getWaitingFrom()).isEqualTo(earlierWrites + 5);
     }
 
@@ -122,7 +122,7 @@ class HotKeyTest {
 
         puts.get(0).cancel(false);
         puts.get(1).cancel(false);
-        var unused = List.of(put(1), put(1), put(1));
+        var _ = List.of(put(1), put(1), put(1));
         first.acknowledge(20, 30L, 40L, 50L);
 
         expect(6, 7, 8);
@@ -197,7 +197,7 @@ class HotKeyTest {
 
     @Test
     void largeWriteGetsItsOwnRequestAndIsNotOvertaken() throws Exception {
-        var unused = List.of(put(1), put(1), put(1), put(1 << 20), put(1));
+        var _ = List.of(put(1), put(1), put(1), put(1 << 20), put(1));
 
         expect(1).acknowledge(10);
         expect(2, 3).acknowledge(20, 30L);
@@ -208,7 +208,7 @@ class HotKeyTest {
     @Test
     void batchGetsItsOwnRequestAndIsNotOvertaken() throws Exception {
         WriteBatch batch = new WriteBatch().delete(KEY).delete(new byte[] {'x'});
-        var unused = List.of(put(1), put(1), client.deleteAsync(KEY), client.writeAsync(batch), put(1));
+        var _ = List.of(put(1), put(1), client.deleteAsync(KEY), client.writeAsync(batch), put(1));
 
         expect(1).acknowledge(10);
         expect(2, 3).acknowledge(20, 30L);

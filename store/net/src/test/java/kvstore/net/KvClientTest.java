@@ -174,7 +174,7 @@ class KvClientTest {
     void cursorsThatWereNotClosedAreNamedAsTheCause() throws IOException {
         try (StoreConnection connection = StoreConnection.open(served.server.address())) {
             for (int i = 0; i < OpenCalls.MOST; i++) {
-                var unused = connection.pages();
+                var _ = connection.pages();
             }
 
             assertThatThrownBy(connection::pages).hasMessageContaining("close each one after use");

@@ -208,7 +208,7 @@ class KvServerTest {
     /** Starts a server that responds to any input in another protocol. */
     private static ServerSocket serverOfAnotherKind() throws IOException {
         ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-        var unused = CompletableFuture.runAsync(() -> {
+        var _ = CompletableFuture.runAsync(() -> {
             try (Socket client = other.accept()) {
                 client.getOutputStream()
                         .write("-ERR unknown command\r\n".repeat(9).getBytes(US_ASCII));

@@ -59,6 +59,7 @@ class RedeployedClientTest {
     }
 
     /** Runs a method of {@link Application}, closes its class loader, and waits for the threads that it started. */
+    @SuppressWarnings("ReferenceEquality") // class loaders have no other equality
     private static void deployAndAwaitThreads(String method) throws Exception {
         // The JDK's permanent timer thread inherits the class loader of its first user.
         new CompletableFuture<>().completeOnTimeout("", 1, TimeUnit.NANOSECONDS).join();

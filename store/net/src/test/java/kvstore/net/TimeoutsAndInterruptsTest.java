@@ -141,7 +141,7 @@ class TimeoutsAndInterruptsTest {
             long writes = service.asked.stream().filter(Request::hasWrite).count();
 
             // Use a read as a timer: while it is attempted five times, the write could have been retried as often.
-            var unused = retrying.getAsync(KEY);
+            var _ = retrying.getAsync(KEY);
             Eventually.isTrue(
                     () -> service.asked.stream().filter(Request::hasGet).count() >= 5);
 

@@ -154,6 +154,6 @@ final class MergedWatch {
     void close() {
         threads.shutdownNow();
         watches.forEach(ServerWatch::close);
-        var unused = items.offer(new End()); // wakes the reader, which is not blocked if the queue is full
+        var _ = items.offer(new End()); // wakes the reader, which is not blocked if the queue is full
     }
 }

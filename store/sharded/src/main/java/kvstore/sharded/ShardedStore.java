@@ -197,7 +197,7 @@ public final class ShardedStore implements ClusterStore {
         List<WriteBatch> left = new ArrayList<>(List.of(batch));
         while (!left.isEmpty()) {
             ListRecord record = shards.recordForAll();
-            WriteBatch next = left.remove(left.size() - 1);
+            WriteBatch next = left.removeLast();
             for (Map.Entry<Server, WriteBatch> part :
                     Batches.divided(next, record::serverOf).entrySet()) {
                 WriteBatch noted = RebalanceCopier.noting(part.getValue(), record);

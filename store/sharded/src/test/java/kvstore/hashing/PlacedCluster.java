@@ -73,7 +73,7 @@ record PlacedCluster(List<List<List<String>>> steps, List<ReplicaHost> nodes, in
     }
 
     List<List<String>> settled() {
-        return steps.get(steps.size() - 1);
+        return steps.getLast();
     }
 
     /** Returns this cluster rebalanced after nodes have joined or left. */

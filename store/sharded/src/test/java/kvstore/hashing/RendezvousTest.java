@@ -19,7 +19,7 @@ class RendezvousTest {
         assertThat(new Random(Setting.seed()).longs(1000))
                 .allSatisfy(key -> assertThat(placement.nodeOf(key))
                         .isEqualTo(NODES.stream()
-                                .max(Comparator.comparing(node -> Hash.combine(Hash.of(node), key)))
+                                .max(Comparator.comparingLong(node -> Hash.combine(Hash.of(node), key)))
                                 .orElseThrow()));
     }
 

@@ -63,7 +63,7 @@ class ReplicaPlacementTest {
             for (int i = 1; i < steps.size(); i++) {
                 changed += PlacedCluster.leaders(steps.get(i - 1)).equals(PlacedCluster.leaders(steps.get(i))) ? 0 : 1;
             }
-            groups += Collections.frequency(PlacedCluster.leaders(steps.get(steps.size() - 1)), "new");
+            groups += Collections.frequency(PlacedCluster.leaders(steps.getLast()), "new");
         }
 
         assertThat((double) changed / groups).isBetween(1.0, 1.25);

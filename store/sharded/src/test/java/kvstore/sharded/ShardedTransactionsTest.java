@@ -199,7 +199,7 @@ class ShardedTransactionsTest {
             open.clear();
             for (byte[] key : keys) {
                 open.add(store.beginTransaction());
-                increment(open.get(open.size() - 1), key);
+                increment(open.getLast(), key);
             }
         }
 

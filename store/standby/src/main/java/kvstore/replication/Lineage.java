@@ -38,7 +38,7 @@ record Lineage(long store, List<Timeline> timelines) {
     }
 
     Timeline newest() {
-        return timelines.get(timelines.size() - 1);
+        return timelines.getLast();
     }
 
     /** Returns the timeline in which an operation was written. */

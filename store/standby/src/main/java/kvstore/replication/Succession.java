@@ -39,7 +39,7 @@ public final class Succession implements Closeable {
         this.store = store;
         this.address = address;
         if (!store.predecessor().isEmpty()) {
-            Future<?> unused = thread.scheduleWithFixedDelay(this::tell, 0, SECONDS_BETWEEN, TimeUnit.SECONDS);
+            Future<?> _ = thread.scheduleWithFixedDelay(this::tell, 0, SECONDS_BETWEEN, TimeUnit.SECONDS);
         }
     }
 

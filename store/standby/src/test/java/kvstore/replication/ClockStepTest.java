@@ -154,7 +154,7 @@ class ClockStepTest {
         primary.close();
         assertThat(ClockReset.isNeeded(Machine.DIRECTORY, first.options())).isTrue();
 
-        var unused = ClockReset.run(StorageEngine.named("map"), Machine.DIRECTORY, first.options());
+        var _ = ClockReset.run(StorageEngine.named("map"), Machine.DIRECTORY, first.options());
 
         try (KeyValueStore store = first.open()) {
             assertThat(store.monotonicTime()).isEqualTo(store.time());
@@ -167,7 +167,7 @@ class ClockStepTest {
         step();
         primary.close();
 
-        var unused = ClockReset.run(StorageEngine.named("map"), Machine.DIRECTORY, first.options());
+        var _ = ClockReset.run(StorageEngine.named("map"), Machine.DIRECTORY, first.options());
 
         try (KeyValueStore store = first.open()) {
             assertThat(store.clockLag()).isZero();

@@ -133,7 +133,7 @@ class StandbyTest {
                 standby.copy(link, copied::add);
                 catchUp(standby, link);
 
-                assertThat(copied.get(copied.size() - 1)).isEqualTo(3);
+                assertThat(copied.getLast()).isEqualTo(3);
                 assertThat(entries(standby.store())).isEqualTo(entries(leader));
             }
         }

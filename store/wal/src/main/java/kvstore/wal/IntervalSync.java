@@ -23,7 +23,7 @@ public final class IntervalSync implements Closeable {
             thread.setDaemon(true);
             return thread;
         });
-        Future<?> unused = executor.scheduleWithFixedDelay(
+        Future<?> _ = executor.scheduleWithFixedDelay(
                 () -> run(latch, force), INTERVAL.toMillis(), INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
 

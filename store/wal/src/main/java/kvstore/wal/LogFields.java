@@ -137,19 +137,26 @@ public final class LogFields {
                 cutDamagedRecord(e);
                 continue;
             }
-            if (result instanceof ReadResult.Batch batch) {
-                marked = false;
-                cutRecord(batch);
-            } else if (result instanceof ReadResult.Mark mark) {
-                marked = true;
-                cutMark(mark);
-            } else if (result instanceof ReadResult.TornTail tail) {
-                return cutTornTail(tail);
-            } else {
-                cutRoom();
-                String words = records(records) + ", "
-                        + (marked ? "closed cleanly" : "open, or not closed: recovery keeps all of them");
-                return damagedMark.isEmpty() ? Verdict.sound(words) : Verdict.lost(words + "; but a " + damagedMark);
+            switch (result) {
+                case ReadResult.Batch batch -> {
+                    marked = false;
+                    cutRecord(batch);
+                }
+                case ReadResult.Mark mark -> {
+                    marked = true;
+                    cutMark(mark);
+                }
+                case ReadResult.TornTail tail -> {
+                    return cutTornTail(tail);
+                }
+                default -> {
+                    cutRoom();
+                    String words = records(records) + ", "
+                            + (marked ? "closed cleanly" : "open, or not closed: recovery keeps all of them");
+                    return damagedMark.isEmpty()
+                            ? Verdict.sound(words)
+                            : Verdict.lost(words + "; but a " + damagedMark);
+                }
             }
         }
     }

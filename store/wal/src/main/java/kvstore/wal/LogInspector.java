@@ -33,24 +33,29 @@ public final class LogInspector {
             long records = 0;
             boolean marked = false;
             for (ReadResult result = reader.next(); ; result = reader.next()) {
-                if (result instanceof ReadResult.Batch batch) {
-                    records++;
-                    marked = false;
-                    describe(batch, reader.syncedTo(), lines);
-                } else if (result instanceof ReadResult.Mark mark) {
-                    marked = true;
-                    lines.accept("offset " + mark.offset() + ": "
-                            + (mark.sound()
-                                    ? "mark: all before it is durable"
-                                    : "damaged mark: no operation is missing"));
-                } else if (result instanceof ReadResult.TornTail tail) {
-                    lines.accept("offset " + tail.offset() + ": torn tail of " + tail.bytes() + " bytes (" + tail.why()
-                            + "); recovery keeps the " + records + " records before it");
-                    return;
-                } else {
-                    lines.accept("end: " + records + " records, "
-                            + (marked ? "closed cleanly" : "open, or not closed: recovery keeps all of them"));
-                    return;
+                switch (result) {
+                    case ReadResult.Batch batch -> {
+                        records++;
+                        marked = false;
+                        describe(batch, reader.syncedTo(), lines);
+                    }
+                    case ReadResult.Mark mark -> {
+                        marked = true;
+                        lines.accept("offset " + mark.offset() + ": "
+                                + (mark.sound()
+                                        ? "mark: all before it is durable"
+                                        : "damaged mark: no operation is missing"));
+                    }
+                    case ReadResult.TornTail tail -> {
+                        lines.accept("offset " + tail.offset() + ": torn tail of " + tail.bytes() + " bytes ("
+                                + tail.why() + "); recovery keeps the " + records + " records before it");
+                        return;
+                    }
+                    default -> {
+                        lines.accept("end: " + records + " records, "
+                                + (marked ? "closed cleanly" : "open, or not closed: recovery keeps all of them"));
+                        return;
+                    }
                 }
             }
         }

@@ -87,7 +87,7 @@ final class CommitterHarness {
         }
 
         private long timesItWaited() {
-            ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
+            ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId());
             return info == null ? 0 : info.getWaitedCount();
         }
 

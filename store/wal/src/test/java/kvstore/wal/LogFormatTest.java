@@ -159,7 +159,7 @@ class LogFormatTest {
                 log.writer.write();
                 log.force();
             }
-            if (random.nextInt(10) == 0 && !written.get(written.size() - 1).equals("mark")) {
+            if (random.nextInt(10) == 0 && !written.getLast().equals("mark")) {
                 log.mark();
                 written.add("mark");
             }

@@ -22,11 +22,11 @@ public final class GroupCommit {
         class Group {
             final List<List<KeyValue>> batches = new ArrayList<>();
 
-            /** Completes when the leader has finished, with its exception if it failed. */
+            // Completes when the leader has finished, with its exception if it failed.
             final CompletableFuture<Optional<Throwable>> outcome = new CompletableFuture<>();
         }
         return new BatchWriter() {
-            /** Held during the disk write. The next group stays open while its leader waits for this lock. */
+            // Held during the disk write. The next group stays open while its leader waits for this lock.
             private final Object turn = new Object();
 
             private Group open = new Group();

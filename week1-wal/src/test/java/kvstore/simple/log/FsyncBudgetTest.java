@@ -116,7 +116,7 @@ class FsyncBudgetTest {
                 store.write(batch);
                 if (Thread.currentThread().equals(caller)) {
                     waits.add(ManagementFactory.getThreadMXBean()
-                            .getThreadInfo(caller.getId())
+                            .getThreadInfo(caller.threadId())
                             .getWaitedCount());
                 }
             });

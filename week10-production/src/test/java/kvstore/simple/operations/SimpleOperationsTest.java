@@ -55,7 +55,7 @@ class SimpleOperationsTest {
         for (int key = 0; key < KEYS_BETWEEN; key++) {
             send(backend.commands(), "SET", "m" + key, key);
         }
-        var unused = startWriter();
+        var _ = startWriter();
 
         try (Client client = loggedIn()) {
             for (int round = 0; round < 10; round++) {

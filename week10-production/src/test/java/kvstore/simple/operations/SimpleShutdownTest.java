@@ -69,12 +69,16 @@ class SimpleShutdownTest {
 
     @Test
     void commandRunsWithoutTheLock() throws IOException {
+        requireCommandRunsWithoutTheLock();
+    }
+
+    private void requireCommandRunsWithoutTheLock() throws IOException {
         assertThat(send(shutdown, "LOCKED")).isEqualTo(new Reply.Status("locked=false"));
     }
 
     @Test
     void drainGivesUpOnACommandThatHangs() throws Exception {
-        var unused = startSlowCommand(shutdown);
+        var _ = startSlowCommand(shutdown);
 
         assertThat(result(inThread(() -> shutdown.drain(SHORT)))).isFalse();
     }
@@ -123,7 +127,7 @@ class SimpleShutdownTest {
 
     @Test
     void stopDrainsThenClosesTheConnectionsThenTheStore() throws Exception {
-        var unused = startSlowCommand(shutdown);
+        var _ = startSlowCommand(shutdown);
         FutureTask<Boolean> stopped = new FutureTask<>(() -> stop(FOREVER));
         awaitWaiting(start(stopped));
 
@@ -135,7 +139,7 @@ class SimpleShutdownTest {
 
     @Test
     void storeStaysOpenUnderACommandThatHangs() throws Exception {
-        var unused = startSlowCommand(shutdown);
+        var _ = startSlowCommand(shutdown);
 
         assertThat(result(inThread(() -> stop(SHORT)))).isFalse();
 
@@ -175,7 +179,7 @@ class SimpleShutdownTest {
     }
 
     private Future<Reply> startSlowCommand(Handler handler) throws Exception {
-        commandRunsWithoutTheLock(); // or the test would deadlock
+        requireCommandRunsWithoutTheLock(); // or the test would deadlock
         int waiting = finish.getQueueLength();
         Future<Reply> reply = inThread(() -> send(handler, "SLOW"));
         Eventually.isTrue(() -> finish.getQueueLength() > waiting);

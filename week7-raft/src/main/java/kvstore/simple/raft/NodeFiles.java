@@ -68,7 +68,7 @@ public final class NodeFiles implements Closeable {
     static void createLog(Path directory, Collection<String> members, StorageEngine engine) throws IOException {
         try (KeyValueStore log =
                 engine.open(directory.resolve(LOG), StoreOptions.defaults().withDurability(Durability.SYNC))) {
-            var unused = new LogStore(log, members);
+            var _ = new LogStore(log, members);
         }
     }
 

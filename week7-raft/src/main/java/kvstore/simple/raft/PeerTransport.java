@@ -59,7 +59,7 @@ final class PeerTransport implements Closeable {
 
     /** Enqueues a message without blocking. It is dropped if the peer is unreachable or too slow. */
     void send(String to, Message message) {
-        boolean unused = Objects.requireNonNull(waiting.get(to)).offer(message);
+        var _ = Objects.requireNonNull(waiting.get(to)).offer(message);
     }
 
     private void sendAll(int port, BlockingQueue<Message> messages) {

@@ -52,26 +52,22 @@ public final class Decoded {
     private static Message message(Message message) {
         String from = name(message.from());
         long term = message.term();
-        if (message instanceof Vote vote) {
-            return new Vote(from, term, vote.pre(), vote.lastIndex(), vote.lastTerm());
-        } else if (message instanceof Voted voted) {
-            return new Voted(from, term, voted.pre(), voted.granted());
-        } else if (message instanceof Append append) {
-            List<Entry> entries = entries(append.entries());
-            return new Append(
-                    from,
-                    term,
-                    append.round(),
-                    append.previousIndex(),
-                    append.previousTerm(),
-                    entries,
-                    append.commit());
-        } else if (message instanceof Appended appended) {
-            return new Appended(from, term, appended.round(), appended.accepted(), appended.index());
-        } else if (message instanceof Install install) {
-            return new Install(from, term, install.round(), snapshot(install.snapshot()));
-        }
-        return message; // a type that a student has added
+        return switch (message) {
+            case Vote vote -> new Vote(from, term, vote.pre(), vote.lastIndex(), vote.lastTerm());
+            case Voted voted -> new Voted(from, term, voted.pre(), voted.granted());
+            case Append append ->
+                new Append(
+                        from,
+                        term,
+                        append.round(),
+                        append.previousIndex(),
+                        append.previousTerm(),
+                        entries(append.entries()),
+                        append.commit());
+            case Appended appended -> new Appended(from, term, appended.round(), appended.accepted(), appended.index());
+            case Install install -> new Install(from, term, install.round(), snapshot(install.snapshot()));
+            default -> message; // a type that a student has added
+        };
     }
 
     private static List<Entry> entries(List<Entry> entries) {

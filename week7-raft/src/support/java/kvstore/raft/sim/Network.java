@@ -62,6 +62,7 @@ final class Network {
      * failing that, one of the same type. Among similar messages, the one at the step's position is preferred, so that
      * replaying a run reproduces it.
      */
+    @SuppressWarnings("ReferenceEquality") // equal messages may be in flight
     int find(Step.Deliver step) {
         List<Flight> flights = inFlight(step.from(), step.to());
         Message meant = step.message();

@@ -207,37 +207,29 @@ public final class RunText {
 
     /** Formats a step. */
     public static String of(Step step) {
-        if (step instanceof Step.Tick tick) {
-            return tick.node() + " tick" + (tick.count() == 1 ? "" : " " + tick.count());
-        } else if (step instanceof Step.Timeout timeout) {
-            return timeout.node() + " timeout";
-        } else if (step instanceof Step.Deliver deliver) {
-            return deliver.from() + " > " + deliver.to() + (deliver.place() == 1 ? "" : " #" + deliver.place())
-                    + (deliver.fate() == Fate.ARRIVES ? "" : " " + word(deliver.fate()));
-        } else if (step instanceof Step.Crash crash) {
-            return crash.node() + " crash" + (crash.effects() == 0 ? "" : " after " + crash.effects());
-        } else if (step instanceof Step.FullDisk full) {
-            return full.node() + " disk full";
-        } else if (step instanceof Step.Repair repair) {
-            return repair.node() + " repair";
-        } else if (step instanceof Step.Start start) {
-            return start.node() + " start";
-        } else if (step instanceof Step.Compact compact) {
-            return compact.node() + " snapshot";
-        } else if (step instanceof Step.Change change) {
-            return change.node() + " members " + String.join(" ", change.voters());
-        } else if (step instanceof Step.Cut cut) {
-            return "cut " + String.join(" ", cut.from()) + (cut.bothWays() ? " | " : " > ")
-                    + String.join(" ", cut.to());
-        } else if (step instanceof Step.Call call) {
-            String what = call.kind() == Kind.PUT ? call.key() + "=" + call.value() : call.key();
-            return call.client() + " " + word(call.kind()) + " " + what + " at " + call.node();
-        } else if (step instanceof Step.Again again) {
-            return again.client() + " again at " + again.node();
-        } else if (step instanceof Step.Calm calm) {
-            return calm.down().isEmpty() ? "calm" : "calm without " + String.join(" ", calm.down());
-        }
-        return "heal";
+        return switch (step) {
+            case Step.Tick tick -> tick.node() + " tick" + (tick.count() == 1 ? "" : " " + tick.count());
+            case Step.Timeout timeout -> timeout.node() + " timeout";
+            case Step.Deliver deliver ->
+                deliver.from() + " > " + deliver.to() + (deliver.place() == 1 ? "" : " #" + deliver.place())
+                        + (deliver.fate() == Fate.ARRIVES ? "" : " " + word(deliver.fate()));
+            case Step.Crash crash ->
+                crash.node() + " crash" + (crash.effects() == 0 ? "" : " after " + crash.effects());
+            case Step.FullDisk full -> full.node() + " disk full";
+            case Step.Repair repair -> repair.node() + " repair";
+            case Step.Start start -> start.node() + " start";
+            case Step.Compact compact -> compact.node() + " snapshot";
+            case Step.Change change -> change.node() + " members " + String.join(" ", change.voters());
+            case Step.Cut cut ->
+                "cut " + String.join(" ", cut.from()) + (cut.bothWays() ? " | " : " > ") + String.join(" ", cut.to());
+            case Step.Call call -> {
+                String what = call.kind() == Kind.PUT ? call.key() + "=" + call.value() : call.key();
+                yield call.client() + " " + word(call.kind()) + " " + what + " at " + call.node();
+            }
+            case Step.Again again -> again.client() + " again at " + again.node();
+            case Step.Calm calm -> calm.down().isEmpty() ? "calm" : "calm without " + String.join(" ", calm.down());
+            default -> "heal";
+        };
     }
 
     private static String word(Enum<?> constant) {

@@ -38,7 +38,7 @@ public final class Scenario {
     private final List<Step> steps = new ArrayList<>();
     private final Map<String, Long> requestCounts = new TreeMap<>();
     private final Map<Request, Result> answers =
-            new TreeMap<>(Comparator.comparing(Request::client).thenComparing(Request::number));
+            new TreeMap<>(Comparator.comparing(Request::client).thenComparingLong(Request::number));
 
     /**
      * Starts the nodes n1, n2 and so on.

@@ -122,22 +122,21 @@ final class TraceRecorder {
 
     /** Names a message as the paper does. A narrow diagram omits the part up to the colon. */
     private static String label(Message message) {
-        if (message instanceof Message.Vote vote) {
-            return vote.pre() ? "PreVote" : "RequestVote";
-        } else if (message instanceof Message.Voted voted) {
-            return voted.granted() ? "granted" : "denied";
-        } else if (message instanceof Message.Append append) {
-            return append.entries().isEmpty()
-                    ? "heartbeat"
-                    : "AppendEntries: "
-                            + append.entries().stream()
-                                    .map(entry -> EntryText.of(entry).orElse("empty"))
-                                    .collect(Collectors.joining(" "));
-        } else if (message instanceof Message.Appended appended) {
-            return (appended.accepted() ? "success: has " : "failure: back to ") + appended.index();
-        } else if (message instanceof Message.Install install) {
-            return "InstallSnapshot " + install.snapshot().index();
-        }
-        return message.getClass().getSimpleName(); // a type that a student has added
+        return switch (message) {
+            case Message.Vote vote -> vote.pre() ? "PreVote" : "RequestVote";
+            case Message.Voted voted -> voted.granted() ? "granted" : "denied";
+            case Message.Append append ->
+                append.entries().isEmpty()
+                        ? "heartbeat"
+                        : "AppendEntries: "
+                                + append.entries().stream()
+                                        .map(entry -> EntryText.of(entry).orElse("empty"))
+                                        .collect(Collectors.joining(" "));
+            case Message.Appended appended ->
+                (appended.accepted() ? "success: has " : "failure: back to ") + appended.index();
+            case Message.Install install ->
+                "InstallSnapshot " + install.snapshot().index();
+            default -> message.getClass().getSimpleName(); // a type that a student has added
+        };
     }
 }

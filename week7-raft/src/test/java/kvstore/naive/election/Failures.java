@@ -95,7 +95,7 @@ final class Failures {
     }
 
     private void start(String name) {
-        NaiveNode.Disk disk = disks.computeIfAbsent(name, unused -> new NaiveNode.Disk());
+        NaiveNode.Disk disk = disks.computeIfAbsent(name, _ -> new NaiveNode.Disk());
         nodes.put(
                 name,
                 new NaiveNode(

@@ -91,7 +91,7 @@ final class EtcdApiClient implements Closeable {
     /** Puts all keys from the given number on. */
     void loadFrom(int number) {
         for (int first = number; first < KEYS; first += KEYS_PER_TRANSACTION) {
-            var unused = leader().txn(
+            var _ = leader().txn(
                             puts(PREFIX, first, Math.min(KEYS_PER_TRANSACTION, KEYS - first), () -> randomBytes(100)));
         }
     }
@@ -147,7 +147,7 @@ final class EtcdApiClient implements Closeable {
                             .build());
         }
         double rate = eventRate(responses, watchers, time, () -> {
-            var unused = leader().put(PutRequest.newBuilder()
+            var _ = leader().put(PutRequest.newBuilder()
                     .setKey(key)
                     .setValue(randomBytes(100))
                     .build());

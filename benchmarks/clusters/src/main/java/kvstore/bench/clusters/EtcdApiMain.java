@@ -110,7 +110,7 @@ public final class EtcdApiMain {
         try (EtcdCluster temporary = new EtcdCluster(directory)) {
             temporary.start();
             try (JetcdLoad client = new JetcdLoad(temporary.endpoints())) {
-                var unused = new WarmUpLoad(client).runTurn(time);
+                var _ = new WarmUpLoad(client).runTurn(time);
             }
         }
     }
@@ -219,7 +219,7 @@ public final class EtcdApiMain {
     /** Measures a load that was not part of the warm-up, after a short warm-up of its own. */
     private void measure(String row, Load load) throws IOException, InterruptedException {
         for (Store store : List.of(etcd, ours)) {
-            var unused = load.rate(store, warmUpTurn.dividedBy(3));
+            var _ = load.rate(store, warmUpTurn.dividedBy(3));
         }
         takeTurns((store, time, results) -> results.accept(row, load.rate(store, time)));
     }

@@ -31,7 +31,7 @@ final class EtcdBank implements Transfers.Bank {
     public void create(List<byte[]> keys, byte[] balance) {
         TxnRequest.Builder puts = TxnRequest.newBuilder();
         keys.forEach(key -> puts.addSuccess(put(UnsafeByteOperations.unsafeWrap(key), balance)));
-        var unused = etcd.txn(puts.build());
+        var _ = etcd.txn(puts.build());
     }
 
     @Override

@@ -182,7 +182,7 @@ final class EtcdCluster implements Cluster {
     public void putPatiently(byte[] key, byte[] value) {
         while (true) {
             try {
-                var unused = KVGrpc.newBlockingStub(channels.get(leader))
+                var _ = KVGrpc.newBlockingStub(channels.get(leader))
                         .withDeadlineAfter(PUT_ATTEMPT_MILLIS, TimeUnit.MILLISECONDS)
                         .put(request(key, value));
                 return;

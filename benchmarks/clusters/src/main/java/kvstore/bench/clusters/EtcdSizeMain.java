@@ -58,7 +58,7 @@ public final class EtcdSizeMain {
                 deleteAndCompact(client, keys);
                 started = report("deleted and compacted them", started, client.diskBytes());
                 awaitDiskUse(client, full / 50);
-                var unused = report("waited for the space", started, client.diskBytes());
+                var _ = report("waited for the space", started, client.diskBytes());
                 System.out.println("\n" + Provenance.of(machine, "benchmarks/run etcd-size"));
             }
         }
@@ -104,7 +104,7 @@ public final class EtcdSizeMain {
 
     private static long write(EtcdApiClient client, long first, int count) {
         TxnRequest puts = EtcdApiClient.puts(PREFIX, first, count, () -> EtcdApiClient.randomBytes(VALUE_BYTES));
-        var unused = client.leader().txn(puts);
+        var _ = client.leader().txn(puts);
         return puts.getSuccessList().stream()
                 .map(RequestOp::getRequestPut)
                 .mapToLong(put -> checksum(put.getKey(), put.getValue()))
@@ -134,7 +134,7 @@ public final class EtcdSizeMain {
 
     private static void deleteAndCompact(EtcdApiClient client, long keys) {
         for (long first = 0; first < keys; first += KEYS_PER_DELETION) {
-            var unused = client.leader()
+            var _ = client.leader()
                     .deleteRange(DeleteRangeRequest.newBuilder()
                             .setKey(EtcdApiClient.key(PREFIX, first))
                             .setRangeEnd(EtcdApiClient.key(PREFIX, first + KEYS_PER_DELETION))
@@ -147,7 +147,7 @@ public final class EtcdSizeMain {
                         .build())
                 .getHeader()
                 .getRevision();
-        var unused = client.leader()
+        var _ = client.leader()
                 .compact(CompactionRequest.newBuilder().setRevision(revision).build());
     }
 }

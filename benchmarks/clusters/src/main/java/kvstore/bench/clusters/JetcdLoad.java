@@ -57,7 +57,7 @@ final class JetcdLoad implements Closeable {
 
     /** Puts every key once. */
     void load() throws InterruptedException {
-        var unused = ClosedLoop.run(LOAD_IN_FLIGHT, number -> number < EtcdApiClient.KEYS, this::put);
+        var _ = ClosedLoop.run(LOAD_IN_FLIGHT, number -> number < EtcdApiClient.KEYS, this::put);
     }
 
     CompletableFuture<?> put() {

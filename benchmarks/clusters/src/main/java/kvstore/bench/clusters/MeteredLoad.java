@@ -48,7 +48,7 @@ final class MeteredLoad {
     void warmUp(Duration time) throws IOException, InterruptedException {
         long started = System.nanoTime();
         long minEntries = cluster.committedEntries() + WARM_UP_ENTRIES_PER_SECOND * time.toSeconds();
-        var unused = ClosedLoop.run(
+        var _ = ClosedLoop.run(
                 FILL_IN_FLIGHT, number -> number < KEYS, number -> cluster.put(Keys.inOrder(number), value));
         while (System.nanoTime() - started < time.toNanos() || cluster.committedEntries() < minEntries) {
             // Status requests are part of the warm-up, because the first ones would deoptimize the compiled code.

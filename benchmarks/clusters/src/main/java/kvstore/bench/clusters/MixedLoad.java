@@ -43,7 +43,7 @@ final class MixedLoad {
                 .isPrefix(true)
                 .withRevision(compactionRevision + 1)
                 .build();
-        var unused = etcd.client()
+        var _ = etcd.client()
                 .getWatchClient()
                 .watch(
                         ByteSequence.from(EtcdApiClient.PREFIX, StandardCharsets.UTF_8),
@@ -66,7 +66,7 @@ final class MixedLoad {
         } else if (percent < 90) {
             useLease();
         } else if (percent < 95) {
-            var unused = etcd.watch(JetcdLoad.key("/watched/", thread), 1, Duration.ZERO);
+            var _ = etcd.watch(JetcdLoad.key("/watched/", thread), 1, Duration.ZERO);
         } else {
             increment();
         }
@@ -97,7 +97,7 @@ final class MixedLoad {
 
     private void increment() throws IOException {
         byte[] key = Keys.inOrder(ThreadLocalRandom.current().nextInt(COUNTERS));
-        var unused = own.transact(transaction -> {
+        var _ = own.transact(transaction -> {
             long next = count(transaction.get(key)) + 1;
             transaction.put(key, ByteBuffer.allocate(Long.BYTES).putLong(next).array());
             return next;

@@ -125,7 +125,7 @@ final class OurCluster implements Cluster {
 
     /** Shards the data if necessary, and blocks until replicas and leaders are evenly distributed. */
     void balance(int shards) throws IOException, InterruptedException {
-        var unused = RebalanceDriver.of(cluster, shards).finish(progress -> {});
+        var _ = RebalanceDriver.of(cluster, shards).finish(progress -> {});
     }
 
     /** Returns the number of log entries that all Raft groups together have committed. */

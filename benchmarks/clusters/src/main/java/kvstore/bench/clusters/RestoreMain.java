@@ -72,7 +72,7 @@ public final class RestoreMain {
             cluster.start(NODES);
             cluster.balance(OLD_SHARDS);
             fill(cluster.client(), keys);
-            var unused = BackupRun.run(
+            var _ = BackupRun.run(
                     cluster.addresses(), new BackupDirectory(backups, RealDisk.instance()), 1, StoreOptions.defaults());
         }
         return StoredBackup.find(backups, RealDisk.instance());
@@ -103,10 +103,10 @@ public final class RestoreMain {
             long started = System.nanoTime();
 
             if (mode.equals(INTO_EMPTY)) {
-                var unused = new ClusterRestore(backup, ByteString.EMPTY, scratch.path(), StoreOptions.defaults())
+                var _ = new ClusterRestore(backup, ByteString.EMPTY, scratch.path(), StoreOptions.defaults())
                         .into(cluster.addresses(), Login.NONE, progress -> {});
             } else {
-                var unused = backup.restore(cluster.client(), KeyRange.all(), scratch.path(), StoreOptions.defaults());
+                var _ = backup.restore(cluster.client(), KeyRange.all(), scratch.path(), StoreOptions.defaults());
             }
 
             table.add("keys/s", mode, keys * 1e9 / (System.nanoTime() - started));

@@ -99,7 +99,7 @@ public final class SoakMain {
                 finished.countDown();
             }
         }));
-        var unused = Threads.together(tasks);
+        var _ = Threads.together(tasks);
         load.verify();
     }
 

@@ -161,7 +161,7 @@ public final class ProgramSurveyMain {
             String name, int divisor, int inFlight, BiFunction<SurveyClient, byte[], CompletableFuture<?>> request) {
         return new Row<>(name, divisor, (client, count) -> {
             Keys order = new Keys(count, 1);
-            var unused = ClosedLoop.run(
+            var _ = ClosedLoop.run(
                     inFlight, i -> i < count, i -> request.apply(client, Keys.inOrder(order.permuted(i))));
         });
     }

@@ -63,12 +63,19 @@ public final class Lmdb implements SubjectProvider {
 
     @Override
     public Subject open(Path directory, Settings settings) {
-        Env<ByteBuffer> environment = Env.create(ByteBufferProxy.PROXY_OPTIMAL)
-                .setMapSize(MAP_BYTES)
-                .setMaxReaders(MAX_READERS)
-                .setMaxDbs(1)
-                .open(directory.toFile(), settings.sync() ? FORCED : UNFORCED);
-        return new Opened(environment, environment.openDbi("entries", DbiFlags.MDB_CREATE), !settings.sync());
+        Env<ByteBuffer> environment = Env.builder(ByteBufferProxy.PROXY_OPTIMAL)
+                .mapSize(MAP_BYTES)
+                .maxReaders(MAX_READERS)
+                .maxDbs(1)
+                .flags(settings.sync() ? FORCED : UNFORCED)
+                .open(directory);
+        Dbi<ByteBuffer> entries = environment
+                .dbiBuilder()
+                .name("entries")
+                .defaultComparator()
+                .flags(DbiFlags.MDB_CREATE)
+                .open();
+        return new Opened(environment, entries, !settings.sync());
     }
 
     /** Per-thread buffers and read transaction. */
@@ -123,7 +130,7 @@ public final class Lmdb implements SubjectProvider {
             this.entries = entries;
             this.mapped = mapped;
             this.own = ThreadLocal.withInitial(() -> {
-                Own made = new Own(environment.getMaxKeySize());
+                Own made = new Own(environment.maxKeySize());
                 owns.add(made);
                 return made;
             });

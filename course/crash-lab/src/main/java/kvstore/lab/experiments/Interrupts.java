@@ -45,7 +45,7 @@ final class Interrupts {
                 throw new BrokenPromise(Promise.P12, "what interrupted threads wrote is not there: " + engine.name());
             }
         } finally {
-            boolean unused = Thread.interrupted();
+            var _ = Thread.interrupted();
         }
     }
 

@@ -79,8 +79,7 @@ public record Cut(Shards shards, List<String> groups, long id, int holdMillis, M
     /** Ends the hold of a shard that needs no validation. If the call is lost, the hold expires. */
     public void release(String group) {
         if (holdMillis > 0) {
-            var unused =
-                    shards.call(group, ShardCall.newBuilder().setRelease(id).build());
+            var _ = shards.call(group, ShardCall.newBuilder().setRelease(id).build());
         }
     }
 }

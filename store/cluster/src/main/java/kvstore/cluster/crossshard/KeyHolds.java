@@ -57,7 +57,7 @@ final class KeyHolds {
         // This comes first, so that the hold never waits for a write that is queued after it.
         CompletableFuture<Void> drained = Waits.settled(writesOf(Set.copyOf(hold.getKeysList())));
         CompletableFuture<Void> end = ends.computeIfAbsent(hold.getId(), id -> new CompletableFuture<>());
-        var unused = queue.run(hold.getKeysList(), () -> end);
+        var _ = queue.run(hold.getKeysList(), () -> end);
         Callbacks.whenDone(waits.pause(hold.getMillis()), (over, stopping) -> release(hold.getId()));
         return CompletableFuture.anyOf(drained, end)
                 .thenCompose(first -> waits.until(isUnlocked, deadline))

@@ -1,8 +1,9 @@
 package kvstore.cluster.crossshard;
 
 import com.google.protobuf.ByteString;
+import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,7 +21,8 @@ final class KeyQueue {
     /** Starts a task once all earlier tasks with any of its keys have succeeded or failed. */
     <T> CompletableFuture<T> run(List<ByteString> keys, Supplier<CompletableFuture<T>> task) {
         CompletableFuture<Void> enqueued = new CompletableFuture<>();
-        Set<CompletableFuture<?>> earlier = new LinkedHashSet<>(List.of(enqueued));
+        Set<CompletableFuture<?>> earlier = Collections.newSetFromMap(new IdentityHashMap<>());
+        earlier.add(enqueued);
         CompletableFuture<T> result;
         synchronized (this) {
             keys.stream().map(tails::get).filter(Objects::nonNull).forEach(earlier::add);

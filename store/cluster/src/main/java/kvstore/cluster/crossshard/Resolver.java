@@ -158,7 +158,7 @@ final class Resolver {
         forgetFinished();
         for (Decision decision : leads ? member.locks().decisions() : List.<Decision>of()) {
             if (!running.contains(decision.getAttempt()) && !inFlight.contains(decision.getAttempt())) {
-                var unused = commit(decision, shards);
+                var _ = commit(decision, shards);
             }
         }
     }

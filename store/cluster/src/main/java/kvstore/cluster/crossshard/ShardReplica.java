@@ -97,7 +97,7 @@ public final class ShardReplica {
             Write write = writes.get(i);
             outcomes.set(i, keyHolds.track(write, locks.retryIfLocked(write, outcomes.get(i), deadline)));
         }
-        return outcomes;
+        return List.copyOf(outcomes);
     }
 
     /**

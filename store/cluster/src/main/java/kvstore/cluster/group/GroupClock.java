@@ -44,7 +44,7 @@ final class GroupClock {
      * @param telling proposes an entry with the current time
      */
     void start(Runnable telling) {
-        var unused = timer.after(0, () -> look(telling));
+        var _ = timer.after(0, () -> look(telling));
     }
 
     private void look(Runnable telling) {
@@ -55,6 +55,6 @@ final class GroupClock {
         } catch (RuntimeException | Error e) { // survive even an OutOfMemoryError: no other task checks expiry
             LOG.warn("cannot remove expired keys; will retry", e);
         }
-        var unused = timer.atNextTick(LOOK_MILLIS, () -> look(telling));
+        var _ = timer.atNextTick(LOOK_MILLIS, () -> look(telling));
     }
 }

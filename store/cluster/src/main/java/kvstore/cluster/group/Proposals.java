@@ -128,7 +128,7 @@ final class Proposals {
         // A full queue fails only the first write. Otherwise the outcomes complete in order.
         return all.get(0)
                 .outcome()
-                .thenCompose(proposed -> all.get(all.size() - 1).outcome())
+                .thenCompose(proposed -> all.getLast().outcome())
                 .thenApply(last ->
                         all.stream().map(write -> write.outcome().join()).toList());
     }

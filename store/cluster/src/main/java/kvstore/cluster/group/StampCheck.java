@@ -55,7 +55,7 @@ final class StampCheck {
         CompletableFuture<GroupStore.Applied> ended = new CompletableFuture<>();
         Callbacks.whenDone(applied, (result, failure) -> {
             end(sent, failure == null); // first, because completion proposes the next entry
-            var unused = failure == null ? ended.complete(result) : ended.completeExceptionally(failure);
+            var _ = failure == null ? ended.complete(result) : ended.completeExceptionally(failure);
         });
         return ended;
     }

@@ -37,7 +37,7 @@ public final class ThreadTimer implements Timer {
 
     private boolean schedule(long nanos, Runnable work) {
         try {
-            var unused = thread.schedule(() -> Callbacks.run(work), nanos, TimeUnit.NANOSECONDS);
+            var _ = thread.schedule(() -> Callbacks.run(work), nanos, TimeUnit.NANOSECONDS);
             return true;
         } catch (RejectedExecutionException closed) {
             return false;

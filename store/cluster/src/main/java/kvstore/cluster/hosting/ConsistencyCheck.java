@@ -61,7 +61,7 @@ public final class ConsistencyCheck {
         }
         if (member.timing().hasElapsed(CHECKSUM_INTERVAL, lastNanos)) {
             lastNanos = System.nanoTime();
-            var unused = member.takeChecksum();
+            var _ = member.takeChecksum();
         }
         Checksum own = member.checksum();
         if (own.getIndex() > compared && member.timing().hasElapsed(CHECKSUM_RETRY_DELAY, triedNanos)) {

@@ -315,7 +315,7 @@ public final class HostedGroups implements Closeable {
     /** Defers the cleanup while shards are starting, because it rewrites all data. */
     private void cleanLater(HostedGroup group) {
         cleanups.incrementAndGet();
-        var unused = cleaning.schedule(
+        var _ = cleaning.schedule(
                 () -> clean(group), first.member().timing().get(CLEANUP_DELAY).toMillis(), TimeUnit.MILLISECONDS);
     }
 

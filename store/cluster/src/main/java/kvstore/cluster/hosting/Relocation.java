@@ -77,7 +77,7 @@ final class Relocation {
             handOverNanos = System.nanoTime()
                     + group.member().timing().get(TRANSFER_RETRY_DELAY).toNanos();
             if (canLead(wanted.get(0), wanted)) {
-                var unused = group.leadership()
+                var _ = group.leadership()
                         .transfer(next -> next.id().equals(wanted.get(0)) && next.fitness() == Fitness.FIT, id -> true);
             }
         }

@@ -135,7 +135,7 @@ public final class Membership {
             }
         }
         try {
-            var unused = copies.empty(old.getId(), () -> {
+            var _ = copies.empty(old.getId(), () -> {
                 if (isSelf(old)) {
                     resignFor(joining);
                     throw new IOException("the next leader completes the replacement; try again");

@@ -443,7 +443,7 @@ public final class ClusterNode implements Closeable {
      */
     public void allowExperiments(List<String> cutOff) {
         experiments.allow();
-        var unused = experiments.cutOff(
+        var _ = experiments.cutOff(
                 CutOffRequest.newBuilder().addAllNodes(cutOff).build());
     }
 

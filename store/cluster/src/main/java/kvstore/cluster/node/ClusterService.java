@@ -83,7 +83,7 @@ final class ClusterService implements StoreService, Closeable {
 
     /** Runs periodically, until the node's timer is closed. */
     private void resolveTransactions() {
-        var unused = timer.after(ShardReplica.RESOLVE_INTERVAL_MILLIS, this::resolveTransactions);
+        var _ = timer.after(ShardReplica.RESOLVE_INTERVAL_MILLIS, this::resolveTransactions);
         groups.all().forEach(group -> group.service().replica().resolve(shards));
     }
 

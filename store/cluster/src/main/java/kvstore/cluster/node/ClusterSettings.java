@@ -74,7 +74,7 @@ final class ClusterSettings {
     private SettingsReply changeAsLeader(ChangeSettingRequest request) throws IOException {
         String name = request.getName();
         if (name.equals(Settings.FORMAT) && Settings.hasExtension(Map.of(name, request.getValue()))) {
-            var unused = Extension.load(); // without it, applying the new format would stop this node
+            var _ = Extension.load(); // without it, applying the new format would stop this node
             return write(Settings.raiseFormat(Settings.UPGRADED_EXTENSION));
         }
         if (ClusterVersion.isSetting(name) && !name.equals(ClusterVersion.HOLD)) {
@@ -124,7 +124,7 @@ final class ClusterSettings {
     /** Moves a hold of 0.7.0 into the log. Before the version is recorded, a leader of 0.7.0 may reject any setting. */
     synchronized void adoptStoredHold() throws IOException {
         if (hasHoldFile && ClusterVersion.isRecorded(member.settings())) {
-            var unused = hold(true);
+            var _ = hold(true);
         }
     }
 

@@ -108,7 +108,7 @@ public final class ContinuedCluster implements Closeable {
     public static void awaitingRestore(Path directory, NodeIdentity identity, StoreOptions options) throws IOException {
         try (ContinuedCluster next = begin(directory, identity, options)) {
             next.data.awaitRestore();
-            var unused = next.finish();
+            var _ = next.finish();
         }
     }
 

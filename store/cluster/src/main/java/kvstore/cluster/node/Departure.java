@@ -126,7 +126,7 @@ final class Departure {
     private void transferLeadership(GroupStatus cluster) throws IOException {
         for (HostedGroup shard : groups.all()) {
             if (shard.member().leads()) {
-                var unused = shard.leadership().transfer(next -> RemovalRule.lists(cluster, next.id()), id -> false);
+                var _ = shard.leadership().transfer(next -> RemovalRule.lists(cluster, next.id()), id -> false);
             }
         }
     }

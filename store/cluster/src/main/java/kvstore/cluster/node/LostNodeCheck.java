@@ -45,7 +45,7 @@ public final class LostNodeCheck {
         BlockingQueue<String> peers = new ArrayBlockingQueue<>(1);
         Guard listener = (caller, call) -> {
             if (caller.isNode()) {
-                boolean unused = peers.offer(caller.host()); // one is enough
+                var _ = peers.offer(caller.host()); // one is enough
             }
             throw new RefusedException(Reason.UNAVAILABLE, STARTING);
         };

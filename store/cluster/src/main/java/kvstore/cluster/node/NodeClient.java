@@ -169,7 +169,7 @@ public final class NodeClient extends PeerClient {
      */
     public void cutOff(List<String> nodes) throws IOException {
         CutOffRequest request = CutOffRequest.newBuilder().addAllNodes(nodes).build();
-        var unused = ask(CALL_TIMEOUT, node -> node.cutOff(request));
+        var _ = ask(CALL_TIMEOUT, node -> node.cutOff(request));
     }
 
     /** Returns the cluster's settings. The read is linearizable. */
@@ -190,7 +190,7 @@ public final class NodeClient extends PeerClient {
         for (NodeStatus status : workingStatuses()) {
             if (status.getFormat().getHeld()) {
                 try (NodeClient other = new NodeClient(status.getAddress(), login)) {
-                    var unused = other.changeSetting(ChangeSettingRequest.newBuilder()
+                    var _ = other.changeSetting(ChangeSettingRequest.newBuilder()
                             .setName(ClusterSettings.NODE_HOLD)
                             .build());
                 }
@@ -217,7 +217,7 @@ public final class NodeClient extends PeerClient {
     public void noteBackup() throws IOException {
         for (NodeStatus status : statuses()) {
             try (NodeClient other = new NodeClient(status.getAddress(), login)) {
-                var unused = other.ask(CALL_TIMEOUT, node -> node.noteBackup(NoteBackupRequest.getDefaultInstance()));
+                var _ = other.ask(CALL_TIMEOUT, node -> node.noteBackup(NoteBackupRequest.getDefaultInstance()));
             }
         }
     }

@@ -181,8 +181,7 @@ public final class NodeControl {
      * @throws IllegalArgumentException if that node cannot lead now
      */
     public void moveLeader(String node) throws IOException {
-        var unused =
-                leadership.move(MoveLeaderRequest.newBuilder().setNode(node).build());
+        var _ = leadership.move(MoveLeaderRequest.newBuilder().setNode(node).build());
     }
 
     /** Transfers all leadership to other nodes before shutdown, so that clients do not wait for an election. */

@@ -108,7 +108,7 @@ final class RestoreService {
         for (Map.Entry<String, ByteString> setting : commit.getSettingsMap().entrySet()) {
             if (isFirstGroup
                     && setting.equals(Map.entry(Settings.FORMAT, Settings.formatValue(Settings.UPGRADED_EXTENSION)))) {
-                var unused = Extension.load(); // without it, applying the new format would stop this node
+                var _ = Extension.load(); // without it, applying the new format would stop this node
             } else if (!isFirstGroup || ClusterVersion.isSetting(setting.getKey())) {
                 throw new IllegalArgumentException("a restore cannot change this setting: name=" + setting.getKey());
             }

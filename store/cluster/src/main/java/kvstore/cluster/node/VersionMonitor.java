@@ -89,7 +89,7 @@ final class VersionMonitor {
         peers.forEach(status -> reported.add(ClusterVersion.offeredBy(status.getLogVersion(), status.getFormat())));
         Optional<Write> raise = ClusterVersion.raise(member.settings(), reported, member.group());
         if (raise.isPresent()) {
-            var unused = settings.write(raise.get());
+            var _ = settings.write(raise.get());
         }
     }
 }

@@ -80,7 +80,7 @@ public final class Housekeeping implements Closeable {
 
     private void schedule(Runnable task, long nanos) {
         try {
-            var unused = clock.schedule(task, nanos, TimeUnit.NANOSECONDS);
+            var _ = clock.schedule(task, nanos, TimeUnit.NANOSECONDS);
         } catch (RejectedExecutionException closed) {
             // Closed: no more tasks need to run.
         }

@@ -142,7 +142,7 @@ public class PeerClient implements Closeable {
     public void tellAddress(Member moved, String group) throws IOException {
         JoinRequest told =
                 JoinRequest.newBuilder().setMember(moved).setGroup(group).build();
-        var unused = ask(CALL_TIMEOUT, node -> node.join(told));
+        var _ = ask(CALL_TIMEOUT, node -> node.join(told));
     }
 
     public JoinReply leave(LeaveRequest request) throws IOException {

@@ -86,7 +86,7 @@ public final class Resignation {
     public void transfer() throws IOException {
         Verdict due = member.isRaftLeader() ? verdict : Verdict.STAY;
         if (due == Verdict.TRANSFER_TO_FITTER) {
-            var unused = leadership.transfer(leadership::isImprovement, id -> false);
+            var _ = leadership.transfer(leadership::isImprovement, id -> false);
         } else if (due == Verdict.TRANSFER_TO_UNREACHABLE && isolatedChecks.getAndSet(0) > 0) {
             transferToUnreachableVoter();
         }

@@ -141,7 +141,7 @@ public final class SnapshotTransfer {
             BooleanSupplier hasOtherSource)
             throws IOException {
         ManagedChannel channel = Neighbour.channelTo(from, contacts.login());
-        var unused = cancelled.thenRun(channel::shutdownNow);
+        var _ = cancelled.thenRun(channel::shutdownNow);
         StallDetector stall = StallDetector.start(stallTimeout, hasOtherSource, channel::shutdownNow);
         try (stall) {
             Iterator<StateChunk> chunks = NodeGrpc.newBlockingStub(channel)

@@ -73,7 +73,7 @@ public final class StalenessBound {
     private synchronized void look(Round asked) {
         if (round == asked && member.isMajority(asked.heard)) {
             round = null;
-            var unused = member.reach(asked.furthest).thenRun(() -> reached(asked.asked));
+            var _ = member.reach(asked.furthest).thenRun(() -> reached(asked.asked));
         }
     }
 

@@ -132,7 +132,7 @@ public final class Balancer {
         }
         nodes.forEach(this::flush);
         List<Member> voters = first().voters().members().voters();
-        var unused = observer.observe(); // for the zones
+        var _ = observer.observe(); // for the zones
         begin(
                 groups.placement(),
                 NewGroups.on(voters, observer.hosts(voters), settings().replicas(), count));
@@ -225,7 +225,7 @@ public final class Balancer {
     /** Returns the next promotion during a join, chosen by zone. */
     public synchronized Optional<Members> nextPromotion(Members now, Collection<String> ready) {
         if (now.all().size() > PlacementPlan.COPIES && now.withNextVote(ready).isPresent() && !knowsAllNodes()) {
-            var unused = observer.observe(); // for the zone of the joining node
+            var _ = observer.observe(); // for the zone of the joining node
         }
         return observer.nextPromotion(now, ready);
     }

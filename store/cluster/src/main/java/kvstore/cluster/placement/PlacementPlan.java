@@ -87,7 +87,7 @@ record PlacementPlan(
                 .boxed()
                 .min(Comparator.<Integer, Boolean>comparing(
                                 group -> groups.get(group).isSettled())
-                        .thenComparing(this::soundCopies))
+                        .thenComparingLong(this::soundCopies))
                 .map(group -> with(group, repaired(group)));
         // exercise ends
     }

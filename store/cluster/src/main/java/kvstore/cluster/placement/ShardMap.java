@@ -29,8 +29,8 @@ import kvstore.cluster.v1.Placement;
 record ShardMap(Map<String, GroupStatus> groups, Map<String, NodeStatus> nodes) {
     private static final long MEGABYTE = 1 << 20;
     private static final Comparator<GroupStatus> KNOWS_LESS = Comparator.comparing(ShardMap::leads)
-            .thenComparing(GroupStatus::getTerm)
-            .thenComparing(GroupStatus::getCommitted);
+            .thenComparingLong(GroupStatus::getTerm)
+            .thenComparingLong(GroupStatus::getCommitted);
 
     /** Queries all nodes. */
     static ShardMap of(List<Member> nodes, Contacts contacts) {

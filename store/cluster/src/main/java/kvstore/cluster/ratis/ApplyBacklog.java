@@ -36,7 +36,7 @@ final class ApplyBacklog {
         for (LogEntryProto entry : entries) {
             size += entry.getStateMachineLogEntry().getLogData().size() + OVERHEAD_BYTES_PER_ENTRY;
         }
-        messages.add(new Message(entries.get(entries.size() - 1).getIndex(), size));
+        messages.add(new Message(entries.getLast().getIndex(), size));
         bytes += size;
     }
 

@@ -134,8 +134,7 @@ final class LogRetention {
 
     private boolean needsFlush(List<LogSegment> segments) throws IOException {
         long unflushed = machine.durableIndex() + 1;
-        long closedEntries =
-                segments.isEmpty() ? 0 : segments.get(segments.size() - 1).first() - unflushed;
+        long closedEntries = segments.isEmpty() ? 0 : segments.getLast().first() - unflushed;
         return closedEntries
                         > RetentionLimit.entriesPerGroup(Runtime.getRuntime().maxMemory(), receiver.groupCount())
                 || isTooLong(
@@ -162,7 +161,7 @@ final class LogRetention {
         } else if (machine.takeSnapshot() < known.last()) {
             machine.flush();
         } else {
-            var unused = member.getRaftLog().purge(known.last());
+            var _ = member.getRaftLog().purge(known.last());
         }
     }
 
@@ -175,14 +174,14 @@ final class LogRetention {
     /** Purges the log directly, because a snapshot request would make Ratis purge everything that has been flushed. */
     private void purge(List<LogSegment> segments) throws IOException {
         long durable = machine.takeSnapshot();
-        long firstKept = Math.min(durable + 1, segments.get(segments.size() - 1).first());
+        long firstKept = Math.min(durable + 1, segments.getLast().first());
         if (isDiskFull.getAsBoolean()) {
             Transport.of(member).catchingUp().forEach(sender -> outpace(sender, Resource.DISK));
         } else {
             firstKept = Math.min(firstKept, firstRetained(segments, durable));
         }
         if (firstKept > segments.get(0).last()) {
-            var unused = member.getRaftLog().purge(firstKept - 1); // Ratis reports a failure to the state machine
+            var _ = member.getRaftLog().purge(firstKept - 1); // Ratis reports a failure to the state machine
         }
     }
 

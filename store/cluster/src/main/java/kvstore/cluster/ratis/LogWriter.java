@@ -27,7 +27,7 @@ final class LogWriter<E, R> {
     CompletableFuture<R> write(E entry) {
         Proposal<E, R> proposal = new Proposal<>(entry, machine.encode(entry));
         try {
-            var unused = submit(requests.write(proposal)).whenComplete((reply, failure) -> {
+            var _ = submit(requests.write(proposal)).whenComplete((reply, failure) -> {
                 if (!proposal.applied().isDone()) { // on success, the entry is applied before Ratis replies
                     proposal.applied().completeExceptionally(errorOf(reply, failure));
                 }

@@ -37,7 +37,7 @@ final class ProgressReporter implements AutoCloseable {
     private static final ScheduledExecutorService TIMER = BackgroundThreads.pool("kvstore-progress", 1);
 
     static {
-        var unused = TIMER.scheduleWithFixedDelay(
+        var _ = TIMER.scheduleWithFixedDelay(
                 () -> SUBSCRIBED.forEach(ProgressReporter::reportIfBusy),
                 REPORT_MILLIS,
                 REPORT_MILLIS,

@@ -48,7 +48,7 @@ public final class RaftEcho implements Echo {
         if (!connection.awaitMessage(timeoutMillis)) {
             throw new SocketTimeoutException("no echo");
         }
-        var unused = Transport.answer(connection);
+        var _ = Transport.answer(connection);
     }
 
     /** Responds to a request of the kind {@link MessageKind#ECHO}. */

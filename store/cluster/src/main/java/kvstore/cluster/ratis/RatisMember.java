@@ -83,7 +83,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         this.reads = new ReadIndex(this, timing.responseTimeout());
         this.log = new LogWriter<>(requests, server, division, machine);
         this.configuration = new RatisMembership(requests, server, division, timing, () -> {
-            var unused = log.write(machine.nothing());
+            var _ = log.write(machine.nothing());
         });
     }
 

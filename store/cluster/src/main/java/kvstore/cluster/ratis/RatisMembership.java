@@ -78,6 +78,7 @@ final class RatisMembership {
     private record Known(RaftConfiguration ofRatis, Configuration members) {}
 
     /** As {@link Consensus#configuration}. */
+    @SuppressWarnings("ReferenceEquality") // Ratis returns the same object until the configuration changes
     Configuration members() {
         RaftConfiguration current = division.getRaftConf();
         Known last = known;

@@ -100,7 +100,7 @@ final class ReadIndex implements Closeable {
     /** Schedules a check that probes all peers if the round is slow. */
     private void watchOver() {
         if (watching.compareAndSet(false, true)) {
-            var unused = timer.schedule(this::helpRound, slowMillis(), TimeUnit.MILLISECONDS);
+            var _ = timer.schedule(this::helpRound, slowMillis(), TimeUnit.MILLISECONDS);
         }
     }
 

@@ -154,6 +154,7 @@ public final class Receiver implements Closeable {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality") // a restarted server is another object
     void remove(RaftServer server) {
         servers.values().removeIf(known -> known == server);
     }

@@ -99,7 +99,7 @@ final class ReplicationStream implements Closeable {
         }
         aliveNanos = System.nanoTime();
         if (!established) {
-            var unused = Transport.answer(connection); // acknowledges the subscription
+            var _ = Transport.answer(connection); // acknowledges the subscription
             established = true;
             return null;
         }

@@ -65,8 +65,7 @@ final class SendSchedule {
         awaited = condition; // before the check, so that either this thread or wake() sees a change
         try {
             if (!isOver(condition)) {
-                var unused =
-                        wakeups.tryAcquire(Math.min(millis, sender.getHeartbeatWaitTimeMs()), TimeUnit.MILLISECONDS);
+                var _ = wakeups.tryAcquire(Math.min(millis, sender.getHeartbeatWaitTimeMs()), TimeUnit.MILLISECONDS);
             }
         } finally {
             awaited = null;

@@ -100,7 +100,7 @@ final class SnapshotAdmission {
      */
     private void dropOverruled(LogPosition snapshot) {
         if (member.getRaftLog().getTermIndex(snapshot.index()) != null) {
-            var unused = member.getRaftLog().truncate(snapshot.index()).join();
+            var _ = member.getRaftLog().truncate(snapshot.index()).join();
         }
     }
 }

@@ -33,7 +33,7 @@ record SnapshotReoffer(RaftGroupId group, TermIndex firstInLog) {
                 leader = member.getInfo().getLeaderId();
             }
             if (leader != null && !leader.equals(server.getId())) {
-                var unused = Transport.of(member).entries().take(offer(leader, term, server.getId()));
+                var _ = Transport.of(member).entries().take(offer(leader, term, server.getId()));
             }
         } catch (IOException | RuntimeException e) { // already installed, or the leader is changing
             LOG.debug("the snapshot offer was not accepted", e);

@@ -183,6 +183,6 @@ public final class StoppedLog {
     public Optional<Path> newestFile() {
         return segments.isEmpty()
                 ? Optional.empty()
-                : Optional.of(segments.get(segments.size() - 1).path());
+                : Optional.of(segments.getLast().path());
     }
 }

@@ -23,8 +23,7 @@ final class StuckConnections {
             Executors.newSingleThreadScheduledExecutor(Workers.named("kvstore-stuck"));
 
     static {
-        var unused =
-                TIMER.scheduleWithFixedDelay(StuckConnections::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = TIMER.scheduleWithFixedDelay(StuckConnections::look, LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private StuckConnections() {}

@@ -52,7 +52,7 @@ public final class Lease implements Closeable {
         this.clock = clock;
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         long pause = Math.max(1, timeToLive.toMillis() / RENEWALS);
-        var unused = thread.scheduleWithFixedDelay(this::renew, pause, pause, TimeUnit.MILLISECONDS);
+        var _ = thread.scheduleWithFixedDelay(this::renew, pause, pause, TimeUnit.MILLISECONDS);
         watchTime();
     }
 
@@ -118,7 +118,7 @@ public final class Lease implements Closeable {
             return;
         }
         try {
-            var unused = store.updateAsync(new Update().ifVersion(key, token).touch(key, timeToLive))
+            var _ = store.updateAsync(new Update().ifVersion(key, token).touch(key, timeToLive))
                     .thenAccept(renewed -> {
                         if (renewed.isDone()) {
                             renewedAt(now);
@@ -144,7 +144,7 @@ public final class Lease implements Closeable {
         if (remaining <= 0) {
             lose();
         } else {
-            var unused = thread.schedule(this::watchTime, remaining, TimeUnit.NANOSECONDS);
+            var _ = thread.schedule(this::watchTime, remaining, TimeUnit.NANOSECONDS);
         }
     }
 

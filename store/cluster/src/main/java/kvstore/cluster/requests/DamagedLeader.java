@@ -32,7 +32,7 @@ final class DamagedLeader {
 
     private static void read(ByteString key, GroupMember member) throws IOException {
         try {
-            var unused = key.isEmpty() ? null : member.get(key);
+            var _ = key.isEmpty() ? null : member.get(key);
         } catch (RefusedException e) {
             if (StoreIntegrity.corruptionIn(e).isPresent()) { // otherwise the key belongs to another shard
                 throw e;

@@ -122,7 +122,7 @@ final class ClientHistory {
 
     /** @param outcome {@code DONE} or {@code REFUSED} */
     void remember(long number, Outcome outcome) {
-        Run last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+        Run last = runs.isEmpty() ? null : runs.getLast();
         if (last != null && last.isFollowedBy(number, outcome)) {
             last.count++;
         } else {

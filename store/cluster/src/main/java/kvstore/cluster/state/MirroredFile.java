@@ -84,7 +84,7 @@ public final class MirroredFile<T> {
 
     private boolean isIntact(SmallFile file) throws IOException {
         try {
-            var unused = decode(file);
+            var _ = decode(file);
             return true;
         } catch (CorruptionException e) {
             return false;

@@ -86,9 +86,9 @@ final class ReadValidator {
             comparison.changed = true;
         } else if (!condition.getUnchanged().hasTo()) {
             StoredEntry entry = entries.find(from);
-            var unused = entry == null || comparison.add(from, entry);
+            var _ = entry == null || comparison.add(from, entry);
         } else {
-            var unused = addPending(from, to, entries, comparison) && addStored(from, to, entries, comparison);
+            var _ = addPending(from, to, entries, comparison) && addStored(from, to, entries, comparison);
         }
         return comparison;
     }

@@ -75,7 +75,7 @@ final class WriteApplier {
     /** Applies the changes of a write that has passed {@link #check}. */
     void commit(Write write) throws IOException {
         removeExpired(write);
-        var unused = evaluator.apply(write);
+        var _ = evaluator.apply(write);
     }
 
     private void removeExpired(Write write) throws IOException {

@@ -64,7 +64,7 @@ class ProposalsTest {
                 .addChanges(Change.newBuilder().setValue(ByteString.copyFrom(new byte[300 << 10])))
                 .build();
         write(1);
-        var unused = proposals.write(Collections.nCopies(9, large));
+        var _ = proposals.write(Collections.nCopies(9, large));
         var outcomes = proposals.writeTogether(large, List.of(large, large));
 
         apply();
@@ -92,7 +92,7 @@ class ProposalsTest {
         proposals.pause();
         write(3);
 
-        var unused = proposals.write(List.of(Steps.of(Step.newBuilder())));
+        var _ = proposals.write(List.of(Steps.of(Step.newBuilder())));
 
         assertThat(entries).containsExactly(1);
     }
@@ -101,7 +101,7 @@ class ProposalsTest {
     void cleanupOfDecisionsWaitsForTheEndOfAPause() {
         proposals.pause();
 
-        var unused = proposals.write(List.of(Steps.of(Step.newBuilder().setForget(Forget.getDefaultInstance()))));
+        var _ = proposals.write(List.of(Steps.of(Step.newBuilder().setForget(Forget.getDefaultInstance()))));
 
         assertThat(entries)
                 .as("entries, each of which would advance the clock and expire keys")
@@ -192,7 +192,7 @@ class ProposalsTest {
         apply();
         assertThat(inFlight).isEmpty();
 
-        var unused = proposals.write(List.of(Steps.of(Step.newBuilder())));
+        var _ = proposals.write(List.of(Steps.of(Step.newBuilder())));
 
         assertThat(inFlight).hasSize(1);
     }
@@ -289,7 +289,7 @@ class ProposalsTest {
                 .addChanges(Change.newBuilder().setValue(ByteString.copyFrom(new byte[1 << 20])))
                 .build();
         for (int i = 0; i < 10; i++) {
-            var unused = proposals.write(List.of(megabyte));
+            var _ = proposals.write(List.of(megabyte));
         }
 
         apply();
@@ -336,7 +336,7 @@ class ProposalsTest {
     void stepOfATransactionDoesNotBypassOverdueExpiry() {
         expiryIsOverdue = true;
         putWithTtls(1_000);
-        var unused = proposals.write(List.of(Steps.of(Step.newBuilder())));
+        var _ = proposals.write(List.of(Steps.of(Step.newBuilder())));
 
         commit(5);
 
@@ -369,7 +369,7 @@ class ProposalsTest {
 
     private void putWithTtls(int keys) {
         Change put = Change.newBuilder().setTtlMillis(1_000).build();
-        var unused = proposals.write(List.of(
+        var _ = proposals.write(List.of(
                 Write.newBuilder().addAllChanges(Collections.nCopies(keys, put)).build()));
     }
 
@@ -404,7 +404,7 @@ class ProposalsTest {
 
     private void write(int writers) {
         for (int i = 0; i < writers; i++) {
-            var unused = proposals.write(List.of(Write.getDefaultInstance()));
+            var _ = proposals.write(List.of(Write.getDefaultInstance()));
         }
     }
 

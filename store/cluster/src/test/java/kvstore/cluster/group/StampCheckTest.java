@@ -73,15 +73,15 @@ class StampCheckTest {
     }
 
     private List<Write> propose(Write... writes) {
-        var unused = check.propose(
+        var _ = check.propose(
                 LogEntry.newBuilder().addAllWrites(List.of(writes)).build());
-        return entries.get(entries.size() - 1).getWritesList();
+        return entries.getLast().getWritesList();
     }
 
     private CompletableFuture<GroupStore.Applied> append(LogEntry entry) {
         entries.add(entry);
         results.add(new CompletableFuture<>());
-        return results.get(results.size() - 1);
+        return results.getLast();
     }
 
     private void apply(int entry) {

@@ -147,6 +147,10 @@ class ShardedClusterIT {
 
     @Test
     void aScanHasTheEntriesOfAllNodesInOrder() throws IOException {
+        assertScanHasAllEntriesInOrder();
+    }
+
+    private void assertScanHasAllEntriesInOrder() throws IOException {
         Map<String, String> expected = new TreeMap<>();
         for (int i = 0; i < KEYS; i++) {
             expected.put("k" + i, "v" + i);
@@ -259,7 +263,7 @@ class ShardedClusterIT {
         String gone = cluster.leader();
         cluster.stop(gone);
 
-        aScanHasTheEntriesOfAllNodesInOrder();
+        assertScanHasAllEntriesInOrder();
 
         cluster.start(gone);
     }

@@ -46,7 +46,7 @@ class ContinuedClusterTest {
         try (ContinuedCluster next =
                 ContinuedCluster.begin(node, SELF, StoreOptions.defaults().withDisk(disk))) {
             next.protect();
-            var unused = next.finish();
+            var _ = next.finish();
         }
     }
 }

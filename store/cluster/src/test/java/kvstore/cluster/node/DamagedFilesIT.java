@@ -92,7 +92,7 @@ class DamagedFilesIT {
             check(damage, shared);
         } catch (Exception | AssertionError e) {
             System.out.println(damage + " fails: " + e);
-            try (AutoCloseable unused = this::closeCluster) {
+            try (AutoCloseable _ = this::closeCluster) {
                 throw new AssertionError(damage + ": " + e, e);
             }
         }
@@ -115,7 +115,7 @@ class DamagedFilesIT {
 
         if (damage.kinds().contains(NodeFile.TABLE)) { // unlike the other files, tables are also read after startup
             String running = cluster.nodeWith(damage.role());
-            var unused = corrupt(damage, cluster, running, random);
+            var _ = corrupt(damage, cluster, running, random);
             requireIntact(cluster);
         }
     }

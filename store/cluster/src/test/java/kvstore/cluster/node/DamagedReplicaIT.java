@@ -226,7 +226,7 @@ class DamagedReplicaIT {
         flip("c", "n1");
         byte[] key = "c".getBytes(UTF_8);
         try (KvClient client = cluster.client()) {
-            var unused = client.update(new Update().ifAbsent(key).put(key, key));
+            var _ = client.update(new Update().ifAbsent(key).put(key, key));
         }
         GroupMember stalled = cluster.node("n1").groups().first().member();
         Eventually.isTrue(() -> stalled.health() == ReplicaHealth.STALLED && !stalled.isRaftLeader());

@@ -103,7 +103,7 @@ class DividedMembershipIT {
                 .collect(Collectors.toMap(
                         GroupStatus::getGroup,
                         group -> group,
-                        BinaryOperator.maxBy(Comparator.comparing(GroupStatus::getTerm)
+                        BinaryOperator.maxBy(Comparator.comparingLong(GroupStatus::getTerm)
                                 .thenComparing(group -> group.getRole() == GroupStatus.Role.LEADER))));
 
         assertThat(groups).hasSize(GROUPS);

@@ -85,7 +85,7 @@ class HungReadsIT {
         String follower = cluster.follower();
         hung.put(leader, new CompletableFuture<>());
 
-        var unused = client.getAsync(KEY);
+        var _ = client.getAsync(KEY);
 
         Eventually.isTrue(() -> replica(leader).getRole() != GroupStatus.Role.LEADER);
         try (KvClient other = cluster.client(follower)) {
@@ -148,7 +148,7 @@ class HungReadsIT {
     /** A put with a TTL reads the key's previous deadline while it is applied. */
     private void hangInAWrite(List<String> nodes) {
         nodes.forEach(node -> hung.put(node, new CompletableFuture<>()));
-        var unused = client.writeAsync(new WriteBatch().put(KEY, KEY, Duration.ofHours(1)));
+        var _ = client.writeAsync(new WriteBatch().put(KEY, KEY, Duration.ofHours(1)));
     }
 
     private void recover(String node) {

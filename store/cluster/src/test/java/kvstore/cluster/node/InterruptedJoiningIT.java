@@ -91,7 +91,7 @@ class InterruptedJoiningIT {
     /** Ignores the outcome, because the node is lost meanwhile. */
     private static void join(Member self, String through) {
         try (NodeClient cluster = new NodeClient(through)) {
-            var unused = cluster.join(JoinRequest.newBuilder()
+            var _ = cluster.join(JoinRequest.newBuilder()
                     .setLogVersion(ClusterVersion.NEWEST)
                     .setMember(self)
                     .build());

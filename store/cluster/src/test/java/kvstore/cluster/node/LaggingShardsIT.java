@@ -35,7 +35,7 @@ class LaggingShardsIT extends ShardFixture {
                 Stream.of("n1", "n2", "n3").filter(name -> !name.equals(leader)).toList();
         ClusterNode leading = cluster.node(leader);
         synchronized (leading.balancer()) { // delays the start of all shards but the first two
-            var unused = leading.balancer()
+            var _ = leading.balancer()
                     .balance(BalanceRequest.newBuilder().setShards(8).build());
             cluster.stop(followers.get(0));
             try (KvClient client = cluster.client(leader)) {

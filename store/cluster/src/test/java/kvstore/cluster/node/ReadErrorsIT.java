@@ -45,7 +45,7 @@ class ReadErrorsIT {
             try (KvClient client = cluster.client()) {
                 client.put(NEW, NEW);
                 errorsLeft.set(errors);
-                var unused = client.updateAsync(new Update().ifValue(KEY, KEY).put(KEY, NEW));
+                var _ = client.updateAsync(new Update().ifValue(KEY, KEY).put(KEY, NEW));
                 Eventually.isTrue(() -> errorsLeft.get() <= 0);
                 long committed = replica(cluster).getCommitted();
 

@@ -101,7 +101,7 @@ class ReplacementIT extends ShardFixture {
         cluster.stop(lost);
 
         // Both nodes are members, but no request drains the old one, as after an interruption.
-        var unused = replace("", next, cluster.leader());
+        var _ = replace("", next, cluster.leader());
         cluster.balance();
 
         assertThat(cluster.node(cluster.leader()).groups().placement().getGroupsList())

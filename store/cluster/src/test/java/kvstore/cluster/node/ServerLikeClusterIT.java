@@ -111,7 +111,7 @@ class ServerLikeClusterIT {
                     new WriteBatch().put(one, bytes("g")).put(two, bytes("g")).delete(one));
             lock(store, bytes("{same}lock"), seen);
             store.update(new Update().put(bytes("{same}last"), bytes("x"), Duration.ofMillis(1)));
-            while (!seen.get(seen.size() - 1).startsWith("EXPIRE")) {
+            while (!seen.getLast().startsWith("EXPIRE")) {
                 watch.next().events().forEach(event -> seen.add(ClusterWatchIT.text(event)));
             }
         }

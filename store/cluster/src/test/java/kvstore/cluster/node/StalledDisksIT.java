@@ -37,7 +37,7 @@ class StalledDisksIT {
                 for (ClusterNode node : List.of(follower, cluster.node(cluster.follower(cluster.follower())))) {
                     RatisInternals.beforeFsync(node.groups().first().member(), recovered::join);
                 }
-                var unused = client.putAsync(key, key);
+                var _ = client.putAsync(key, key);
 
                 Eventually.isTrue(() -> replicaOn(leader).getTrouble().contains("has committed nothing"));
                 Eventually.isTrue(() -> replicaOn(follower).getTrouble().contains("check this node's disk"));

@@ -407,7 +407,7 @@ public final class TestCluster implements Closeable {
 
     /** Proposes a write that no request can cause. */
     public static void propose(ClusterNode leader, Write write) {
-        var unused = leader.groups().first().member().write(write).join();
+        var _ = leader.groups().first().member().write(write).join();
     }
 
     /** Requests a client ID, retrying while the node knows no leader. */

@@ -25,7 +25,7 @@ class StalenessBoundIT {
         try (TestGroup group = new TestGroup(directory, 1)) {
             group.startAll();
             StalenessBound freshness = new StalenessBound(group.leader(), clock::get);
-            var unused = freshness.ask();
+            var _ = freshness.ask();
             assertThat(Eventually.present(freshness::staleness)).isZero();
 
             clock.set(new Moment(0, Duration.ofHours(1).toMillis())); // the monotonic clock has stood still

@@ -265,7 +265,7 @@ class ReadFieldsIT {
         client.watch("prefix: '$'", reply -> reply.getEventsCount() > 0); // a follower may lag
 
         List<WatchReply> start = client.watch("prefix: '$' only_new: true", WatchReply::hasCursor);
-        WatchCursor cursor = start.get(start.size() - 1).getCursor();
+        WatchCursor cursor = start.getLast().getCursor();
         client.put("$b", "1");
         List<WatchReply> resumed =
                 client.watch("prefix: '$' after {" + cursor + "}", reply -> reply.getEventsCount() > 0);

@@ -112,6 +112,6 @@ class AnnouncementIT {
                                 .setConfigurationEntry(members))
                         .build());
         assertThat(leader.awaitMessage(SOON_MILLIS)).isTrue();
-        var unused = Transport.answer(leader);
+        var _ = Transport.answer(leader);
     }
 }

@@ -117,7 +117,7 @@ class AppendGuardIT {
             try {
                 old.send(MessageKind.APPEND, twoEntries());
                 Eventually.isTrue(() -> slow.member().lastIndex() == 1);
-                var unused = ask(successor, request(3 * FIRST_TERM));
+                var _ = ask(successor, request(3 * FIRST_TERM));
             } finally {
                 diskWorks.countDown();
             }
@@ -140,7 +140,7 @@ class AppendGuardIT {
                 Connection leader = connect()) {
             AppendEntriesRequestProto.Builder neverCommitted = request(2 * FIRST_TERM);
             LongStream.range(0, 5).forEach(index -> neverCommitted.addEntries(entry(2 * FIRST_TERM, index)));
-            var unused = ask(leader, neverCommitted);
+            var _ = ask(leader, neverCommitted);
 
             leader.send(
                     MessageKind.SNAPSHOT,
@@ -166,7 +166,7 @@ class AppendGuardIT {
                 Connection leader = connect()) {
             AppendEntriesRequestProto.Builder five = request(term);
             LongStream.range(0, 5).forEach(index -> five.addEntries(entry(term, index)));
-            var unused = ask(leader, five);
+            var _ = ask(leader, five);
 
             leader.send(MessageKind.SNAPSHOT, offer(term, 2));
 
@@ -185,7 +185,7 @@ class AppendGuardIT {
         long next = 3 * FIRST_TERM;
         try (TestMember follower = start((from, target, cancelled) -> cancelled.join());
                 Connection leader = connect()) {
-            var unused = ask(leader, twoEntries().toBuilder());
+            var _ = ask(leader, twoEntries().toBuilder());
 
             leader.send(
                     MessageKind.SNAPSHOT,
@@ -240,7 +240,7 @@ class AppendGuardIT {
         diskWorks.countDown();
         try (TestMember follower = start();
                 Connection leader = connect()) {
-            var unused = ask(leader, twoEntries().toBuilder());
+            var _ = ask(leader, twoEntries().toBuilder());
 
             assertThat(follower.member().lastIndex()).isEqualTo(1);
             assertThat(RatisSettings.logOf(directory.resolve(SLOW), group).resolve("raft-meta.forced"))
@@ -254,7 +254,7 @@ class AppendGuardIT {
         diskWorks.countDown();
         try (TestMember before = start();
                 Connection leader = connect()) {
-            var unused = ask(leader, request(3 * FIRST_TERM));
+            var _ = ask(leader, request(3 * FIRST_TERM));
             assertThat(before.member().term()).isGreaterThanOrEqualTo(3 * FIRST_TERM);
         }
         RatisMember.forget(directory.resolve(SLOW), group, RealDisk.instance());

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import kvstore.StoreOptions;
@@ -19,11 +21,13 @@ import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.StateDirectories;
 import kvstore.cluster.v1.LogEntry;
 import kvstore.cluster.v1.Member;
+import kvstore.consensus.Configuration;
 import kvstore.consensus.StateMachine;
 import kvstore.net.Address;
 import kvstore.net.link.Encryption;
 import kvstore.repeat.LongTest;
 import kvstore.waiting.Eventually;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -32,6 +36,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 @LongTest
 class FailedApplyIT {
+    private final UUID group = UUID.randomUUID();
+    private final Member self = TestCluster.newMember("n1");
     private final AtomicBoolean applying = new AtomicBoolean();
 
     @TempDir
@@ -39,28 +45,56 @@ class FailedApplyIT {
 
     @Test
     void memberClosesAlthoughAnEntryFailsDuringTheShutdown() throws Exception {
-        Member self = TestCluster.newMember("n1");
-        GroupSetup setup = new GroupSetup(UUID.randomUUID(), Peers.of(self), Peers.of(List.of(self)));
-        StoreOptions options = TestCluster.options();
-        StoreMachine data = new StoreMachine(
-                new StateDirectories(directory.resolve("data"), options.disk()), options, (from, to, cancelled) -> {});
-        CompletableFuture<GroupStore.Applied> write;
-
-        try (Receiver receiver =
-                        Receiver.listen(Address.parse(self.getLogAddress()), Encryption.NONE, TestCluster.STABLE);
-                RatisMember<LogEntry, GroupStore.Applied> member = RatisMember.start(
-                        directory, data.directory(), setup, options, failingDuringShutdown(data), receiver)) {
-            Eventually.isTrue(member::leads);
-            write = member.propose(data.nothing());
-            Eventually.isTrue(applying::get);
-        }
+        CompletableFuture<GroupStore.Applied> write = closeWhileApplying(true, _ -> {});
 
         assertThat(write).failsWithin(Duration.ofMinutes(1));
     }
 
-    /** Returns a state machine whose first entry blocks until Ratis waits for it, and then fails. */
+    @Test
+    void memberClosesAlthoughItsConfigurationCannotBeStoredDuringTheShutdown() throws Exception {
+        Path blocked = RatisSettings.logOf(directory, group).resolve("raft-meta.conf.tmp");
+
+        var _ = closeWhileApplying(false, member -> {
+            Files.createDirectories(blocked.resolve("entry")); // unlike missing rights, this also stops root
+            long last = member.lastIndex();
+            Configuration moved = new Configuration(
+                    Peers.of(List.of(TestCluster.newMember("n1").toBuilder()
+                            .setId(self.getId())
+                            .build())),
+                    List.of());
+            Thread.ofVirtual().start(new FutureTask<>(() -> {
+                member.change(moved);
+                return null;
+            }));
+            Eventually.isTrue(() -> member.committed() > last);
+        });
+
+        assertThat(blocked).isNotEmptyDirectory();
+    }
+
+    /** Closes a member whose first write is still being applied, and returns that write. */
+    private CompletableFuture<GroupStore.Applied> closeWhileApplying(
+            boolean fails, ThrowingConsumer<RatisMember<?, ?>> beforeClosing) throws Exception {
+        GroupSetup setup = new GroupSetup(group, Peers.of(self), Peers.of(List.of(self)));
+        StoreOptions options = TestCluster.options();
+        StoreMachine data = new StoreMachine(
+                new StateDirectories(directory.resolve("data"), options.disk()), options, (from, to, cancelled) -> {});
+
+        try (Receiver receiver =
+                        Receiver.listen(Address.parse(self.getLogAddress()), Encryption.NONE, TestCluster.STABLE);
+                RatisMember<LogEntry, GroupStore.Applied> member = RatisMember.start(
+                        directory, data.directory(), setup, options, blockedUntilShutdown(data, fails), receiver)) {
+            Eventually.isTrue(member::leads);
+            CompletableFuture<GroupStore.Applied> write = member.propose(data.nothing());
+            Eventually.isTrue(applying::get);
+            beforeClosing.accept(member);
+            return write;
+        }
+    }
+
+    /** Returns a state machine whose first entry blocks until Ratis waits for it. */
     @SuppressWarnings("unchecked")
-    private <E, R> StateMachine<E, R> failingDuringShutdown(StateMachine<E, R> machine) {
+    private <E, R> StateMachine<E, R> blockedUntilShutdown(StateMachine<E, R> machine, boolean fails) {
         return (StateMachine<E, R>) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {StateMachine.class}, (proxy, method, arguments) -> {
                     if (!method.getName().equals("apply")) {
@@ -70,7 +104,10 @@ class FailedApplyIT {
                     Eventually.isTrue(() -> Thread.getAllStackTraces().values().stream()
                             .flatMap(Stream::of)
                             .anyMatch(frame -> frame.getMethodName().equals("stopAndJoin")));
-                    throw new IOException("No space left on device");
+                    if (fails) {
+                        throw new IOException("No space left on device");
+                    }
+                    return method.invoke(machine, arguments);
                 });
     }
 }

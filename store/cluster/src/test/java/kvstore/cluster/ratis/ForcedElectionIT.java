@@ -42,7 +42,7 @@ class ForcedElectionIT {
                     return group.member("n1").term() > ScriptedPeer.TERM;
                 });
 
-                var unused = requests.take();
+                var _ = requests.take();
                 assertThat(requests.take().getPreVote())
                         .as("whether the second round is a pre-vote")
                         .isTrue();

@@ -17,7 +17,7 @@ class IdlePollingIT {
     @Test
     void signalBeforeTheWaitIsNotLost() throws Exception {
         IdlePolling.RetainedSignal signal = new IdlePolling.RetainedSignal();
-        var unused = signal.await(1, TimeUnit.MILLISECONDS);
+        var _ = signal.await(1, TimeUnit.MILLISECONDS);
 
         signal.signal();
 

@@ -92,7 +92,7 @@ class LeaderProgressIT {
                 .toStringUtf8();
         network.lose(bytes -> bytes.length > maxBytes && new String(bytes, 0, 40, ISO_8859_1).contains(sender));
 
-        var unused = leader.write(put("large", "x".repeat(2 * maxBytes)));
+        var _ = leader.write(put("large", "x".repeat(2 * maxBytes)));
 
         assertAnotherMemberCommits();
     }
@@ -101,7 +101,7 @@ class LeaderProgressIT {
     void leaderWhoseDiskHangsIsReplaced() throws Exception {
         delayFsyncs(List.of(leader), Duration.ofHours(1));
 
-        var unused = leader.write(put("key", "value"));
+        var _ = leader.write(put("key", "value"));
 
         assertAnotherMemberCommits();
     }
@@ -177,7 +177,7 @@ class LeaderProgressIT {
         for (GroupMember member : members) {
             RatisInternals.beforeFsync(member, () -> {
                 try {
-                    var unused = testEnded.await(latency.toMillis(), TimeUnit.MILLISECONDS);
+                    var _ = testEnded.await(latency.toMillis(), TimeUnit.MILLISECONDS);
                 } catch (InterruptedException e) {
                     Thread.currentThread().interrupt();
                 }

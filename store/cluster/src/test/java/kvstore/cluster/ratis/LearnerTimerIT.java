@@ -100,6 +100,6 @@ class LearnerTimerIT {
         }
         leader.send(MessageKind.APPEND, request.build());
         assertThat(leader.awaitMessage(SOON_MILLIS)).isTrue();
-        var unused = Transport.answer(leader);
+        var _ = Transport.answer(leader);
     }
 }

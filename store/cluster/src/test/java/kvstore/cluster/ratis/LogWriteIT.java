@@ -39,7 +39,7 @@ class LogWriteIT {
             RaftLog log = RatisInternals.divisionOf(group.member(name)).getRaftLog();
             ((Closeable) RatisInternals.field(log, "fileLogWorker", "out", "out", "fileChannel")).close();
 
-            var unused = leader.write(TestGroup.put("failed", "1"));
+            var _ = leader.write(TestGroup.put("failed", "1"));
 
             Eventually.isTrue(() -> !group.member(name).isAlive());
             assertThat(leader.committed()).isEqualTo(committed);

@@ -45,7 +45,8 @@ public final class RatisInternals {
     /** Returns the number of closed segments whose entries are on the heap. */
     static long cachedSegments(RaftLog log) throws Exception {
         Object cache = field(log, "cache");
-        return (Long) ReflectionSupport.invokeMethod(cache.getClass().getDeclaredMethod("getCachedSegmentNum"), cache);
+        return (Long) Objects.requireNonNull(
+                ReflectionSupport.invokeMethod(cache.getClass().getDeclaredMethod("getCachedSegmentNum"), cache));
     }
 
     /** Sets an election timeout beyond the range of {@code ClusterTiming}. */

@@ -65,6 +65,6 @@ final class RatisLog {
     }
 
     int end() {
-        return ends.get(ends.size() - 1);
+        return ends.getLast();
     }
 }

@@ -111,19 +111,19 @@ record ScriptedPeer(TestGroup group, String from, String to) {
     void append(List<LogEntryProto> entries) throws IOException {
         AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header())
-                .setLeaderTerm(entries.get(entries.size() - 1).getTerm())
+                .setLeaderTerm(entries.getLast().getTerm())
                 .setLeaderCommit(-1)
                 .addAllEntries(entries);
         long first = entries.get(0).getIndex();
         if (first > 0) {
             request.setPreviousLog(TermIndex.valueOf(TERM, first - 1).toProto());
         }
-        var unused = call(MessageKind.APPEND, request.build());
+        var _ = call(MessageKind.APPEND, request.build());
     }
 
     /** Sends a snapshot notification with the leader's configuration. */
     void offerSnapshot(long firstInLog, LogEntryProto configuration) throws IOException {
-        var unused = call(
+        var _ = call(
                 MessageKind.SNAPSHOT,
                 InstallSnapshotRequestProto.newBuilder()
                         .setServerRequest(header())
@@ -141,7 +141,7 @@ record ScriptedPeer(TestGroup group, String from, String to) {
                 .setServerRequest(header())
                 .setLeaderLastEntry(last.toProto())
                 .build();
-        var unused = call(MessageKind.ELECTION, request);
+        var _ = call(MessageKind.ELECTION, request);
     }
 
     /** Requests a vote for a term after {@link #TERM}. Returns empty if the recipient responds with an error. */

@@ -92,6 +92,6 @@ class SegmentContentTest {
     }
 
     private int end() {
-        return ends.get(ends.size() - 1);
+        return ends.getLast();
     }
 }

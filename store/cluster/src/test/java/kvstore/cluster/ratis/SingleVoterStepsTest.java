@@ -19,7 +19,7 @@ class SingleVoterStepsTest {
     void eachStepAddsOrRemovesOneVoterAndAdditionsComeFirst(String path) {
         List<Configuration> steps =
                 Stream.of(path.split(" ", -1)).map(step -> parse(step, "host")).toList();
-        Configuration wanted = steps.get(steps.size() - 1);
+        Configuration wanted = steps.getLast();
 
         assertThat(Stream.iterate(steps.get(0), step -> SingleVoterSteps.next(step, wanted))
                         .limit(steps.size()))

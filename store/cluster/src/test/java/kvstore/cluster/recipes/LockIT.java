@@ -143,7 +143,7 @@ class LockIT {
                 Lease lost = Lease.tryTake(
                                 cutOffAfterOneUpdate(connected), name, bytes("me"), Duration.ofSeconds(1), clock)
                         .orElseThrow()) {
-            var unused = lost.lost().thenRun(() -> connected.set(true));
+            var _ = lost.lost().thenRun(() -> connected.set(true));
             acquired.set(true);
             List<WatchEvent.Kind> events = new ArrayList<>();
             while (events.size() < 2) {

@@ -111,7 +111,7 @@ class MergedWatchTest {
     void currentEntriesOfSmallGroupsComeInOneMessage() {
         groups.forEach(group -> group.write(random));
         Client client = new Client();
-        var unused = MergedWatch.begin(ALL, List.copyOf(groups), client);
+        var _ = MergedWatch.begin(ALL, List.copyOf(groups), client);
 
         stepAll();
 
@@ -127,7 +127,7 @@ class MergedWatchTest {
         Client client = new Client();
         WatchRequest known =
                 WatchRequest.newBuilder().setAfter(DrivenGroup.cursor("g1", 0)).build();
-        var unused = MergedWatch.begin(known, List.copyOf(groups), client);
+        var _ = MergedWatch.begin(known, List.copyOf(groups), client);
 
         stepAll();
 
@@ -137,7 +137,7 @@ class MergedWatchTest {
     @Test
     void changesOnlyWatchWaitsUntilAllShardsHaveStarted() {
         Client client = new Client();
-        var unused = MergedWatch.begin(ONLY_NEW, List.copyOf(groups), client);
+        var _ = MergedWatch.begin(ONLY_NEW, List.copyOf(groups), client);
 
         groups.get(0).step(random);
         groups.get(1).step(random);
@@ -151,7 +151,7 @@ class MergedWatchTest {
     @Test
     void whenOneGroupFailsTheWatchFailsAndTheOthersEnd() {
         Client client = new Client();
-        var unused = MergedWatch.begin(ONLY_NEW, List.copyOf(groups), client);
+        var _ = MergedWatch.begin(ONLY_NEW, List.copyOf(groups), client);
 
         groups.get(1).failWatches();
 
@@ -177,7 +177,7 @@ class MergedWatchTest {
         WatchRequest request =
                 WatchRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build();
 
-        var unused = MergedWatch.begin(request, List.of(picky), client);
+        var _ = MergedWatch.begin(request, List.of(picky), client);
 
         assertThat(client.failures).containsExactly(Failures.of(Reason.INVALID, "no such key: k"));
     }

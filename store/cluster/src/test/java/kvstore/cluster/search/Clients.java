@@ -48,7 +48,7 @@ final class Clients {
 
     void read(Replica leader) {
         ByteString key = acknowledged.getLast();
-        var unused = leader.member.fresh().thenRun(() -> {
+        var _ = leader.member.fresh().thenRun(() -> {
             trace.count(Coverage.LINEARIZABLE_READ);
             if (!has(leader, key) && leader.isUp()) {
                 trace.violate("a read on " + leader.id + " misses the acknowledged write " + key.toStringUtf8());

@@ -66,7 +66,9 @@ final class Group {
     }
 
     Optional<Replica> leader() {
-        return running().stream().filter(Replica::leads).max(Comparator.comparing(replica -> replica.member.term()));
+        return running().stream()
+                .filter(Replica::leads)
+                .max(Comparator.comparingLong(replica -> replica.member.term()));
     }
 
     CompletableFuture<?> inBackground(Task task) {

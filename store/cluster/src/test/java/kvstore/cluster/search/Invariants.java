@@ -167,7 +167,7 @@ final class Invariants {
                     .toList();
             if (isLate || truncates || !changes.isEmpty()) {
                 trace.add(route + kind + " " + request.entries().get(0).getIndex() + ".." + reply.getMatchIndex()
-                        + (changes.isEmpty() ? "" : " " + changes.get(changes.size() - 1)));
+                        + (changes.isEmpty() ? "" : " " + changes.getLast()));
             }
             countIf(isLate, Coverage.LATE_APPEND);
             countIf(truncates && !changes.isEmpty(), Coverage.TRUNCATION_WITH_A_CONFIGURATION_ENTRY);

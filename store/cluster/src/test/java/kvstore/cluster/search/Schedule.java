@@ -124,7 +124,7 @@ final class Schedule {
 
     private void request(Replica leader) {
         try {
-            var unused = group.clients.write(leader);
+            var _ = group.clients.write(leader);
             group.clients.read(leader);
         } catch (RuntimeException e) {
             if (leader.isUp()) {
@@ -282,7 +282,7 @@ final class Schedule {
     }
 
     private void awaitEndOfFault() throws InterruptedException {
-        var unused = faultsEnd.await(random.nextInt(MAX_FAULT_MILLIS), TimeUnit.MILLISECONDS);
+        var _ = faultsEnd.await(random.nextInt(MAX_FAULT_MILLIS), TimeUnit.MILLISECONDS);
     }
 
     private void inject(Group.Task fault) {

@@ -373,7 +373,7 @@ final class DamagedGroup extends Group {
                 for (long index = 0; index <= log.last(); index++) {
                     ByteString content = log.entry(index).content();
                     if (content != null) {
-                        var unused = store.apply(log.entry(index).term(), index, LogEntry.parseFrom(content));
+                        var _ = store.apply(log.entry(index).term(), index, LogEntry.parseFrom(content));
                     }
                 }
                 all.add(changesIn(store, "the log", revision, prefix).orElseThrow());

@@ -145,7 +145,7 @@ class KeyHoldsTest {
     private void holdUntilExpiry() {
         Hold.Builder hold =
                 Hold.newBuilder().setId(cluster.newId()).setMillis(HOLD_MILLIS).addAllKeys(run.keys("a"));
-        var unused = leader(0).serve(ShardCall.newBuilder().setHold(hold).build());
+        var _ = leader(0).serve(ShardCall.newBuilder().setHold(hold).build());
     }
 
     private ShardServer leader(int shard) {

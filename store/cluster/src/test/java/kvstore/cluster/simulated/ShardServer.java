@@ -47,7 +47,7 @@ final class ShardServer {
     }
 
     private void resolvePeriodically() {
-        var unused = timer.after(ShardReplica.RESOLVE_INTERVAL_MILLIS, () -> {
+        var _ = timer.after(ShardReplica.RESOLVE_INTERVAL_MILLIS, () -> {
             resolvePeriodically();
             replica.resolve(shards);
         });

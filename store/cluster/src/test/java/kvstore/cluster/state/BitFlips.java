@@ -52,7 +52,7 @@ public final class BitFlips {
         assertThat(flipped)
                 .as("the tables in %s with the key %s", directory, key)
                 .isNotEmpty();
-        return flipped.get(flipped.size() - 1);
+        return flipped.getLast();
     }
 
     public static void flip(Path path, long offset) throws IOException {

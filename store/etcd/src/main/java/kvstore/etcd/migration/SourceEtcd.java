@@ -119,7 +119,7 @@ public final class SourceEtcd implements Closeable {
         TlsChannelCredentials.Builder tls = TlsChannelCredentials.newBuilder();
         if (options.caCertificate.isPresent()) {
             String authorities = Pem.read(options.caCertificate.get(), disk);
-            var unused = Pem.certificates(authorities, options.caCertificate.get()); // names the file if it is invalid
+            var _ = Pem.certificates(authorities, options.caCertificate.get()); // names the file if it is invalid
             tls.trustManager(stream(authorities));
         }
         if (options.certificate.isPresent()) {

@@ -81,7 +81,7 @@ public final class BulkLoader {
 
     /** Adds a lease with its full TTL, because its owner needs time to find the new cluster. */
     public void addLease(long id, long ttlSeconds) throws IOException {
-        var unused = leases.renew(id, ttlSeconds, clockMillis);
+        var _ = leases.renew(id, ttlSeconds, clockMillis);
         flushIfFull();
     }
 

@@ -107,7 +107,7 @@ public final class Leases {
                 command.hasKeepAlive()
                         ? command.getKeepAlive().getID()
                         : command.getPut().getLease());
-        var unused = RequestValidator.anyOperation(command.getTxn(), operation -> {
+        var _ = RequestValidator.anyOperation(command.getTxn(), operation -> {
             ids.add(operation.getRequestPut().getLease());
             return false;
         });

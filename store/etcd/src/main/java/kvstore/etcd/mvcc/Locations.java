@@ -35,6 +35,6 @@ public record Locations(List<Run> runs, long through) {
 
     /** Merges the runs, of which there must be some, into one. That saves memory and costs reads. */
     public Locations merged() {
-        return new Locations(List.of(new Run(runs.get(0).start, runs.get(runs.size() - 1).end)), through);
+        return new Locations(List.of(new Run(runs.get(0).start, runs.getLast().end)), through);
     }
 }

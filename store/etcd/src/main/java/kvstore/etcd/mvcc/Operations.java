@@ -61,7 +61,7 @@ public final class Operations {
 
     private void requireLease(PutRequest request) throws IOException {
         if (request.getLease() != Leases.NONE) {
-            var unused = new Leases(keys).require(request.getLease());
+            var _ = new Leases(keys).require(request.getLease());
         }
     }
 
@@ -126,7 +126,7 @@ public final class Operations {
         flatten(branch, remaining);
         for (RequestOp operation : remaining) {
             if (keepsSomething(operation.getRequestPut())) {
-                var unused = requireKey(operation.getRequestPut());
+                var _ = requireKey(operation.getRequestPut());
             }
             requireLease(operation.getRequestPut());
         }

@@ -162,7 +162,7 @@ public final class RangeQuery {
     /** Keeps a quarter of the maximum size, so that several such lists can proceed at once. */
     private void shortenPage() {
         while (page.size() > 1 && pageBytes > maxPageBytes / 4) {
-            Candidate last = page.remove(page.size() - 1);
+            Candidate last = page.removeLast();
             pageBytes -= last.bytes() + unreadBytes(last);
             keys.records().budget().hold(-last.bytes());
         }

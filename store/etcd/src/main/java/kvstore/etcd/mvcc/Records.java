@@ -66,6 +66,7 @@ final class Records {
         return new Records(store, Budget.UNLIMITED);
     }
 
+    @SuppressWarnings("ReferenceEquality") // DELETED is a sentinel
     byte @Nullable [] get(byte[] key) throws IOException {
         byte[] pending = overlay.get(key);
         byte[] value = pending == null ? store.get(key) : pending == DELETED ? null : pending;
@@ -107,6 +108,7 @@ final class Records {
             this.budget = budget;
         }
 
+        @SuppressWarnings("ReferenceEquality") // DELETED is a sentinel
         boolean next() throws IOException {
             do {
                 if (order <= 0) {
@@ -182,6 +184,7 @@ final class Records {
     }
 
     /** Moves all changes to a batch, which the caller must write before the next read. */
+    @SuppressWarnings("ReferenceEquality") // DELETED is a sentinel
     void moveTo(WriteBatch batch) {
         overlay.forEach((key, value) -> {
             if (value == DELETED) {

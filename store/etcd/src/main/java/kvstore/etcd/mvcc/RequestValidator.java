@@ -64,7 +64,7 @@ public final class RequestValidator {
         check(request, limits.operations());
         for (List<RequestOp> branch : List.of(request.getSuccessList(), request.getFailureList())) {
             if (branch.size() > 1 || (branch.size() == 1 && branch.get(0).hasRequestTxn())) {
-                var unused = writesOf(branch);
+                var _ = writesOf(branch);
             }
         }
     }

@@ -86,7 +86,7 @@ final class Access {
             throw EtcdError.AUTHENTICATION_DISABLED.exception();
         }
         try {
-            var unused = rightsOf(caller.withPassword(request.getName(), request.getPassword()));
+            var _ = rightsOf(caller.withPassword(request.getName(), request.getPassword()));
             return BasicLogin.header(request.getName(), request.getPassword());
         } catch (EtcdException e) {
             throw e.is(EtcdError.INVALID_TOKEN) ? EtcdError.AUTHENTICATION_FAILED.exception() : e;

@@ -70,8 +70,7 @@ final class Call<R extends Message> implements Responder<R> {
     }
 
     private void onStalled() {
-        var unused =
-                connection.eventLoop().schedule(this::disconnectIfStalled, RECHECK_STALL_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = connection.eventLoop().schedule(this::disconnectIfStalled, RECHECK_STALL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private void disconnectIfStalled() {

@@ -194,7 +194,7 @@ final class Dispatcher extends HandlerRegistry {
             ServerCall<Q, R> transport, Metadata headers, boolean isOpen, Function<Call<R>, Call.Handler<Q>> service) {
         Caller caller = access.caller(Call.connectionOf(transport), headers, isOpen);
         if (!isOpen) {
-            var unused = access.rightsOf(caller); // before a request is read, so that strangers cannot use memory
+            var _ = access.rightsOf(caller); // before a request is read, so that strangers cannot use memory
         }
         boolean requiresLeader = "true".equals(headers.get(REQUIRE_LEADER));
         MethodDescriptor.MethodType type = transport.getMethodDescriptor().getType();

@@ -113,7 +113,7 @@ public final class EtcdServer implements Closeable {
         housekeeping.repeat("cannot count leader changes", metrics::countLeaderChanges);
         housekeeping.repeat("cannot query the etcd URLs of the other nodes", urls::discover);
         housekeeping.repeat("cannot compact the history of the etcd API", this::compactOldHistory);
-        var unused = reclaiming.scheduleWithFixedDelay(memory::reclaim, 0, RECLAIM_MILLIS, TimeUnit.MILLISECONDS);
+        var _ = reclaiming.scheduleWithFixedDelay(memory::reclaim, 0, RECLAIM_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**

@@ -35,7 +35,7 @@ final class WatchService {
         return new Call.Handler<>() {
             private int ticks;
 
-            /** A watch from "now" must not report a write that its client has already made through this node. */
+            // A watch from "now" must not report a write that its client has already made through this node.
             @Override
             public void onRequest(WatchRequest request) {
                 CompletableFuture<Void> readable = backend.awaitReadable(false);

@@ -54,7 +54,7 @@ class EtcdImportIT {
                         directory.resolve("n1"), TestCluster.newMember("n1"), TestCluster.options())) {
             EtcdImport.Result result = EtcdImport.run(source, cluster, progress);
             assertThat(cluster.hasExtension()).isTrue();
-            var unused = cluster.finish();
+            var _ = cluster.finish();
             return result;
         }
     }

@@ -51,7 +51,7 @@ class SnapshotMigrationIT {
                 ContinuedCluster cluster = ContinuedCluster.begin(
                         directory.resolve("n1"), TestCluster.newMember("n1"), TestCluster.options())) {
             EtcdImport.Result result = EtcdImport.run(file, cluster, (done, total) -> {});
-            var unused = cluster.finish();
+            var _ = cluster.finish();
             return result;
         }
     }

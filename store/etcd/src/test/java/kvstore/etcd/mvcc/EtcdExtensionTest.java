@@ -23,7 +23,7 @@ class EtcdExtensionTest {
             loader.addLease(1, 60);
             var unusedKeys = loader.finish(2);
 
-            var unused = new EtcdExtension()
+            var _ = new EtcdExtension()
                     .restore(source, target, new Restore(Map.of(), 1_000, Instant.now(), true, clockMillis));
 
             assertThat(new Leases(new MvccKeys(target, Budget.UNLIMITED)).find(1))

@@ -71,7 +71,7 @@ class FormatUpgradeTest {
                 entry.add(LocalReplica.command(request));
             }
             List<CommandResult> results = replica.entry(entry);
-            assertThat(results.get(results.size() - 1).getDeferred()).isEqualTo(round == 11);
+            assertThat(results.getLast().getDeferred()).isEqualTo(round == 11);
             results.forEach(result -> checksum.update(result.toByteArray()));
             replica.tick(700);
             checksum.update(replica.records().toString().getBytes(StandardCharsets.UTF_8));

@@ -193,7 +193,7 @@ class LeaseTest {
 
     private void restore(RestoreStep.Builder step) throws Exception {
         long next = replica.store().progress().getIndex() + 1;
-        var unused = replica.store()
+        var _ = replica.store()
                 .apply(1, next, LogEntry.newBuilder().setRestore(step).build());
     }
 }

@@ -136,7 +136,7 @@ class RecordedEtcdTest {
                                     .setPrevKv(true))
                             .getWatchId();
                     List<Event> events = watches.await(id, 1);
-                    while (events.get(events.size() - 1).getKv().getModRevision() < through) {
+                    while (events.getLast().getKv().getModRevision() < through) {
                         events = watches.await(id, events.size() + 1);
                     }
                     watches.cancel(id);

@@ -163,7 +163,7 @@ class BusyClientsIT {
         serveWithHeap(512);
         assertBurstSucceeds(1, put("connected", "1").build());
 
-        var unused = open(Listeners.MAX_CALLS - 1, KVGrpc.getPutMethod());
+        var _ = open(Listeners.MAX_CALLS - 1, KVGrpc.getPutMethod());
         assertBurstSucceeds(2, put("queued", "1").build());
 
         awaitWarning("its limit of concurrent calls");
@@ -195,7 +195,7 @@ class BusyClientsIT {
     void writesSucceedWhileEventsFillTheMemory() throws Exception {
         serveWithHeap(32);
         for (int i = 0; i < 40; i++) {
-            var unused = busy.watches().create(watch("fan-out"));
+            var _ = busy.watches().create(watch("fan-out"));
         }
 
         for (int i = 0; i < 10; i++) {

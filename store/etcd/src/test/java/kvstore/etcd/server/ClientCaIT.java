@@ -54,7 +54,7 @@ class ClientCaIT {
         Programs.require("openssl", "certificates of another CA");
         CertificateDirectories certificates =
                 new CertificateDirectories(directory.resolve("certs"), RealDisk.instance(), Clock.systemUTC());
-        var unused = certificates.begin();
+        var _ = certificates.begin();
         ownCertificates = certificates.forNode(List.of("127.0.0.1"), CertificateAuthority.DEFAULT_VALIDITY);
         Encryption tls = Login.certificates(ownCertificates).encryption();
         cluster = new EtcdCluster(directory, tls, TestCluster.FAST).create(1).enable();

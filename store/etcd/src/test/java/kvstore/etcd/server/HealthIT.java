@@ -163,7 +163,7 @@ class HealthIT {
             ClientUrls urls = new ClientUrls(host, submitted::complete);
             String healthy = cluster.node("n2").server().url();
 
-            var unused = urls.refresh();
+            var _ = urls.refresh();
 
             Eventually.isTrue(() -> host.members().stream()
                     .anyMatch(member -> urls.of(member, "http").contains(healthy)));

@@ -261,7 +261,7 @@ class LargeResponsesIT {
 
             Future<Message> waiting = client.start(LIST);
             Eventually.isTrue(() -> {
-                var unused = busy.start(get("small").build());
+                var _ = busy.start(get("small").build());
                 return waiting.isDone();
             });
 

@@ -128,7 +128,7 @@ class OperationsIT {
         try (EtcdCluster cluster = EtcdCluster.enabled(1, directory.resolve("old"))) {
             fill(cluster.leader().client());
             before = cluster.leader().client().range(all());
-            var unused = BackupRun.run(
+            var _ = BackupRun.run(
                     cluster.leader().node().address(),
                     new BackupDirectory(backups, RealDisk.instance()),
                     1,
@@ -217,7 +217,7 @@ class OperationsIT {
         Path backups = directory.resolve("backups");
         try (EtcdCluster cluster = EtcdCluster.enabled(1, directory)) {
             writes.accept(cluster.leader().client());
-            var unused = BackupRun.run(
+            var _ = BackupRun.run(
                     cluster.leader().node().address(),
                     new BackupDirectory(backups, RealDisk.instance()),
                     1,

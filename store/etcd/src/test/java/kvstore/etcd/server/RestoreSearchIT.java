@@ -107,7 +107,7 @@ class RestoreSearchIT {
                 old.leader()
                         .client()
                         .call(grant(LEASE, 3_600), put("backup" + number, "1").setLease(LEASE));
-                var unused = BackupRun.run(
+                var _ = BackupRun.run(
                         addressesOf(old), new BackupDirectory(target, RealDisk.instance()), 1, TestCluster.options());
             }
             backups.add(StoredBackup.find(target, RealDisk.instance()));

@@ -194,7 +194,7 @@ class RetryingHistoryIT {
         if (!holder.compareAndSet(0, lease)) {
             violations.add(key + " was granted while another client held the lock");
         }
-        var unused = attempt(lock("job", lease), failure -> {}); // as if the response had been lost
+        var _ = attempt(lock("job", lease), failure -> {}); // as if the response had been lost
         if (((RangeResponse) retry(get(key))).getCount() == 0) {
             violations.add(key + " was deleted while it held the lock");
         }

@@ -67,7 +67,7 @@ class UsersIT {
     @BeforeAll
     static void start() throws Exception {
         certificates = new CertificateDirectories(directory.resolve("certs"), RealDisk.instance(), Clock.systemUTC());
-        var unused = certificates.begin();
+        var _ = certificates.begin();
         certificates.forNode(List.of("127.0.0.1"), CertificateAuthority.DEFAULT_VALIDITY);
         Encryption tls = Login.certificates(certificates.of("127.0.0.1")).encryption();
         cluster = new EtcdCluster(directory, tls, TestCluster.STABLE).create(3).enable();

@@ -81,7 +81,7 @@ public final class EtcdCluster implements Closeable {
 
     /** Starts two of three nodes with the API in format 4, which lasts until n3 has been started. */
     public EtcdCluster createInFormatFour() throws Exception {
-        var unused = TestCluster.createNodes(3, directory);
+        var _ = TestCluster.createNodes(3, directory);
         start("n1");
         start("n2");
         awaitReady();

@@ -69,7 +69,7 @@ public final class LocalReplica implements Replica, Closeable {
 
     /** Applies a log entry with one write, such as that of a setting. */
     public void write(Write write) throws IOException {
-        var unused = append(LogEntry.newBuilder().addWrites(write));
+        var _ = append(LogEntry.newBuilder().addWrites(write));
     }
 
     public GroupStore store() {
@@ -166,7 +166,7 @@ public final class LocalReplica implements Replica, Closeable {
     /** Advances the clock, and applies one log entry without commands. */
     public void tick(long millis) throws IOException {
         elapse(millis);
-        var unused = entry(List.of());
+        var _ = entry(List.of());
     }
 
     /** Advances the clock past the grace period of a compaction, and applies entries until no work is due. */

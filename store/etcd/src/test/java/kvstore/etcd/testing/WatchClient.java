@@ -47,7 +47,7 @@ public final class WatchClient implements Closeable {
     /** Waits for at least this many events of a watch, and returns all so far. */
     public List<Event> await(long id, int count) throws Exception {
         while (eventsOf(id).size() < count) {
-            var unused = readUntil(any -> true);
+            var _ = readUntil(any -> true);
         }
         return eventsOf(id);
     }

@@ -117,7 +117,7 @@ abstract class WatchFixture {
         }
 
         WatchResponse last() {
-            return responses.get(responses.size() - 1);
+            return responses.getLast();
         }
 
         @Override

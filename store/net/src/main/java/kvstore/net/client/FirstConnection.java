@@ -77,7 +77,7 @@ public final class FirstConnection {
                 StoreConnection connection = greeting.connect(address, timeout);
                 connections.add(connection);
                 probes.put(address, connection.hello(PROBE).thenApply(reply -> {
-                    var unused = over.completeOnTimeout(true, MILLIS_AFTER_FIRST_RESPONSE, TimeUnit.MILLISECONDS);
+                    var _ = over.completeOnTimeout(true, MILLIS_AFTER_FIRST_RESPONSE, TimeUnit.MILLISECONDS);
                     return reply;
                 }));
             }

@@ -52,7 +52,7 @@ abstract class QueuedWrite {
 
     /** Passes the outcome of the attempts to the callback, and stops them if the caller abandons the write. */
     final void track(CompletableFuture<Written> attempts, BiConsumer<Written, @Nullable Throwable> callback) {
-        var unused = ReplyDecoder.abandonTogether(attempts, result);
+        var _ = ReplyDecoder.abandonTogether(attempts, result);
         Callbacks.whenDone(
                 attempts,
                 (written, failure) -> callback.accept(written, failure == null ? null : Failures.unwrap(failure)));

@@ -97,9 +97,7 @@ public final class RemoteCursor implements Cursor {
 
     /** The last key of the page, after {@link #next} has failed; {@code null} if the page has none. */
     byte @Nullable [] lastKey() {
-        return entries.isEmpty()
-                ? null
-                : entries.get(entries.size() - 1).getKey().toByteArray();
+        return entries.isEmpty() ? null : entries.getLast().getKey().toByteArray();
     }
 
     @Override

@@ -204,7 +204,7 @@ public final class ReplyDecoder {
         CompletableFuture<T> result = second.thenCompose(step -> step);
         Callbacks.whenDone(second, (step, failure) -> {
             if (failure == null && !step.isDone()) {
-                var unused = abandonTogether(step, result);
+                var _ = abandonTogether(step, result);
             }
         });
         return abandonTogether(first, result);

@@ -1,12 +1,10 @@
 package kvstore.net.client;
 
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import kvstore.net.v1.CloseSnapshot;
 import kvstore.net.v1.RenewSnapshot;
-import kvstore.net.v1.Reply;
 import kvstore.net.v1.Request;
 import kvstore.net.v1.SnapshotLease;
 
@@ -54,6 +52,6 @@ public final class SnapshotLeases {
     }
 
     private void send(Request.Builder request) {
-        CompletableFuture<Reply> unused = connection.ask(request.build());
+        var _ = connection.ask(request.build());
     }
 }

@@ -123,7 +123,7 @@ public final class Subchannel {
             return false;
         }
         if ((missed > 0 || gone) && !closed && System.nanoTime() - absentUntilNanos >= 0) {
-            CompletableFuture<StoreConnection> unused = ready();
+            var _ = ready();
         }
         return missed == 0;
     }

@@ -101,7 +101,7 @@ public final class Authentication implements ServerInterceptor {
             TlsAcceptor.addTo(connection, protection.encryption(), Listeners.HTTP_2);
             Ends ends = new Ends(connection.localAddress(), connection.remoteAddress());
             connections.put(ends, connection);
-            var unused = connection.closeFuture().addListener(closed -> connections.remove(ends, connection));
+            var _ = connection.closeFuture().addListener(closed -> connections.remove(ends, connection));
         }
     }
 

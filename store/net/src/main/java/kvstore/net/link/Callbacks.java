@@ -18,8 +18,7 @@ public class Callbacks {
     /** Invokes the callback with the future's value or failure. */
     public static <T extends @Nullable Object> void whenDone(
             CompletableFuture<T> future, BiConsumer<? super T, ? super @Nullable Throwable> callback) {
-        CompletableFuture<T> unused =
-                future.whenComplete((value, failure) -> run(() -> callback.accept(value, failure)));
+        CompletableFuture<T> _ = future.whenComplete((value, failure) -> run(() -> callback.accept(value, failure)));
     }
 
     /** Runs a task, and passes anything it throws to the uncaught exception handler. */
@@ -40,7 +39,7 @@ public class Callbacks {
             CompletableFuture<T> future,
             CompletableFuture<?> dependent,
             BiConsumer<? super T, ? super @Nullable Throwable> callback) {
-        CompletableFuture<T> unused = future.whenComplete((value, failure) -> {
+        CompletableFuture<T> _ = future.whenComplete((value, failure) -> {
             try {
                 callback.accept(value, failure);
             } catch (RuntimeException | Error e) {
@@ -57,6 +56,6 @@ public class Callbacks {
     }
 
     public static void later(EventExecutor loop, long nanos, Runnable work) {
-        Future<?> unused = loop.schedule(() -> run(work), nanos, TimeUnit.NANOSECONDS);
+        Future<?> _ = loop.schedule(() -> run(work), nanos, TimeUnit.NANOSECONDS);
     }
 }

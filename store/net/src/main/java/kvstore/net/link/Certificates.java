@@ -130,7 +130,7 @@ public final class Certificates {
 
     synchronized Loaded current() {
         if (nanoTime.getAsLong() - readNanos >= AGAIN_NANOS) {
-            var unused = reload();
+            var _ = reload();
         }
         return loaded;
     }
@@ -190,7 +190,7 @@ public final class Certificates {
 
     /** Returns the reason why the current files were rejected; empty if they are in use. */
     public synchronized String trouble() {
-        var unused = current();
+        var _ = current();
         return trouble;
     }
 

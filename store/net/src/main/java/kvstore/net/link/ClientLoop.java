@@ -170,7 +170,7 @@ public final class ClientLoop implements Executor {
 
     private void drained() {
         if (group.undrained.decrementAndGet() == 0) {
-            Future<?> unused = group.loops.shutdownGracefully(0, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+            var _ = group.loops.shutdownGracefully(0, STOP_TIMEOUT_SECONDS, TimeUnit.SECONDS);
         }
     }
 

@@ -112,7 +112,7 @@ public final class GrpcHttpPort implements Closeable {
         connection.pipeline().addLast(new HttpDetector(http, log));
         List<@Nullable SocketAddress> ends = Arrays.asList(connection.localAddress(), connection.remoteAddress());
         connections.put(ends, connection);
-        var unused = connection.closeFuture().addListener(closed -> connections.remove(ends, connection));
+        var _ = connection.closeFuture().addListener(closed -> connections.remove(ends, connection));
     }
 
     private final class ConnectionFilter extends ServerTransportFilter {

@@ -97,7 +97,7 @@ public final class Listeners {
      */
     public static void abort(Channel connection) {
         ChannelHandlerContext nextToSocket = connection.pipeline().firstContext();
-        var unused = nextToSocket == null ? connection.close() : nextToSocket.close();
+        var _ = nextToSocket == null ? connection.close() : nextToSocket.close();
     }
 
     /** Returns an HTTP server that has not been started. */

@@ -34,7 +34,7 @@ final class ListeningChannel extends NioServerSocketChannel {
         }
         try {
             NioSocketChannel channel = new NioSocketChannel(this, client);
-            var unused = channel.closeFuture().addListener(closed -> limit.leave());
+            var _ = channel.closeFuture().addListener(closed -> limit.leave());
             onAccept.accept(channel);
             accepted.add(channel);
             return 1;

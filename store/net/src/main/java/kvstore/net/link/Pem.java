@@ -123,7 +123,7 @@ public final class Pem {
 
     private static boolean isPair(PrivateKey key, PublicKey publicKey, Signature signature)
             throws GeneralSecurityException {
-        byte[] message = publicKey.getEncoded(); // any bytes, but JDK 17 fails to verify an empty message with EdDSA
+        byte[] message = publicKey.getEncoded(); // any bytes will do
         signature.initSign(key);
         signature.update(message);
         byte[] signed = signature.sign();

@@ -63,7 +63,7 @@ public final class StreamMonitor extends ChannelOutboundHandlerAdapter {
             ChannelHandlerContext http2 = connection.pipeline().context(Http2ConnectionHandler.class);
             Http2Settings raised =
                     new Http2Settings().maxConcurrentStreams((long) Listeners.MAX_CALLS + longLivedCalls);
-            var unused = ((Http2ConnectionHandler) http2.handler())
+            var _ = ((Http2ConnectionHandler) http2.handler())
                     .encoder()
                     .writeSettings(http2, raised, http2.newPromise());
             http2.flush();
@@ -98,7 +98,7 @@ public final class StreamMonitor extends ChannelOutboundHandlerAdapter {
             }
             remainingPayload = index - bytes.writerIndex();
         }
-        var unused = context.write(message, promise);
+        var _ = context.write(message, promise);
     }
 
     private void onFrame(Channel connection, byte type, int streamId) {

@@ -62,6 +62,6 @@ public final class Successors {
             writes.add(next);
             lastNumber = next.getNumber();
         }
-        return writes;
+        return List.copyOf(writes);
     }
 }

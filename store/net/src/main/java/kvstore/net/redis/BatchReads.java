@@ -84,7 +84,7 @@ final class BatchReads {
     private static void readSnapshot(
             RedisServer.Shared shared, List<OnEntries> actions, int attempts, Consumer<BatchReads> done) {
         BatchReads snapshot = new BatchReads(shared.readers(), keyCount(actions));
-        var unused = snapshot.addAll(shared.service(), actions);
+        var _ = snapshot.addAll(shared.service(), actions);
         snapshot.askForSlow(shared.service(), entries -> {
             if (attempts > 1 && entries.hasLostSnapshot()) {
                 readSnapshot(shared, actions, attempts - 1, done);

@@ -63,7 +63,7 @@ final class ConnectionCommands {
                     "ERR AUTH <password> called without any password configured for the default user."
                             + " Are you sure your configuration is correct?");
         }
-        logIn(words.size() == 2 ? DEFAULT_USER : words.get(1).toStringUtf8(), words.get(words.size() - 1), session);
+        logIn(words.size() == 2 ? DEFAULT_USER : words.get(1).toStringUtf8(), words.getLast(), session);
         return Action.answer(Answer.OK);
     }
 

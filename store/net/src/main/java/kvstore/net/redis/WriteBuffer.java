@@ -92,7 +92,7 @@ final class WriteBuffer {
     /** Makes the current command depend on a watched key, which has no buffered change. */
     void dependOnStamp(ByteString key) {
         stamped.add(key);
-        var unused = getWithExpiry(key);
+        var _ = getWithExpiry(key);
     }
 
     private static Found withExpiry(Found.Builder entry, long ttlMillis, long deadlineMillis) {
@@ -102,7 +102,7 @@ final class WriteBuffer {
     /** Fails a command before it changes anything if one of its keys could not be read. */
     void checkWasRead(List<ByteString> keys) {
         for (ByteString key : keys) {
-            var unused = read.get(key);
+            var _ = read.get(key);
         }
     }
 

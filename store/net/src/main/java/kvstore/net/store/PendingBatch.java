@@ -169,7 +169,7 @@ final class PendingBatch implements WriteTarget<PendingBatch.Value> {
         if (stored.isExpired(clockMillis)) {
             // Expired just after the snapshot. The store has to observe that too, or the key could return after a
             // crash.
-            var unused = store.find(key.toByteArray());
+            var _ = store.find(key.toByteArray());
         } else if (deadline != VersionedValue.NEVER) {
             dependOn(deadline);
         }

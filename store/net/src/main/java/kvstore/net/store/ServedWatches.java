@@ -53,7 +53,7 @@ public final class ServedWatches implements Closeable {
     public ServedWatches(ServedChanges changes) {
         this.changes = changes;
         this.watches = new Watches(changes, Limits.MAX_KEY_BYTES, readers);
-        var unused = clock.scheduleWithFixedDelay(
+        var _ = clock.scheduleWithFixedDelay(
                 () -> Callbacks.run(changes::lookAtClock), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 

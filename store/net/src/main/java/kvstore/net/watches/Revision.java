@@ -3,7 +3,6 @@ package kvstore.net.watches;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +59,7 @@ public final class Revision {
         }
         Map<ByteString, Event> events = new LinkedHashMap<>();
         changes.forEach(change -> events.put(change.getKey(), event(change)));
-        return new ArrayList<>(events.values());
+        return List.copyOf(events.values());
     }
 
     private Event event(Change change) {

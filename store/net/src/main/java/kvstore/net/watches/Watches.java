@@ -123,7 +123,7 @@ public final class Watches implements Closeable {
         // Not before the first watch, because most replicas of a sharded cluster have none.
         if (!keepsHouse && !thread.isShutdown()) {
             keepsHouse = true;
-            var unused = thread.scheduleWithFixedDelay(
+            var _ = thread.scheduleWithFixedDelay(
                     guarded(this::keepHouse), LOOK_MILLIS, LOOK_MILLIS, TimeUnit.MILLISECONDS);
         }
         if (!looking) {

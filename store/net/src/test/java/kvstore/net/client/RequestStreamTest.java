@@ -176,7 +176,7 @@ class RequestStreamTest {
                 expectedCounts.add(0);
                 units = size;
             }
-            expectedCounts.set(expectedCounts.size() - 1, expectedCounts.get(expectedCounts.size() - 1) + 1);
+            expectedCounts.set(expectedCounts.size() - 1, expectedCounts.getLast() + 1);
         }
         networkThreadWorks();
         assertThat(server.messages)

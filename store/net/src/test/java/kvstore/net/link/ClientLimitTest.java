@@ -50,13 +50,13 @@ class ClientLimitTest {
 
     @AfterEach
     void stop() {
-        var unused = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
+        var _ = loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
     }
 
     private static final class Greeter extends ChannelInboundHandlerAdapter {
         @Override
         public void channelActive(ChannelHandlerContext client) {
-            var unused = client.writeAndFlush(client.alloc().buffer().writeByte(GREETING));
+            var _ = client.writeAndFlush(client.alloc().buffer().writeByte(GREETING));
         }
     }
 

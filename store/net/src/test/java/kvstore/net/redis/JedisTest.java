@@ -17,8 +17,8 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
-import redis.clients.jedis.JedisPooled;
 import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.params.ScanParams;
@@ -33,12 +33,15 @@ class JedisTest {
             DefaultJedisClientConfig.builder().timeoutMillis(60_000).build();
 
     private ServedRedis served;
-    private JedisPooled jedis;
+    private RedisClient jedis;
 
     @BeforeEach
     void start() throws IOException {
         served = new ServedRedis();
-        jedis = new JedisPooled(new HostAndPort("127.0.0.1", served.server.port()), CONFIG);
+        jedis = RedisClient.builder()
+                .hostAndPort(new HostAndPort("127.0.0.1", served.server.port()))
+                .clientConfig(CONFIG)
+                .build();
     }
 
     @AfterEach

@@ -79,7 +79,7 @@ class OpenSnapshotsTest {
 
     @Test
     void leasesOfAllUsersExpire() throws IOException {
-        var unused = ownedBy(Claim.ADMIN).add(store.snapshot());
+        var _ = ownedBy(Claim.ADMIN).add(store.snapshot());
 
         pass(Duration.ofSeconds(31));
 
@@ -90,7 +90,7 @@ class OpenSnapshotsTest {
     void evictedSnapshotFailsWithTheCause() throws IOException {
         long id = snapshots.add(store.snapshot()).getSnapshot();
         pass(Duration.ofSeconds(1));
-        var unused = snapshots.add(store.snapshot());
+        var _ = snapshots.add(store.snapshot());
 
         retained.add(2 << 20);
         budget.check();
@@ -119,7 +119,7 @@ class OpenSnapshotsTest {
     @Test
     void numberOfSnapshotsIsBoundedWithoutWrites() throws IOException {
         for (int i = 0; i < 5_000; i++) {
-            var unused = snapshots.add(store.snapshot());
+            var _ = snapshots.add(store.snapshot());
         }
 
         assertThat(snapshots.count()).isBetween(800, 1_024);

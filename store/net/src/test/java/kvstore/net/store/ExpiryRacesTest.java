@@ -121,7 +121,7 @@ class ExpiryRacesTest {
     void aClockStepBetweenAWriteAndItsCommitChangesNoTtl() throws Exception {
         try (ServedWatches watches = new ServedWatches(changes)) {
             Client client = new Client();
-            var unused = watches.watch(prefix("").build(), client);
+            var _ = watches.watch(prefix("").build(), client);
             client.replies.take();
             write(put("a", 10));
 
@@ -152,7 +152,7 @@ class ExpiryRacesTest {
 
         byte[] duringCommit = changes.write(group -> {
             try {
-                var unused = group.add(put("lock", 100)
+                var _ = group.add(put("lock", 100)
                         .addConditions(condition("lock").setVersion(version))
                         .build());
                 time.sleep(20);
@@ -214,7 +214,7 @@ class ExpiryRacesTest {
     void aKeyExpiresBetweenTwoWritesOfOneGroup() throws Exception {
         try (ServedWatches watches = new ServedWatches(changes)) {
             Client client = new Client();
-            var unused = watches.watch(prefix("").build(), client);
+            var _ = watches.watch(prefix("").build(), client);
             client.replies.take();
             time.stepMillis = 10;
 
@@ -235,7 +235,7 @@ class ExpiryRacesTest {
             time.sleep(11);
 
             Client client = new Client();
-            var unused = watches.watch(prefix("a/").setAfter(cursor).build(), client);
+            var _ = watches.watch(prefix("a/").setAfter(cursor).build(), client);
 
             assertThat(client.events(2)).containsExactly("PUT a/1", "EXPIRE a/1");
         }
@@ -250,7 +250,7 @@ class ExpiryRacesTest {
             time.sleep(11);
 
             Client client = new Client();
-            var unused = watches.watch(prefix("a/").setAfter(cursor).build(), client);
+            var _ = watches.watch(prefix("a/").setAfter(cursor).build(), client);
 
             WatchReply first = client.replies.take();
             assertThat(first.getReset()).isTrue();

@@ -217,7 +217,7 @@ record Backup(UUID cluster, String software, List<Group> groups, int format, boo
                         group.group(6),
                         new ArrayList<>()));
             } else if (file.matches() && !groups.isEmpty()) {
-                groups.get(groups.size() - 1)
+                groups.getLast()
                         .files()
                         .add(new StoredFile(file.group(1), Long.parseLong(file.group(2)), file.group(3)));
             } else {

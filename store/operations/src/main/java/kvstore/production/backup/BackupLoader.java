@@ -87,7 +87,7 @@ final class BackupLoader {
         try {
             CompletionService<Backup.Group> reads = new ExecutorCompletionService<>(readers);
             for (Backup.Group part : backup.groups()) {
-                var unused = reads.submit(() -> read(part));
+                var _ = reads.submit(() -> read(part));
             }
             for (int i = 0; i < backup.groups().size(); i++) {
                 BatchSender.await(reads.take());
@@ -110,7 +110,7 @@ final class BackupLoader {
     private static void stop(ExecutorService threads) {
         threads.shutdownNow();
         try {
-            var unused = threads.awaitTermination(1, TimeUnit.MINUTES);
+            var _ = threads.awaitTermination(1, TimeUnit.MINUTES);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -198,7 +198,7 @@ final class BackupLoader {
         Path directory = scratch.resolve("extension");
         try (KeyValueStore records =
                 StorageEngine.named("leveled").open(directory, options.withDurability(Durability.NONE))) {
-            var unused = RestoredData.copyExtension(source, records, restore);
+            var _ = RestoredData.copyExtension(source, records, restore);
             try (Cursor cursor = records.scan(ExtensionState.KEYS)) {
                 while (cursor.next()) {
                     sink.add(cursor.key(), cursor.value());

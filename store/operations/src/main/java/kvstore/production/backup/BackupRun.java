@@ -231,7 +231,7 @@ public final class BackupRun {
                 return false;
             }
             for (Download shard : shards) {
-                var unused = copy(shard, files);
+                var _ = copy(shard, files);
             }
             return true;
         } catch (ReplicaException e) {

@@ -149,7 +149,7 @@ public abstract sealed class BackupTarget permits BackupDirectory, BackupBucket 
     final String nextName() throws IOException {
         List<String> names = names();
         String now = NAME.format(Instant.now()) + SUFFIX;
-        String last = names.isEmpty() ? "" : names.get(names.size() - 1);
+        String last = names.isEmpty() ? "" : names.getLast();
         return now.compareTo(last) > 0
                 ? now
                 : NAME.format(NAME.parse(last.replace(SUFFIX, ""), Instant::from)

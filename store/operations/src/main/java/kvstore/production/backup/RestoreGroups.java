@@ -98,12 +98,12 @@ final class RestoreGroups {
             RestoreState found = reply.getState();
             if (i > 0 && found.hasPlan() && found.getPlan().getAttempt() < plan.getAttempt()) {
                 // An interrupted command has abandoned that attempt in the first group only.
-                var unused = target.apply(group, RestoreStep.newBuilder().setAbandonBelow(plan.getAttempt()));
+                var _ = target.apply(group, RestoreStep.newBuilder().setAbandonBelow(plan.getAttempt()));
                 reply = target.apply(group, step(plan).setBegin(plan));
             }
             if (!reply.getState().hasPlan() && reply.getWritten()) { // a client has written since the check
                 for (String earlier : firstLast(begun)) {
-                    var unused = target.apply(earlier, step(plan).setCancel(true));
+                    var _ = target.apply(earlier, step(plan).setCancel(true));
                 }
                 throw hasData();
             }
@@ -190,7 +190,7 @@ final class RestoreGroups {
             throw decided.getState().getCommitted() ? tooLate(decided.getState().getPlan()) : overtaken();
         }
         for (PlacedGroup shard : decided.getPlacement().getGroupsList()) {
-            var unused = target.apply(shard.getGroup(), RestoreStep.newBuilder().setAbandonBelow(next));
+            var _ = target.apply(shard.getGroup(), RestoreStep.newBuilder().setAbandonBelow(next));
         }
     }
 

@@ -93,7 +93,7 @@ final class RestoreTarget implements Closeable {
         }
         String address = statuses().stream()
                 .flatMap(node -> replicaOn(node, group).map(replica -> Map.entry(node.getAddress(), replica)).stream())
-                .max(Map.Entry.comparingByValue(Comparator.comparing(GroupStatus::getTerm)
+                .max(Map.Entry.comparingByValue(Comparator.comparingLong(GroupStatus::getTerm)
                         .thenComparing(replica -> replica.getRole() == GroupStatus.Role.LEADER)))
                 .orElseThrow(() ->
                         new IOException("no reachable node has a replica of one shard; check 'kv cluster status'"))

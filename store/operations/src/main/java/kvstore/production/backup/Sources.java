@@ -100,7 +100,7 @@ final class Sources {
                 .filter(failure -> failure.group().equals(group))
                 .toList();
         if (ofGroup.size() > TRIES_PER_NODE * replicas.size()) {
-            throw ofGroup.get(ofGroup.size() - 1);
+            throw ofGroup.getLast();
         }
         List<String> failed = failures.stream().map(ReplicaException::node).toList();
         return Collections.min(

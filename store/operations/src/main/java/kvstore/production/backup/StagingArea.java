@@ -69,7 +69,7 @@ final class StagingArea implements Closeable {
         } else {
             if (stored.isTable()) {
                 // The transfer checksum does not detect corruption on the source node's disk.
-                var unused = BlockTableVerifier.verify(disk(), file.path());
+                var _ = BlockTableVerifier.verify(disk(), file.path());
             }
             arrived.put(stored.sha256(), new Arrived(backups.take(file.path(), stored.sha256()), stored.size()));
         }

@@ -166,7 +166,7 @@ public final class StoredBackup {
                 "the backup " + name + " cannot be restored: " + why
                         + (others.isEmpty()
                                 ? "; make a new one"
-                                : "; try another one, such as " + target.describe(others.get(others.size() - 1))),
+                                : "; try another one, such as " + target.describe(others.getLast())),
                 cause);
     }
 

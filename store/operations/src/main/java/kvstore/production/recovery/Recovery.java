@@ -77,11 +77,11 @@ public final class Recovery {
      */
     private record Selection(Copy store, List<SurvivingLogs.Run<StoppedNode>> log, boolean omitsEntries) {
         LogPosition end() {
-            return log.isEmpty() ? store.flushed() : log.get(log.size() - 1).end();
+            return log.isEmpty() ? store.flushed() : log.getLast().end();
         }
 
         StoppedNode lastNode() {
-            return log.isEmpty() ? store.node() : log.get(log.size() - 1).node();
+            return log.isEmpty() ? store.node() : log.getLast().node();
         }
     }
 
@@ -184,7 +184,7 @@ public final class Recovery {
         LogPosition end = new Selection(store, log, false).end();
         if (end.index() >= 0 || group.equals(nodes.get(0).firstGroup())) {
             selected.put(group, new Selection(store, log, logs.hasAfter(end)));
-            var unused = recover(group, (dividing, next) -> {}, recovered -> {
+            var _ = recover(group, (dividing, next) -> {}, recovered -> {
                 transactions.select(group, recovered, end.index());
             });
         }
@@ -318,7 +318,7 @@ public final class Recovery {
         if (usedTls) {
             next.protect();
         }
-        var unused = read(Optional.of((group, store, shard) -> {
+        var _ = read(Optional.of((group, store, shard) -> {
             if (shard.isPresent()) {
                 next.add(store, shard.get());
             } else {
@@ -330,7 +330,7 @@ public final class Recovery {
     /** Writes the recovered data as a backup, and returns the path or URL of its manifest. */
     public String backUp(BackupTarget target) throws IOException {
         try (OfflineBackup backup = new OfflineBackup(target, scratch, options)) {
-            var unused = read(Optional.of(backup::add));
+            var _ = read(Optional.of(backup::add));
             return backup.finish(nodes.get(0).cluster(), nodes.get(0).firstGroup(), usedTls);
         }
     }

@@ -34,7 +34,7 @@ final class SurvivingLogs<N> {
 
     /** Adds an entry. Add all entries of a node together, in order. */
     void add(N node, LogPosition entry) {
-        Run<N> last = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+        Run<N> last = runs.isEmpty() ? null : runs.getLast();
         if (last != null && last.node.equals(node) && last.term == entry.term() && last.last + 1 == entry.index()) {
             runs.set(runs.size() - 1, new Run<>(node, last.first, entry.index(), entry.term()));
         } else {
@@ -89,7 +89,7 @@ final class SurvivingLogs<N> {
 
     private List<Run<N>> continued(List<Run<N>> path, Run<N> next) {
         List<Run<N>> longer = new ArrayList<>(path);
-        Run<N> last = longer.remove(longer.size() - 1);
+        Run<N> last = longer.removeLast();
         if (last.node.equals(next.node)) {
             longer.add(new Run<>(next.node, last.first, next.last, next.term));
         } else {

@@ -32,7 +32,7 @@ record JdkTransport(HttpClient http, Optional<String> proxyAuthorization) implem
                 return send(request);
             }
 
-            /** On a timeout the SDK also interrupts the calling thread, which closes the connection. */
+            // On a timeout the SDK also interrupts the calling thread, which closes the connection.
             @Override
             public void abort() {}
         };

@@ -68,7 +68,7 @@ public final class UserGuard implements Guard {
         }
         boolean isForUsers = FOR_USERS.stream().anyMatch(call::startsWith);
         if (isForUsers) {
-            var unused = knownRightsOf(caller);
+            var _ = knownRightsOf(caller);
         } else {
             rightsOf(caller).checkAdmin();
         }

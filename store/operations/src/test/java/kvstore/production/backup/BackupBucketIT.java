@@ -166,7 +166,7 @@ class BackupBucketIT {
         Backup.StoredFile table = backups()
                 .read(backUp(BackupRun.KEEP_ALL).name())
                 .files()
-                .max(Comparator.comparing(Backup.StoredFile::size))
+                .max(Comparator.comparingLong(Backup.StoredFile::size))
                 .orElseThrow();
         String name = "files/" + table.sha256();
 

@@ -216,11 +216,11 @@ final class BackupModel {
                     .isEmpty();
             return;
         } catch (IOException e) {
-            requireExplained(e, hasCorruptManifest() || (!own.isEmpty() && isCorrupt(own.get(own.size() - 1))));
+            requireExplained(e, hasCorruptManifest() || (!own.isEmpty() && isCorrupt(own.getLast())));
             return;
         }
         assertThat(own).as("backups of the cluster that was restored into").isNotEmpty();
-        Map<String, String> expected = new HashMap<>(own.get(own.size() - 1).contents());
+        Map<String, String> expected = new HashMap<>(own.getLast().contents());
         expected.putAll(before);
         assertThat(cluster.contents()).as("data after the restore").isEqualTo(expected);
     }

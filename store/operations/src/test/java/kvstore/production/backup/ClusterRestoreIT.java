@@ -85,7 +85,7 @@ class ClusterRestoreIT {
             }
             client.put(key(0), value(0), TTL);
             set(source, LIMIT, "123");
-            var unused = BackupRun.run(source.address("n1"), backups(old), 1, TestCluster.options());
+            var _ = BackupRun.run(source.address("n1"), backups(old), 1, TestCluster.options());
             lastOldVersion = get(source, key(0)).getVersion();
         }
         backup = StoredBackup.find(old.resolve("backups"), RealDisk.instance());
@@ -168,7 +168,7 @@ class ClusterRestoreIT {
                 KvClient client = cluster.client()) {
             RestoreReply first = target.read(firstGroup().getGroup());
             for (var shard : first.getPlacement().getGroupsList()) {
-                var unused = target.apply(
+                var _ = target.apply(
                         shard.getGroup(),
                         RestoreStep.newBuilder()
                                 .setId(first.getState().getPlan().getId())
@@ -230,7 +230,7 @@ class ClusterRestoreIT {
 
     private long restoreAndTimeTheLastBatch() throws IOException {
         long[] nanos = {0};
-        var unused = restore(backup, progress -> nanos[0] = System.nanoTime());
+        var _ = restore(backup, progress -> nanos[0] = System.nanoTime());
         return nanos[0];
     }
 
@@ -268,7 +268,7 @@ class ClusterRestoreIT {
     @Test
     void repeatingACompleteRestoreSucceedsAndChangesNothing() throws Exception {
         cluster = TestCluster.started(1, directory);
-        var unused = restore(backup, progress -> {});
+        var _ = restore(backup, progress -> {});
 
         try (KvClient client = cluster.client()) {
             client.delete(key(1));
@@ -284,7 +284,7 @@ class ClusterRestoreIT {
     @Test
     void restoreThatIsRepeatedAfterShardingCountsEachKeyOnce() throws Exception {
         cluster = TestCluster.started(3, directory, TestCluster.STABLE);
-        var unused = restore(backup, progress -> {});
+        var _ = restore(backup, progress -> {});
         cluster.add("n4");
         shard(cluster, 2);
 
@@ -336,7 +336,7 @@ class ClusterRestoreIT {
                     firstGroup().getGroup(), RestoreStep.newBuilder().setLoad(batch));
         }
 
-        var unused = restore(backup, progress -> {});
+        var _ = restore(backup, progress -> {});
 
         assertHasAllKeys();
         assertThat(settings()).doesNotContainKey(LIMIT);
@@ -354,7 +354,7 @@ class ClusterRestoreIT {
                 .addEntries(Entry.newBuilder().setKey(ByteString.copyFrom(new byte[] {0, 'p'})));
         try (RestoreTarget target = new RestoreTarget(cluster.address("n1"), Login.NONE)) {
             String group = firstGroup().getGroup();
-            var unused = target.apply(
+            var _ = target.apply(
                     group,
                     RestoreStep.newBuilder().setBegin(RestorePlan.newBuilder().setRevision(1)));
 

@@ -48,7 +48,7 @@ class RestoreSourceTest {
         BackupDirectory target = new BackupDirectory(directory.resolve("backups"), RealDisk.instance());
         try (GroupStore store = GroupStore.open(directory.resolve("store"), OPTIONS);
                 OfflineBackup offline = new OfflineBackup(target, directory, OPTIONS)) {
-            var unused = store.apply(1, 1, entry.build());
+            var _ = store.apply(1, 1, entry.build());
             store.flush();
             offline.add(group, store, Optional.empty());
             backup = StoredBackup.find(Path.of(offline.finish(UUID.randomUUID(), group, false)), RealDisk.instance());

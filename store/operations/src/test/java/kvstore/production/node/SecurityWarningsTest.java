@@ -36,7 +36,7 @@ class SecurityWarningsTest {
     @Test
     void aCertificateIsToBeRenewedThreeWeeksBeforeItExpires(@TempDir Path directory) throws IOException {
         CertificateDirectories made = new CertificateDirectories(directory, RealDisk.instance(), Clock.systemUTC());
-        var unused = made.begin();
+        var _ = made.begin();
         Certificates certificates = Certificates.in(made.forNode(List.of("10.0.0.2"), Duration.ofDays(22)));
 
         assertThat(SecurityWarnings.ofCertificates(certificates, Instant.now())).isEmpty();

@@ -60,7 +60,7 @@ final class SupervisedCluster implements Closeable {
         this.directory = directory;
         this.certificates =
                 new CertificateDirectories(directory.resolve("certs"), RealDisk.instance(), Clock.systemUTC());
-        var unused = certificates.begin();
+        var _ = certificates.begin();
         certificates.forNode(List.of("127.0.0.1"), CertificateAuthority.DEFAULT_VALIDITY);
         certificates.forUser("admin", CertificateAuthority.DEFAULT_VALIDITY);
         this.members = TestCluster.createNodes(NAMES.size(), directory);

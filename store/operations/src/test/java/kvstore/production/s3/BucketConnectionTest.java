@@ -169,7 +169,7 @@ class BucketConnectionTest {
             client.getInputStream().skipNBytes(4096);
             client.getOutputStream().write((head + "\r\n\r\n" + error).getBytes(UTF_8));
             client.shutdownOutput();
-            var unused = new CountDownLatch(1).await(500, TimeUnit.MILLISECONDS);
+            var _ = new CountDownLatch(1).await(500, TimeUnit.MILLISECONDS);
         }
     }
 

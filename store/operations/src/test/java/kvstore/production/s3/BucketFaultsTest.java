@@ -352,7 +352,7 @@ class BucketFaultsTest {
                 exchange.getResponseHeaders().set("ETag", "\"1\"");
                 return MockStore.send(exchange, 200, BEGUN);
             }
-            var unused = new CountDownLatch(1).await(2 * defaultTimeout.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = new CountDownLatch(1).await(2 * defaultTimeout.toMillis(), TimeUnit.MILLISECONDS);
             return MockStore.send(exchange, 200, COMPLETED);
         });
 

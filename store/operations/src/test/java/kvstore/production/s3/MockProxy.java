@@ -26,7 +26,7 @@ final class MockProxy implements AutoCloseable {
 
     MockProxy(int targetPort) throws IOException {
         this.targetPort = targetPort;
-        var unused = threads.submit(() -> {
+        var _ = threads.submit(() -> {
             while (true) { // until the socket is closed
                 Socket client = server.accept();
                 var unusedTunnel = threads.submit(() -> tunnel(client));
@@ -61,7 +61,7 @@ final class MockProxy implements AutoCloseable {
             if (status != 200) {
                 return 0;
             }
-            var unused = threads.submit(() -> {
+            var _ = threads.submit(() -> {
                 try (client) {
                     return target.getInputStream().transferTo(client.getOutputStream());
                 }
