@@ -118,7 +118,8 @@
     <!-- Generated code rejects a runtime older than its compiler, so this is the oldest protobuf-java that an application can use with
          kvstore-client. See docs/install.md before raising it. -->
     <protoc.version>4.32.1</protoc.version>
-    <ratis.version>3.3.1</ratis.version>
+    <!-- See docs/internals/ratis.md before raising it. -->
+    <ratis.version>3.3.0</ratis.version>
     <slf4j.version>2.0.20</slf4j.version>
     <surefire.version>3.7.0</surefire.version>
     <zstd.version>1.6.0-3</zstd.version>

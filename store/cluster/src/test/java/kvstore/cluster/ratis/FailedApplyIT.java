@@ -37,7 +37,6 @@ import org.junit.jupiter.api.io.TempDir;
 @LongTest
 class FailedApplyIT {
     private final UUID group = UUID.randomUUID();
-    private final Member self = TestCluster.newMember("n1");
     private final AtomicBoolean applying = new AtomicBoolean();
 
     @TempDir
@@ -56,12 +55,8 @@ class FailedApplyIT {
 
         var _ = closeWhileApplying(false, member -> {
             Files.createDirectories(blocked.resolve("entry")); // unlike missing rights, this also stops root
-            long last = member.lastIndex();
-            Configuration moved = new Configuration(
-                    Peers.of(List.of(TestCluster.newMember("n1").toBuilder()
-                            .setId(self.getId())
-                            .build())),
-                    List.of());
+            long last = member.committed();
+            Configuration moved = new Configuration(Peers.of(List.of(TestGroup.newMember("n1"))), List.of());
             Thread.ofVirtual().start(new FutureTask<>(() -> {
                 member.change(moved);
                 return null;
@@ -75,6 +70,7 @@ class FailedApplyIT {
     /** Closes a member whose first write is still being applied, and returns that write. */
     private CompletableFuture<GroupStore.Applied> closeWhileApplying(
             boolean fails, ThrowingConsumer<RatisMember<?, ?>> beforeClosing) throws Exception {
+        Member self = TestGroup.newMember("n1");
         GroupSetup setup = new GroupSetup(group, Peers.of(self), Peers.of(List.of(self)));
         StoreOptions options = TestCluster.options();
         StoreMachine data = new StoreMachine(
