@@ -687,6 +687,7 @@
           <version>5.1.14</version>
           <configuration>
             <protoc>${protoc.version}</protoc>
+            <embedSourcesInClassOutputs>false</embedSourcesInClassOutputs>
             <plugins>
               <plugin kind="binary-maven">
                 <groupId>io.grpc</groupId>

@@ -46,7 +46,7 @@ class LauncherIT {
     @BeforeEach
     void makeTools() throws IOException {
         java = program("jdk/bin/java", FAKE_JAVA);
-        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"17.0.1\"\n");
+        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"25.0.1\"\n");
         program("bin/mvn", FAKE_MAVEN);
         builds = Files.createFile(directory.resolve("builds"));
     }
@@ -206,7 +206,7 @@ class LauncherIT {
 
         assertThat(ended.status()).isEqualTo(127);
         assertThat(ended.err())
-                .contains(java.toString(), "Unable to locate a Java Runtime.", "install a JDK, 17 or later")
+                .contains(java.toString(), "Unable to locate a Java Runtime.", "install a JDK, 25 or later")
                 .hasLineCount(1);
         assertThat(builds).isEmptyFile();
     }
@@ -284,14 +284,15 @@ class LauncherIT {
         return Files.readString(directory.resolve("calls"));
     }
 
-    @Test
-    void olderJavaIsRefused() throws Exception {
-        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"1.8.0_402\"\n");
+    @ParameterizedTest
+    @ValueSource(strings = {"1.8.0_402", "17.0.15", "24"})
+    void olderJavaIsRefused(String version) throws Exception {
+        Files.writeString(directory.resolve("jdk/release"), "JAVA_VERSION=\"" + version + "\"\n");
 
         KvProcess.Ended ended = run(repository("repository"));
 
         assertThat(ended.status()).isEqualTo(127);
-        assertThat(ended.err()).contains("is Java 1.8.0_402; kv needs Java 25 or later");
+        assertThat(ended.err()).contains("is Java " + version + "; kv needs Java 25 or later");
     }
 
     /** A file blocks the launcher's output path, because permissions do not restrict a test that runs as root. */

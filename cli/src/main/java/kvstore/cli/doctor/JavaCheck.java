@@ -13,7 +13,7 @@ import kvstore.cli.terminal.ByteSize;
 /**
  * Checks the running JVM and the resources available to it.
  *
- * @param version such as {@code 17.0.15}
+ * @param version such as {@code 25.0.3}
  * @param bits the address width that the JVM reports
  * @param heapBytes the maximum heap size
  * @param memoryBytes the memory that the JVM sees: the container's limit, if there is one

@@ -175,7 +175,7 @@ class JudgementTest {
 
     private static JavaCheck java(
             String bits, int processors, long heap, long memory, long machine, boolean assertions) {
-        return new JavaCheck("17.0.1", bits, processors, heap, memory, machine, assertions);
+        return new JavaCheck("25.0.1", bits, processors, heap, memory, machine, assertions);
     }
 
     private static List<Finding> tables(List<String> files) {
