@@ -171,9 +171,16 @@
               <createSourcesJar>true</createSourcesJar>
               <dependencyReducedPomLocation>${project.build.directory}/dependency-reduced-pom.xml</dependencyReducedPomLocation>
               <filters>
+                <!-- A wildcard would match this module too, whose sources the plugin would then try to download. -->
                 <filter>
-                  <!-- A wider pattern would make the plugin download the sources of every library. -->
-                  <artifact>kvstore:*</artifact>
+                  <artifact>kvstore:protocol</artifact>
+                  <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/maven/**</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>kvstore:view</artifact>
                   <excludes>
                     <exclude>META-INF/MANIFEST.MF</exclude>
                     <exclude>META-INF/maven/**</exclude>
@@ -190,6 +197,8 @@
                 <filter>
                   <artifact>kvstore:net</artifact>
                   <excludes>
+                    <exclude>META-INF/MANIFEST.MF</exclude>
+                    <exclude>META-INF/maven/**</exclude>
                     <exclude>kvstore/net/redis/**</exclude>
                     <exclude>kvstore/net/resp/**</exclude>
                     <exclude>kvstore/net/server/**</exclude>

@@ -12,9 +12,8 @@ import java.io.IOException;
  */
 public interface AppendFile extends Closeable {
     /**
-     * The preferred append size for a large file that will be read through a memory mapping. Linux can cache an aligned
-     * write of this size in one huge page (on ext4 since 6.16), which speeds up reads. Measured with Java 17; later
-     * versions may split the write, which is still correct.
+     * The preferred append size for a large file: that of a huge page. Java passes an append to the operating system
+     * in writes of 64 KiB. Writing it whole, so that Linux can cache it in one huge page, gained less than a tenth.
      */
     int LARGE_PIECE_BYTES = 2 << 20;
 

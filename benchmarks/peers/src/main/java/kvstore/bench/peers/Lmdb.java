@@ -40,7 +40,7 @@ public final class Lmdb implements SubjectProvider {
 
     @Override
     public String version() {
-        return "lmdbjava 0.9.3";
+        return "lmdbjava 0.10.0";
     }
 
     @Override

@@ -22,7 +22,7 @@ public final class MvStore implements SubjectProvider {
 
     @Override
     public String version() {
-        return "h2-mvstore 2.5.252";
+        return "h2-mvstore 2.6.260";
     }
 
     @Override
