@@ -12,8 +12,9 @@ import java.io.IOException;
  */
 public interface AppendFile extends Closeable {
     /**
-     * The preferred append size for a large file: that of a huge page. Java passes an append to the operating system
-     * in writes of 64 KiB. Writing it whole, so that Linux can cache it in one huge page, gained less than a tenth.
+     * The size of a huge page, and of the buffers with which large files are written. Java splits each append into
+     * writes of 64 KiB. Writing it whole, so that Linux can cache it in one huge page, raises the rates of puts and gets
+     * by less than a tenth.
      */
     int LARGE_PIECE_BYTES = 2 << 20;
 

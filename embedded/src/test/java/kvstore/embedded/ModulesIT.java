@@ -80,17 +80,13 @@ class ModulesIT {
     @Test
     void documentedModuleResolvesEverythingThatTheEnginesUse() throws IOException {
         assertThat(java("-p", "classes" + File.pathSeparator + LIBRARIES, "-m", "notes/notes.Main"))
-                .contains("leveled-LZ4 1000", "leveled-ZSTD 1000", "module jdk.unsupported");
+                .contains("leveled-LZ4 1000", "leveled-ZSTD 1000")
+                .doesNotContain("module jdk.unsupported");
     }
 
     @Test
     void enginesWorkWithoutFlightRecorder() throws IOException {
-        assertThat(java(
-                        "--limit-modules",
-                        "java.se,jdk.unsupported",
-                        "-cp",
-                        "classes" + File.pathSeparator + LIBRARIES,
-                        "notes.Main"))
+        assertThat(java("--limit-modules", "java.se", "-cp", "classes" + File.pathSeparator + LIBRARIES, "notes.Main"))
                 .contains("map-LZ4 1000", "lsm-LZ4 1000", "leveled-LZ4 1000")
                 .doesNotContain("module jdk.jfr");
     }

@@ -24,8 +24,8 @@ class MacOsIT {
 
     /** POSIX tools, plus mktemp and readlink, which macOS also has. */
     private static final List<String> TOOLS = List.of(
-            "sh", "cat", "cksum", "cp", "dirname", "find", "grep", "head", "ln", "mkdir", "mktemp", "mv", "ps", "rm",
-            "sed", "sleep", "sort", "tail", "uname");
+            "awk", "sh", "cat", "cksum", "cp", "dirname", "find", "grep", "head", "ln", "mkdir", "mktemp", "mv", "ps",
+            "rm", "sed", "sleep", "tail", "uname");
 
     @TempDir
     private Path directory;

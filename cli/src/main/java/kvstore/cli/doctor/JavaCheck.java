@@ -62,7 +62,7 @@ record JavaCheck(
             return Finding.warning(
                     "java",
                     found + ": large tables do not fit into its address space",
-                    "install a 64-bit JDK, 17 or later, and set JAVA_HOME");
+                    "install a 64-bit JDK, 25 or later, and set JAVA_HOME");
         }
         if (assertions) {
             return Finding.note(

@@ -44,7 +44,7 @@ class MissingLibraryTest {
                         System.getProperty("java.class.path"),
                         Child.class.getName(),
                         directory.toString())
-                .redirectError(ProcessBuilder.Redirect.INHERIT) // newer JDKs warn about the missing tmpdir
+                .redirectError(ProcessBuilder.Redirect.INHERIT) // Java warns about the missing tmpdir
                 .start();
         List<String> lines =
                 new String(child.getInputStream().readAllBytes(), UTF_8).lines().toList();

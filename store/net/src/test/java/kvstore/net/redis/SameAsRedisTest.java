@@ -74,13 +74,16 @@ class SameAsRedisTest {
                 RawClient theirs = real.connect();
                 RawClient ours = new RawClient(server.port())) {
             compareRandomCommands(
-                    Setting.COMMANDS.number(10_000, 100_000), command -> !SINGLE_SLOT.contains(command), theirs, ours);
+                    Setting.COMMANDS.number(10_000, 100_000), command -> !needsSingleSlot(command), theirs, ours);
         }
     }
 
-    /** @param possible selects commands by name */
-    private static void compareRandomCommands(int count, Predicate<String> possible, RawClient theirs, RawClient ours)
-            throws IOException {
+    private static boolean needsSingleSlot(List<String> command) {
+        return SINGLE_SLOT.contains(command.getFirst()) || (command.getFirst().equals("DEL") && command.size() > 2);
+    }
+
+    private static void compareRandomCommands(
+            int count, Predicate<List<String>> possible, RawClient theirs, RawClient ours) throws IOException {
         Random random = new Random(Setting.seed());
         RandomCommands commands = new RandomCommands(random);
         for (int left = count; left > 0; ) {
@@ -88,7 +91,7 @@ class SameAsRedisTest {
             for (int i = random.nextInt(MAX_TOGETHER); i >= 0; i--) {
                 some.add(commands.next());
             }
-            some.removeIf(command -> !possible.test(command.get(0)));
+            some.removeIf(command -> !possible.test(command));
             compare(some, theirs, ours);
             left -= some.size();
         }

@@ -205,7 +205,7 @@ public final class CertificateAuthority {
             generator.initialize(new ECGenParameterSpec("secp256r1"), RANDOM);
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("this Java has no elliptic curves; it needs the module jdk.crypto.ec", e);
+            throw new IllegalStateException("this Java has no elliptic curves; check its security providers", e);
         }
     }
 
