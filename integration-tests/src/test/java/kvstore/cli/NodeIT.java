@@ -186,6 +186,14 @@ class NodeIT {
     }
 
     @Test
+    void javaPrintsNoWarningForANode() throws Exception {
+        start("n1", "", "--new --address " + address(0));
+        awaitLine("n1", "n1 leads");
+
+        assertThat(log("n1")).doesNotContain("WARNING");
+    }
+
+    @Test
     void defaultCacheAndMemtablesShrinkWithASmallHeap() throws Exception {
         start("n1", "KV_JAVA_OPTS=\"$KV_JAVA_OPTS -Xmx64m\";", "--new --address " + address(0));
         awaitLine("n1", "listens on");

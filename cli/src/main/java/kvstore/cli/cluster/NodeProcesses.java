@@ -61,8 +61,6 @@ public final class NodeProcesses {
         if (!archive.isEmpty()) {
             program.addAll(List.of("-Xshare:auto", "-XX:SharedArchiveFile=" + archive));
         }
-        // Java would warn about Netty's native and unsafe memory access.
-        program.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "--enable-native-access=ALL-UNNAMED"));
         program.addAll(NodeJvmOptions.with(javaOptions, System.getenv()));
         program.addAll(List.of("-cp", classPath, "kvstore.cli.Main"));
         return new NodeProcesses(program);
