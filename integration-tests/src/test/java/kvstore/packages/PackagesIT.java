@@ -40,9 +40,6 @@ class PackagesIT {
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
     static void build() throws Exception {
         Programs.require("dpkg-deb", "the packages");
-        if (!Files.isDirectory(Path.of(System.getProperty("java.home"), "jmods"))) {
-            Programs.skip("the packages", "this JDK has no jmods for jlink");
-        }
         shell = new Shell(directory);
         Path built = Shell.REPOSITORY.resolve("cli/target");
         shell.run("mkdir jar; cp " + quoted(built.resolve("kv.jar")) + " " + quoted(built.resolve("libraries.txt"))
