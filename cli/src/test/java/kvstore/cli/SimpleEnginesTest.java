@@ -2,10 +2,14 @@ package kvstore.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Path;
+import kvstore.directory.DataDirectory;
+import kvstore.io.RealDisk;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SimpleEnginesTest {
@@ -27,11 +31,28 @@ class SimpleEnginesTest {
         assertThat(run.output()).contains("stored");
     }
 
-    @Test
-    void unknownEngineListsTheEnginesByWeek() {
-        assertThat(run.kv("-e", "week1", "get", "a")).isEqualTo(2);
+    @ParameterizedTest
+    @CsvSource({"week1, simple-map", "week2, simple-lsm", "week3, simple-leveled"})
+    void weekAndRecordedNameSelectTheSameEngine(String week, String recorded) throws IOException {
+        assertThat(run.kv("-e", week, "put", "a", "stored")).isZero();
 
-        assertThat(run.errors()).contains("map and simple-map (week 1)");
+        assertThat(run.kv("-e", recorded, "get", "a")).isZero();
+
+        assertThat(DataDirectory.engineOf(directory, RealDisk.instance())).contains(recorded);
+    }
+
+    @Test
+    void unknownEngineListsTheEngines() {
+        assertThat(run.kv("-e", "wek2", "get", "a")).isEqualTo(2);
+
+        assertThat(run.errors()).contains("only week1, week2, week3, map, lsm, leveled");
+    }
+
+    @Test
+    void weekWithoutAnEngineNamesTheCommandThatRunsIt() {
+        assertThat(run.kv("-e", "week4", "put", "a", "1")).isEqualTo(2);
+
+        assertThat(run.errors()).contains("week4 builds no engine", "'kv learn run week4'");
     }
 
     @Test

@@ -1,12 +1,10 @@
 package kvstore.cli.command;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.StorageEngine;
+import kvstore.cli.terminal.Failures;
 import kvstore.cli.terminal.Suggestion;
 import kvstore.simple.leveled.SimpleLeveledEngine;
 import kvstore.simple.lsm.SimpleLsmEngine;
@@ -15,13 +13,27 @@ import kvstore.simple.map.SimpleMapEngine;
 /**
  * The engines that the command line can select: the registered ones, and the simple engines of the course. The latter
  * are not registered, so that no library and no default uses them.
+ *
+ * <p>{@link StorageEngine#name} is what a directory records, such as {@code simple-lsm}. Output uses the {@link
+ * #label}, such as {@code week2}. Either selects the engine.
  */
 public final class Engines {
+    /** Begins the label of an engine that contains the student's code. */
+    public static final String MINE = "my-";
+
+    private static final List<String> WEEK_MODULES = List.of("week1-wal", "week2-lsm", "week3-compaction");
+    private static final List<String> STORE_MODULES = List.of("store/wal", "store/lsm", "store/leveled");
+
     private Engines() {}
 
     /** The simple engines, in the order of their weeks. */
     public static List<StorageEngine> simple() {
         return List.of(new SimpleMapEngine(), new SimpleLsmEngine(), new SimpleLeveledEngine());
+    }
+
+    /** The simple engines, and then the registered ones. */
+    public static List<StorageEngine> all() {
+        return Stream.concat(simple().stream(), StorageEngine.all().stream()).toList();
     }
 
     public static boolean isSimple(StorageEngine engine) {
@@ -38,30 +50,56 @@ public final class Engines {
         return named(simple.name().replaceFirst("simple-|own-", ""));
     }
 
-    static List<StorageEngine> all() {
-        return Stream.concat(StorageEngine.all().stream(), simple().stream()).toList();
+    /** Returns an engine's name in all output: {@code week2}, {@code my-week2}, {@code own-lsm} or {@code lsm}. */
+    public static String label(StorageEngine engine) {
+        return (isMine(engine) && !isOwnDesign(engine.name()) ? MINE : "") + label(engine.name());
+    }
+
+    /** Returns the label for the name that a directory records. */
+    public static String label(String name) {
+        return simple().stream()
+                .filter(engine -> engine.name().equals(name))
+                .map(engine -> "week" + engine.week())
+                .findFirst()
+                .orElse(name);
+    }
+
+    /** Returns whether an engine was compiled from the student's working copy. */
+    public static boolean isMine(StorageEngine engine) {
+        return Failures.STUDENT_LOADER.equals(engine.getClass().getClassLoader().getName());
+    }
+
+    /** Returns the directory of the module that has an engine's code, or of which the student's code is a copy. */
+    public static String module(StorageEngine engine) {
+        List<String> modules = isSimple(engine) ? WEEK_MODULES : STORE_MODULES;
+        return engine.week() <= modules.size() ? modules.get(engine.week() - 1) : "store/" + engine.name();
     }
 
     public static Optional<StorageEngine> find(String name) {
-        return all().stream().filter(engine -> engine.name().equals(name)).findFirst();
+        return all().stream()
+                .filter(engine -> engine.name().equals(name) || label(engine).equals(name))
+                .findFirst();
     }
 
-    /** Returns the named engine, or throws an {@link IllegalArgumentException} that lists the engines by week. */
+    /** Returns the named engine, or throws an {@link IllegalArgumentException} that lists the engines. */
     public static StorageEngine named(String name) {
         return find(name).orElseThrow(() -> unknown(name));
     }
 
     private static IllegalArgumentException unknown(String name) {
-        Map<Integer, String> byWeek = new TreeMap<>();
-        all().forEach(engine -> byWeek.merge(engine.week(), engine.name(), (first, next) -> first + " and " + next));
-        String known = byWeek.entrySet().stream()
-                .map(week -> week.getValue() + " (week " + week.getKey() + ")")
-                .collect(Collectors.joining(", "));
-        String advice = name.equals("mine") || name.startsWith("my-") || isOwnDesign(name)
+        if (name.matches("week([4-9]|1[0-2])")) {
+            String instead = name.equals("week11")
+                    ? "docs/week11/README.md shows how to run week11"
+                    : "'kv learn run " + name + "' starts the processes of " + name;
+            return new IllegalArgumentException(
+                    name + " builds no engine; -e takes week1, week2 or week3, and " + instead);
+        }
+        List<String> labels = all().stream().map(Engines::label).toList();
+        String advice = name.equals("mine") || name.startsWith(MINE) || isOwnDesign(name)
                 ? "; --mine runs your own code"
-                : Suggestion.phrase(
-                        name, all().stream().map(StorageEngine::name).toList());
-        return new IllegalArgumentException("there is no engine '" + name + "', only " + known + advice);
+                : Suggestion.phrase(name, labels);
+        return new IllegalArgumentException(
+                "there is no engine '" + name + "', only " + String.join(", ", labels) + advice);
     }
 
     /**
@@ -71,7 +109,7 @@ public final class Engines {
      */
     public static void requireTuned(StorageEngine engine, String feature) {
         if (isSimple(engine)) {
-            throw new IllegalArgumentException("the engine " + engine.name() + " does not support " + feature
+            throw new IllegalArgumentException("the engine " + label(engine) + " does not support " + feature
                     + "; use --engine " + tunedOf(engine).name());
         }
     }
