@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import kvstore.Limits;
 import kvstore.StorageEngine;
@@ -48,6 +49,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code kv compare}. */
@@ -115,15 +117,14 @@ public final class CompareCommand extends Subcommand {
     private static final String PLOT = ".svg";
     private static final String JSON = ".json";
 
-    @Option(
-            names = "--engines",
-            split = ",",
-            paramLabel = "NAME",
-            description = {
-                "Engines to compare, by default the tuned ones. With --mine, your versions are added."
-                        + " Each week is compared with the one before. An engine may have settings,"
-                        + " as in leveled:filter=0:compression=none; " + Contenders.SETTINGS + "."
-            })
+    @Parameters(
+            paramLabel = "ENGINE",
+            description = "Weeks or engines to compare, as in 'week1 week2' or 'week3 leveled'. With --mine, your"
+                    + " versions are added. An engine may have settings, as in leveled:filter=0:compression=none; "
+                    + Contenders.SETTINGS + ".")
+    List<String> arguments = new ArrayList<>();
+
+    @Option(names = "--engines", split = ",", paramLabel = "NAME", description = "The same, separated by commas.")
     String @Nullable [] engines;
 
     @Option(
@@ -238,7 +239,7 @@ public final class CompareCommand extends Subcommand {
         }
         List<String> useless = OF_ENGINES.stream()
                 .filter(spec.commandLine().getParseResult()::hasMatchedOption)
-                .toList();
+                .collect(Collectors.toCollection(() -> new ArrayList<>(arguments)));
         if (!useless.isEmpty()) {
             throw new IllegalArgumentException(
                     "--beside always measures the same puts and gets; leave out " + String.join(", ", useless));
@@ -295,17 +296,23 @@ public final class CompareCommand extends Subcommand {
     private List<Contender> contenders(StoreOptions options) throws IOException {
         if (context.flags().mine) {
             StudentCode code = new StudentCode(context.environment());
-            List<String> names = engines == null
+            List<String> names = names().isEmpty()
                     ? List.of(
                             code.latest().name(), Engines.tunedOf(code.latest()).name())
-                    : List.of(named(engines));
+                    : names();
             return Contenders.withOwn(Contenders.parse(names, options), code, context::note);
         }
-        return engines == null
+        return names().isEmpty()
                 ? StorageEngine.all().stream()
                         .map(engine -> new Contender(engine.name(), engine, options))
                         .toList()
-                : Contenders.parse(List.of(named(engines)), options);
+                : Contenders.parse(names(), options);
+    }
+
+    /** Returns the weeks and engines that the command line names, as arguments or with {@code --engines}. */
+    private List<String> names() {
+        return Stream.concat(arguments.stream(), engines == null ? Stream.empty() : Stream.of(named(engines)))
+                .toList();
     }
 
     /** A value of only commas splits into an empty array. Maps it to one empty name, which is then rejected. */

@@ -69,7 +69,7 @@ class CompareCommandTest {
                 "--md=out.html|--md names a file that ends in .md",
                 "--json=out|--json names a file that ends in .json",
                 "--run=3|unknown option '--run'; did you mean --runs?",
-                "lsm|unexpected argument: 'lsm'"
+                "levelled|did you mean leveled?"
             })
     void invalidOptionsAreRejectedBeforeMeasuring(String optionAndAnswer) {
         String[] parts = optionAndAnswer.split("\\|", -1);
