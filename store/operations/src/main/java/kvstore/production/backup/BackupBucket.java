@@ -117,8 +117,9 @@ public final class BackupBucket extends BackupTarget {
     @Override
     Optional<String> pruningWarning() {
         return bucket.mayKeepDeletedObjects()
-                ? Optional.of("pruning may free no space in " + this + ", because the bucket is versioned; add a"
-                        + " lifecycle rule that expires noncurrent versions, and allow s3:GetLifecycleConfiguration")
+                ? Optional.of(
+                        "pruning may free no space in " + this + ", because the bucket is versioned; add a"
+                                + " lifecycle rule that expires noncurrent versions of all its objects, and allow s3:GetLifecycleConfiguration")
                 : Optional.empty();
     }
 

@@ -12,6 +12,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import kvstore.io.ReadFile;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.AwsRequestOverrideConfiguration;
@@ -25,9 +26,11 @@ import software.amazon.awssdk.services.s3.model.EncodingType;
 import software.amazon.awssdk.services.s3.model.ExpirationStatus;
 import software.amazon.awssdk.services.s3.model.GetObjectRequest;
 import software.amazon.awssdk.services.s3.model.LifecycleRule;
+import software.amazon.awssdk.services.s3.model.LifecycleRuleAndOperator;
 import software.amazon.awssdk.services.s3.model.LifecycleRuleFilter;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
+import software.amazon.awssdk.services.s3.model.NoncurrentVersionExpiration;
 import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Object;
 import software.amazon.awssdk.services.s3.model.UploadPartRequest;
@@ -255,14 +258,37 @@ public final class Bucket {
         }
     }
 
+    /** A deleted object has one version, which a rule that keeps the newest noncurrent versions never expires. */
     private boolean expiresOldVersions(LifecycleRule rule) {
-        LifecycleRuleFilter filter = rule.filter();
+        NoncurrentVersionExpiration expiration = rule.noncurrentVersionExpiration();
         return rule.status() == ExpirationStatus.ENABLED
-                && rule.noncurrentVersionExpiration() != null
-                && (filter == null
-                        || (filter.tag() == null
-                                && filter.and() == null
-                                && address.prefix().startsWith(Objects.requireNonNullElse(filter.prefix(), ""))));
+                && expiration != null
+                && expiration.noncurrentDays() != null
+                && isUnset(expiration.newerNoncurrentVersions())
+                && coversAllObjects(rule);
+    }
+
+    @SuppressWarnings("deprecation") // buckets still have rules with a prefix outside a filter
+    private boolean coversAllObjects(LifecycleRule rule) {
+        LifecycleRuleFilter filter = Objects.requireNonNullElseGet(
+                rule.filter(), () -> LifecycleRuleFilter.builder().build());
+        LifecycleRuleAndOperator and = Objects.requireNonNullElseGet(
+                filter.and(), () -> LifecycleRuleAndOperator.builder().build());
+        return filter.tag() == null
+                && and.tags().isEmpty()
+                && Stream.of(
+                                filter.objectSizeGreaterThan(),
+                                filter.objectSizeLessThan(),
+                                and.objectSizeGreaterThan(),
+                                and.objectSizeLessThan())
+                        .allMatch(Bucket::isUnset)
+                && Stream.of(rule.prefix(), filter.prefix(), and.prefix())
+                        .filter(Objects::nonNull)
+                        .allMatch(address.prefix()::startsWith);
+    }
+
+    private static boolean isUnset(@Nullable Number limit) {
+        return limit == null || limit.longValue() == 0;
     }
 
     private String key(String name) {

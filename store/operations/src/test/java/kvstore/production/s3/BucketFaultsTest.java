@@ -259,6 +259,34 @@ class BucketFaultsTest {
         assertThat(bucket.mayKeepDeletedObjects()).isEqualTo(stay);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "<Filter/>, <NewerNoncurrentVersions>3</NewerNoncurrentVersions>, true",
+        "<Prefix>logs/</Prefix>, '', true",
+        "<Prefix>shop/</Prefix>, '', false",
+        "<Filter><ObjectSizeGreaterThan>1000000</ObjectSizeGreaterThan></Filter>, '', true",
+        "<Filter><ObjectSizeLessThan>1000</ObjectSizeLessThan></Filter>, '', true",
+        "<Filter><Tag><Key>a</Key><Value>b</Value></Tag></Filter>, '', true",
+        "<Filter><And><Prefix>shop/</Prefix><Tag><Key>a</Key><Value>b</Value></Tag></And></Filter>, '', true",
+        "<Filter><And><Prefix>shop/</Prefix><ObjectSizeLessThan>9</ObjectSizeLessThan></And></Filter>, '', true",
+        "<Filter><And><Prefix>logs/</Prefix></And></Filter>, '', true",
+        "<Filter><And><Prefix>shop/</Prefix><ObjectSizeGreaterThan>0</ObjectSizeGreaterThan></And></Filter>, '', false"
+    })
+    void ruleCountsOnlyIfItExpiresEveryDeletedObject(String scope, String kept, boolean stay) throws IOException {
+        String rules = """
+                <LifecycleConfiguration><Rule><Status>Enabled</Status>%s
+                <NoncurrentVersionExpiration><NoncurrentDays>7</NoncurrentDays>%s</NoncurrentVersionExpiration>
+                </Rule></LifecycleConfiguration>""".formatted(scope, kept);
+        store.fault((request, exchange) -> {
+            exchange.getResponseHeaders().set("x-amz-delete-marker", "true");
+            return request.contains("?lifecycle") && MockStore.send(exchange, 200, rules);
+        });
+
+        bucket.delete("a");
+
+        assertThat(bucket.mayKeepDeletedObjects()).isEqualTo(stay);
+    }
+
     /** The SDK fails if it parses the malformed file or one of the settings. */
     @Test
     @ResourceLock(Resources.SYSTEM_PROPERTIES)
