@@ -67,7 +67,8 @@ public sealed interface Claim {
         private final ByteString digest;
         private volatile boolean isNameConfirmed;
 
-        private Password(String name, ByteString digest) {
+        /** @param digest the {@linkplain #digestOf digest} of the password */
+        public Password(String name, ByteString digest) {
             this.name = name;
             this.digest = digest;
         }

@@ -60,6 +60,7 @@ public final class SourceEtcd implements Closeable {
     private final String name;
     private final ManagedChannel channel;
     private Channel authorized;
+    private Optional<AuthenticateRequest> login = Optional.empty();
 
     /**
      * How to connect, as in etcdctl's options.
@@ -142,24 +143,39 @@ public final class SourceEtcd implements Closeable {
         if (parts.length != 2) {
             throw new IllegalArgumentException("the etcd user must be written as name:password");
         }
-        AuthenticateRequest request = AuthenticateRequest.newBuilder()
+        login = Optional.of(AuthenticateRequest.newBuilder()
                 .setName(parts[0])
                 .setPassword(parts[1])
-                .build();
+                .build());
+        renewToken();
+    }
+
+    private void renewToken() throws IOException {
         Metadata headers = new Metadata();
         headers.put(
                 Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER),
-                call(AuthGrpc.getAuthenticateMethod(), request).getToken());
+                callOnce(channel, AuthGrpc.getAuthenticateMethod(), login.orElseThrow())
+                        .getToken());
         authorized = ClientInterceptors.intercept(channel, MetadataUtils.newAttachHeadersInterceptor(headers));
     }
 
+    /** Authenticates again if the token has expired, which it may during a long import. */
     private <Q, R> R call(MethodDescriptor<Q, R> method, Q request) throws IOException {
         try {
+            return callOnce(authorized, method, request);
+        } catch (IOException e) {
+            if (login.isEmpty() || Status.fromThrowable(e).getCode() != Status.Code.UNAUTHENTICATED) {
+                throw e;
+            }
+            renewToken();
+            return callOnce(authorized, method, request);
+        }
+    }
+
+    private <Q, R> R callOnce(Channel through, MethodDescriptor<Q, R> method, Q request) throws IOException {
+        try {
             return ClientCalls.blockingUnaryCall(
-                    authorized,
-                    method,
-                    CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS),
-                    request);
+                    through, method, CallOptions.DEFAULT.withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS), request);
         } catch (StatusRuntimeException e) {
             throw failure(e.getStatus(), e);
         }

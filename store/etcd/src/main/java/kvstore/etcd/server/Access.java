@@ -3,6 +3,8 @@ package kvstore.etcd.server;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import java.time.InstantSource;
+import java.util.Optional;
 import kvstore.etcd.mvcc.EtcdError;
 import kvstore.etcd.mvcc.EtcdException;
 import kvstore.etcd.v3.AuthenticateRequest;
@@ -10,7 +12,6 @@ import kvstore.net.Audit;
 import kvstore.net.Caller;
 import kvstore.net.Claim;
 import kvstore.net.RefusedException;
-import kvstore.net.link.BasicLogin;
 import kvstore.net.link.Encryption;
 import kvstore.net.link.GrpcHttpPort;
 import kvstore.net.v1.Failure.Reason;
@@ -18,11 +19,10 @@ import kvstore.production.node.Supervision;
 import kvstore.production.users.Rights;
 
 /**
- * Authenticates callers as users of the cluster, by client certificate or by token. Their permissions are looked up for
- * every request, so a revocation takes effect at once.
+ * Authenticates callers as users of the cluster: by client certificate, by one of the {@link Tokens}, or by HTTP Basic
+ * credentials. Their permissions are looked up for every request, so a revocation takes effect at once.
  *
- * <p>A token is the user's HTTP Basic credentials. Every node therefore accepts it without shared state, and it is
- * valid exactly as long as the password.
+ * <p>A token's expiry is checked only when a call starts, because a client cannot replace the token of an open stream.
  */
 final class Access {
     private static final String BASIC = "Basic ";
@@ -33,9 +33,14 @@ final class Access {
     private final Supervision users;
     private final Encryption encryption;
 
+    /** Empty without TLS, when no caller is authenticated. */
+    private final Optional<Tokens> tokens;
+
     Access(Supervision users) {
         this.users = users;
         this.encryption = users.protection().encryption();
+        this.tokens =
+                encryption.certificates().map(own -> new Tokens(own, users::passwordHashesOf, InstantSource.system()));
     }
 
     /**
@@ -53,10 +58,12 @@ final class Access {
         if (isOpen || token == null || token.isEmpty() || !isEnabledFor(caller)) {
             return caller;
         }
-        if (!token.startsWith(BASIC)) {
-            throw EtcdError.INVALID_TOKEN.exception(); // perhaps from etcd; the client authenticates again
+        if (token.startsWith(BASIC)) {
+            return GrpcHttpPort.caller(connection, encryption, token);
         }
-        return GrpcHttpPort.caller(connection, encryption, token);
+        // After this error, a client authenticates again.
+        Claim claim = tokens.orElseThrow().claimOf(token).orElseThrow(EtcdError.INVALID_TOKEN::exception);
+        return new Caller(caller.host(), false, claim);
     }
 
     static boolean isEnabledFor(Caller caller) {
@@ -87,7 +94,7 @@ final class Access {
         }
         try {
             var _ = rightsOf(caller.withPassword(request.getName(), request.getPassword()));
-            return BasicLogin.header(request.getName(), request.getPassword());
+            return tokens.orElseThrow().issue(request.getName(), request.getPassword());
         } catch (EtcdException e) {
             throw e.is(EtcdError.INVALID_TOKEN) ? EtcdError.AUTHENTICATION_FAILED.exception() : e;
         }

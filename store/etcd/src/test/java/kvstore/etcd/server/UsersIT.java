@@ -22,6 +22,8 @@ import com.google.protobuf.Message;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.node.TestCluster;
@@ -39,6 +41,7 @@ import kvstore.etcd.v3.MoveLeaderRequest;
 import kvstore.io.RealDisk;
 import kvstore.net.Login;
 import kvstore.net.link.BasicLogin;
+import kvstore.net.link.Certificates;
 import kvstore.net.link.Encryption;
 import kvstore.production.certs.CertificateAuthority;
 import kvstore.production.certs.CertificateDirectories;
@@ -47,6 +50,7 @@ import kvstore.production.users.Rights;
 import kvstore.production.users.Users;
 import kvstore.programs.Programs;
 import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -199,6 +203,27 @@ class UsersIT {
     }
 
     @Test
+    void expiredTokenStartsNoCallButKeepsItsOpenStream() throws Exception {
+        String password = addUser(ownKeys("fay"));
+        Instant expiry = Instant.now().plusSeconds(10);
+        String token = new Tokens(
+                        Certificates.in(certificates.of("127.0.0.1")),
+                        user -> List.of(),
+                        InstantSource.fixed(expiry.minus(Tokens.LIFETIME)))
+                .issue("fay", password);
+        try (EtcdClient fay = anonymous(url).withHeader("token", token);
+                WatchClient watches = fay.watches()) {
+            assertThat(watches.create(watch("fay/1")).getCanceled()).isFalse();
+
+            Eventually.isTrue(() -> Instant.now().isAfter(expiry));
+
+            assertThatThrownBy(() -> fay.call(get("fay/1")))
+                    .hasMessage("UNAUTHENTICATED: etcdserver: invalid auth token");
+            assertThat(watches.create(watch("fay/2")).getCanceled()).isFalse();
+        }
+    }
+
+    @Test
     void callerWithoutValidCredentialsGetsEtcdsErrors() throws Exception {
         try (EtcdClient stranger = anonymous(url)) {
             assertThatThrownBy(() -> stranger.call(get("a"))).hasMessageContaining("user name is empty");
@@ -220,9 +245,16 @@ class UsersIT {
     @Test
     void gatewayUsesTlsAndTokens() throws Exception {
         Programs.require("curl", "the JSON gateway with TLS");
-        String token = BasicLogin.header("dan", addUser(ownKeys("dan")));
+        String password = addUser(ownKeys("dan"));
+        String token;
+        try (EtcdClient client = anonymous(url)) {
+            token = ((AuthenticateResponse) client.call(
+                            AuthenticateRequest.newBuilder().setName("dan").setPassword(password)))
+                    .getToken();
+        }
 
         assertThat(curl("Authorization: " + token)).contains("\"revision\"");
+        assertThat(token).doesNotContain(BasicLogin.header("dan", password));
         assertThat(curl("Authorization;")).contains("user name is empty");
     }
 

@@ -132,7 +132,7 @@ public final class Pem {
         return signature.verify(signed);
     }
 
-    private static Signature signatureFor(PublicKey key) throws NoSuchAlgorithmException {
+    static Signature signatureFor(PublicKey key) throws NoSuchAlgorithmException {
         return Signature.getInstance(
                 switch (key.getAlgorithm()) {
                     case "EC" -> "SHA256withECDSA";

@@ -1,5 +1,6 @@
 package kvstore.production.node;
 
+import com.google.protobuf.ByteString;
 import io.grpc.ServerInterceptor;
 import java.io.Closeable;
 import java.io.IOException;
@@ -84,6 +85,11 @@ public final class Supervision implements Closeable {
     /** As {@link UserGuard#rightsOf}, for a server that authorizes its requests itself. */
     public Rights rightsOf(Caller caller) throws RefusedException {
         return users.rightsOf(caller);
+    }
+
+    /** As {@link UserGuard#passwordHashesOf}. */
+    public List<ByteString> passwordHashesOf(String user) {
+        return users.passwordHashesOf(user);
     }
 
     /** Returns the metrics, for a server that measures its requests itself. */

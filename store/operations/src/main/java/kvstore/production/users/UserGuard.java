@@ -155,6 +155,16 @@ public final class UserGuard implements Guard {
         return new RefusedException(Reason.DENIED, why);
     }
 
+    /** Returns the hashes of a user's passwords, newest last; none if this node knows no such user. */
+    public List<ByteString> passwordHashesOf(String name) {
+        try {
+            User user = known().users.get(name);
+            return user == null ? List.of() : user.passwords();
+        } catch (RefusedException unreadable) {
+            return List.of(); // the check of the caller's rights reports it
+        }
+    }
+
     public boolean hasUsers() throws RefusedException {
         return !known().users.isEmpty();
     }
