@@ -176,6 +176,9 @@ public final class HostedGroup implements Closeable {
         repeat(
                 "cannot advance the log watermark, so a loss of the last log entries would go undetected",
                 log::raiseWatermark);
+        repeat(
+                "cannot write the term and the vote, so this replica rejects its peers' requests",
+                log::repeatLostVoteWrite);
         repeat("cannot run the consistency check between replicas", consistency::look);
         repeat("cannot contain the corruption of a replica", repair::check);
         repeat("cannot decide whether this node should keep leading", resignation::decide);

@@ -19,7 +19,8 @@ final class ForcedElection {
      * before each vote request is sent.
      */
     static void endIfRepeated(RaftServer.Division member) throws IOException {
-        synchronized (member) { // the lock under which Ratis changes the role
+        synchronized (
+                member) { // excludes a change of role; the term may rise meanwhile, and the next request checks it
             Object election =
                     ((AtomicReference<?>) PrivateField.LEADER_ELECTION.of(PrivateField.ROLE.of(member))).get();
             Object forcedRound = election == null ? null : PrivateField.FORCED_ROUND.of(election);

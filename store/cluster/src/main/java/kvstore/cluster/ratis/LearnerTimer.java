@@ -2,7 +2,6 @@ package kvstore.cluster.ratis;
 
 import java.io.InterruptedIOException;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
 
 /**
@@ -11,7 +10,6 @@ import org.apache.ratis.server.RaftServer;
  * same lock and the member hangs forever. A promoted member gets a new timer thread.
  */
 final class LearnerTimer {
-    private static final String NAME_ENDS = "-FollowerState";
 
     private LearnerTimer() {}
 
@@ -19,25 +17,8 @@ final class LearnerTimer {
     static void end(RaftServer.Division member) throws InterruptedIOException {
         List<Thread> timers;
         synchronized (member) { // prevents a concurrent promotion
-            timers = member.getInfo().isListener() ? of(member) : List.of();
+            timers = member.getInfo().isListener() ? MemberThreads.running("FollowerState", member) : List.of();
         }
-        for (Thread timer : timers) {
-            timer.interrupt();
-            try {
-                timer.join();
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new InterruptedIOException("this member is stopping");
-            }
-        }
-    }
-
-    private static List<Thread> of(RaftServer.Division member) {
-        ThreadGroup group = member.getThreadGroup();
-        Thread[] threads = new Thread[2 * group.activeCount() + 1];
-        return Stream.of(threads)
-                .limit(group.enumerate(threads))
-                .filter(thread -> thread.getName().equals(member.getMemberId() + NAME_ENDS))
-                .toList();
+        MemberThreads.end(timers);
     }
 }

@@ -11,6 +11,8 @@ enum PrivateField {
     CONFIGURATION_MANAGER("impl.ServerState", "configurationManager"),
     STATE_MACHINE_UPDATER("impl.ServerState", "stateMachineUpdater"),
     AWAIT_FOR_SIGNAL("impl.StateMachineUpdater", "awaitForSignal"),
+    UPDATER_STATE("impl.StateMachineUpdater", "state"),
+    STOP_INDEX("impl.StateMachineUpdater", "stopIndex"),
     LEADER_ELECTION("impl.RoleInfo", "leaderElection"),
     FORCED_ROUND("impl.LeaderElection", "round0"),
     ROUND_TERM("impl.LeaderElection$ConfAndTerm", "term"),

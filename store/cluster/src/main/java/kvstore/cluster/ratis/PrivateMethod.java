@@ -30,6 +30,7 @@ enum PrivateMethod {
     SET_RAFT_CONF("impl.ServerState", "setRaftConf", LogEntryProto.class),
     TRUNCATE("impl.ServerState", "truncate", long.class),
     UPDATE_COMMIT_INDEX("impl.ServerState", "updateCommitIndex", long.class, long.class, boolean.class),
+    ELECTION_STATE("impl.LeaderElection", "getCurrentState"),
     CATCH_UP("impl.FollowerInfoImpl", "catchUp"),
     FAIL_STAGING(
             "impl.LeaderStateImpl$ConfigurationStagingState", "fail", type("impl.LeaderStateImpl$BootStrapProgress")),

@@ -10,8 +10,6 @@ import kvstore.cluster.state.SmallFile;
 import kvstore.io.Disk;
 import kvstore.io.RealDisk;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.server.storage.RaftStorageMetadata;
-import org.apache.ratis.server.storage.RaftStorageMetadataFile;
 import org.apache.ratis.util.AtomicFileOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,9 +20,9 @@ import org.slf4j.LoggerFactory;
  * its vote could vote twice and cause split brain.
  *
  * <p>Ratis replaces these files without an fsync, and with empty ones if the disk is full. This class therefore keeps
- * an fsynced copy of each, and a vote counts only once it is in that copy.
+ * an fsynced copy of each, and a vote counts only once it is in {@linkplain DurableVote that copy}.
  *
- * <p><b>Corruption.</b> The copies have checksums. Ratis writes the vote first, so its file can replace a corrupt copy.
+ * <p><b>Corruption.</b> The copies have checksums. Ratis writes a vote before any peer learns of it, so its file can replace a corrupt copy.
  * Its configuration cannot, because it lacks those of snapshots; that copy is therefore {@linkplain MirroredFile mirrored}.
  *
  * <p>Thread-safe.
@@ -39,13 +37,10 @@ public final class RaftMetadata {
     private static final String UNKNOWN_CANDIDATE = "?";
 
     private final Path directory;
-
-    /** The last durable term; negative if not known yet. */
-    private volatile long keptTerm = -1;
+    private final DurableVote durableVote;
 
     // Guarded by this.
     private boolean recreated;
-    private boolean closed;
     private long snapshotIndex = -1;
 
     /** The recorded configuration, once it has been read. Written under this object's lock. */
@@ -54,37 +49,18 @@ public final class RaftMetadata {
     /** @param directory the directory of the member's Ratis files, which does not exist before the first start */
     public RaftMetadata(Path directory) {
         this.directory = directory;
+        this.durableVote = new DurableVote(file(VOTE + COPY));
     }
 
-    /** Persists the member's vote. Call before any peer learns of it. */
-    synchronized void keepVote(RaftStorageMetadataFile member) throws IOException {
-        if (closed) {
-            throw new IOException("this member has stopped");
-        }
-        RaftStorageMetadata vote = member.getMetadata();
-        file(VOTE + COPY)
-                .update(new StoredVote(vote.getTerm(), vote.getVotedFor().toString()).encode());
-        keptTerm = vote.getTerm();
+    /** Returns the fsynced copy of the term and the vote. Call {@link #restore()} first. */
+    DurableVote vote() {
+        return durableVote;
     }
 
-    /** Waits for a vote that is being persisted, and rejects later ones, because the directory may be deleted or reused. */
-    synchronized void close() {
-        closed = true;
-    }
-
-    /** Returns whether Ratis is writing a term or a vote. It deletes its temporary file after a failure or a crash. */
+    /** Returns whether a term or a vote is being written. Ratis deletes its temporary file after a failure or a crash. */
     boolean isWritingVote() throws IOException {
-        return RealDisk.instance().exists(directory.resolve(VOTE + AtomicFileOutputStream.TMP_EXTENSION));
-    }
-
-    /**
-     * Persists a term, possibly without a vote. Call before responding in that term, because the member must never
-     * respond in an earlier term afterwards.
-     */
-    void keepTerm(long term, RaftStorageMetadataFile member) throws IOException {
-        if (term > keptTerm) {
-            keepVote(member);
-        }
+        return durableVote.isWriting()
+                || RealDisk.instance().exists(directory.resolve(VOTE + AtomicFileOutputStream.TMP_EXTENSION));
     }
 
     /**
@@ -198,7 +174,7 @@ public final class RaftMetadata {
             if (!vote.equals(intactVote(VOTE))) {
                 file(VOTE).write(keptVote);
             }
-            file(VOTE + COPY).tryUpdate(keptVote);
+            durableVote.restore(vote);
         }
         if (!recorded.equals(LogEntryProto.getDefaultInstance())) {
             file(MEMBERS).update(recorded.toByteArray());

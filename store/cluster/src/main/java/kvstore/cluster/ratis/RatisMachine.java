@@ -79,8 +79,6 @@ final class RatisMachine<E, R> extends BaseStateMachine {
     private volatile boolean logFailed;
     private volatile Runnable beforeLogCloses = () -> {};
 
-    private final ApplyFailure applyFailure = new ApplyFailure();
-
     /** A hook that runs before Ratis opens the log. */
     @FunctionalInterface
     interface LogCheck {
@@ -193,15 +191,6 @@ final class RatisMachine<E, R> extends BaseStateMachine {
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-        return applyFailure.guard(() -> apply(transaction));
-    }
-
-    /** Announces the shutdown, and returns whether Ratis is already shutting down because an entry has failed. */
-    boolean beginClose() {
-        return applyFailure.beginClose();
-    }
-
-    private CompletableFuture<Message> apply(TransactionContext transaction) {
         LogEntryProto logged = Objects.requireNonNull(transaction.getLogEntry(), "a committed entry");
         Proposal<E, R> proposal = proposal(transaction);
         R result;
@@ -237,10 +226,8 @@ final class RatisMachine<E, R> extends BaseStateMachine {
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        if (!applyFailure.hasOccurred()) {
-            super.notifyTermIndexUpdated(term, index);
-            machine.advance(index);
-        }
+        super.notifyTermIndexUpdated(term, index);
+        machine.advance(index);
     }
 
     /** Refreshes the durable position and returns whether it has advanced. Call periodically. */
@@ -326,8 +313,21 @@ final class RatisMachine<E, R> extends BaseStateMachine {
 
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
+        if (leader.equals(self.getPeerId())) {
+            keepOwnVote(leader);
+        }
         if (pending != null) {
             FETCHES.execute(this::repeatOffer);
+        }
+    }
+
+    /** The only voter is elected without a request. Ratis starts no leadership if this method throws. */
+    private void keepOwnVote(RaftPeerId self) {
+        try {
+            notes.vote().keepVote(member().getInfo().getCurrentTerm(), self.toString());
+        } catch (IOException e) {
+            notes.vote().fail(e);
+            throw new UncheckedIOException(e);
         }
     }
 

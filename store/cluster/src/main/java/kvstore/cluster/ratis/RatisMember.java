@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import kvstore.CorruptionException;
 import kvstore.StoreOptions;
 import kvstore.cluster.contacts.ClusterTiming;
-import kvstore.cluster.contacts.RetryDelay;
 import kvstore.cluster.health.StallClock;
 import kvstore.consensus.CommittedLog;
 import kvstore.consensus.Configuration;
@@ -41,14 +40,12 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A Raft member implemented with Apache Ratis. Thread-safe. */
 public final class RatisMember<E, R> implements Consensus<E, R> {
     private static final Logger LOG = LoggerFactory.getLogger(RatisMember.class);
-    private static final long CLOSING_MILLIS = 5;
 
     private final RaftServer server;
     private final RaftServer.Division division;
@@ -392,7 +389,9 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
 
     @Override
     public boolean isAlive() {
-        return division.getInfo().isAlive() && !machine.hasLogFailed();
+        return division.getInfo().isAlive()
+                && !machine.hasLogFailed()
+                && !metadata.vote().hasStopped();
     }
 
     @Override
@@ -439,6 +438,11 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
         }
     }
 
+    /** Repeats a failed write of the term and the vote. Call periodically. */
+    public void repeatLostVoteWrite() throws IOException {
+        LostVoteWrite.repeat(division);
+    }
+
     /** Raises the watermark to the entries that this member must never lose. Call periodically. */
     public void raiseWatermark() throws IOException {
         RaftLog written = division.getRaftLog();
@@ -449,14 +453,7 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
     public void close() throws IOException {
         reads.close();
         boolean worked = isAlive();
-        if (machine.beginClose()) {
-            awaitClosed(); // closing before Ratis has handled the exception could hang; see ApplyFailure
-        }
-        server.close();
-        awaitClosed();
-        synchronized (division) { // Ratis writes a vote under this lock, but closes without it
-            metadata.close();
-        }
+        MemberShutdown.run(division, metadata.vote(), closeTimeout);
         if (worked) {
             raiseLastWatermark();
         }
@@ -473,18 +470,6 @@ public final class RatisMember<E, R> implements Consensus<E, R> {
             LOG.warn(
                     "cannot advance the log watermark, so a loss of the last log entries would go undetected: {}",
                     e.getMessage());
-        }
-    }
-
-    /**
-     * Waits for the shutdown, which a failed member performs on another thread. Its files may be deleted only
-     * afterwards.
-     */
-    private void awaitClosed() throws IOException {
-        long started = System.nanoTime();
-        while (division.getInfo().getLifeCycleState() != LifeCycle.State.CLOSED
-                && System.nanoTime() - started < closeTimeout.toNanos()) {
-            RetryDelay.millis(CLOSING_MILLIS, "a group was closed");
         }
     }
 }

@@ -40,7 +40,6 @@ import kvstore.net.link.Sockets;
 import kvstore.net.link.Workers;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.RequestVoteReplyProto;
@@ -339,8 +338,14 @@ public final class Receiver implements Closeable {
         awaitGroup(group);
         RaftServer server = server(request.getServerRequest());
         votingRight().check();
+        LostVoteWrite.repeat(server.getDivision(group));
         RequestVoteReplyProto vote = transport(server).entries().vote(request);
-        transport(server).keepVote(group);
+        DurableVote durable = transport(server).vote();
+        if (vote.getServerReply().getSuccess() && !request.getPreVote()) {
+            String candidate = request.getServerRequest().getRequestorId().toStringUtf8();
+            durable.keepVote(request.getCandidateTerm(), candidate);
+        }
+        durable.keepTerm(vote.getTerm());
         connection.send(MessageKind.VOTE, vote);
     }
 
@@ -348,9 +353,8 @@ public final class Receiver implements Closeable {
         RaftServer server = server(offer.getServerRequest());
         RaftGroupId group = ProtoUtils.toRaftGroupId(offer.getServerRequest().getRaftGroupId());
         LearnerTimer.end(server.getDivision(group));
-        InstallSnapshotReplyProto reply = transport(server).entries().take(offer);
-        transport(server).keepTerm(group, Math.max(reply.getTerm(), offer.getLeaderTerm()));
-        connection.send(MessageKind.SNAPSHOT, reply);
+        transport(server).beforeRequestOfLeader(group, offer.getLeaderTerm());
+        connection.send(MessageKind.SNAPSHOT, transport(server).entries().take(offer));
     }
 
     private static Transport transport(RaftServer server) {
@@ -366,12 +370,11 @@ public final class Receiver implements Closeable {
         RaftGroupId group = ProtoUtils.toRaftGroupId(entries.getServerRequest().getRaftGroupId());
         Transport transport = transport(server(entries.getServerRequest()));
         lastAppends.put(connection, entries.getServerRequest());
+        transport.beforeRequestOfLeader(group, entries.getLeaderTerm());
         CompletableFuture<AppendEntriesReplyProto> taken = transport.entries().take(entries);
         Callbacks.whenDone(taken, (reply, failure) -> {
             try {
                 if (failure == null) {
-                    // The reply carries the term from before the request was processed.
-                    transport.keepTerm(group, Math.max(reply.getTerm(), entries.getLeaderTerm()));
                     connection.send(kind, reply);
                 } else {
                     Throwable cause = failure instanceof CompletionException && failure.getCause() != null

@@ -28,7 +28,8 @@ record SnapshotReoffer(RaftGroupId group, TermIndex firstInLog) {
             RaftServer.Division member = server.getDivision(group);
             long term;
             RaftPeerId leader;
-            synchronized (member) { // read the term and its leader atomically
+            synchronized (
+                    member) { // an election may still outdate the leader, but any leader can vouch for committed state
                 term = member.getInfo().getCurrentTerm();
                 leader = member.getInfo().getLeaderId();
             }

@@ -185,23 +185,27 @@ final class Transport implements RaftServerRpc {
                 timing);
     }
 
-    /** Persists this member's vote. Call before any peer learns of it. */
-    void keepVote(RaftGroupId group) throws IOException {
-        notes.keepVote(server.getDivision(group).getRaftStorage().getMetadataFile());
+    DurableVote vote() {
+        return notes.vote();
     }
 
-    /** Persists a term. Call before any peer learns that this member has reached it. */
-    void keepTerm(RaftGroupId group, long term) throws IOException {
-        notes.keepTerm(term, server.getDivision(group).getRaftStorage().getMetadataFile());
+    /** Makes the sender's term durable. Call before this member processes a leader's request. */
+    void beforeRequestOfLeader(RaftGroupId group, long leaderTerm) throws IOException {
+        RaftServer.Division member = server.getDivision(group);
+        vote().keepTerm(Math.max(leaderTerm, member.getInfo().getCurrentTerm()));
+        LostVoteWrite.repeat(member);
     }
 
     /** Persists the candidate's vote for itself before sending the request. */
     @Override
     public RequestVoteReplyProto requestVote(RequestVoteRequestProto request) throws IOException {
         receiver.votingRight().check();
-        RaftGroupId group = ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
-        keepVote(group);
-        RaftServer.Division member = server.getDivision(group);
+        if (request.getPreVote()) {
+            vote().keepTerm(request.getCandidateTerm());
+        } else {
+            vote().keepVote(request.getCandidateTerm(), server.getId().toString());
+        }
+        RaftServer.Division member = server.getDivision(group());
         DivisionInfo self = member.getInfo();
         Connection.Received response = VoteRequestGuard.askWhile(self::isCandidate, () -> {
             ForcedElection.endIfRepeated(member);

@@ -38,13 +38,14 @@ import org.junit.jupiter.api.io.TempDir;
 class FailedApplyIT {
     private final UUID group = UUID.randomUUID();
     private final AtomicBoolean applying = new AtomicBoolean();
+    private final AtomicBoolean failed = new AtomicBoolean();
 
     @TempDir
     Path directory;
 
     @Test
     void memberClosesAlthoughAnEntryFailsDuringTheShutdown() throws Exception {
-        CompletableFuture<GroupStore.Applied> write = closeWhileApplying(true, _ -> {});
+        CompletableFuture<GroupStore.Applied> write = closeWhileApplying("apply", _ -> {});
 
         assertThat(write).failsWithin(Duration.ofMinutes(1));
     }
@@ -53,23 +54,37 @@ class FailedApplyIT {
     void memberClosesAlthoughItsConfigurationCannotBeStoredDuringTheShutdown() throws Exception {
         Path blocked = RatisSettings.logOf(directory, group).resolve("raft-meta.conf.tmp");
 
-        var _ = closeWhileApplying(false, member -> {
+        var _ = closeWhileApplying("none", member -> {
             Files.createDirectories(blocked.resolve("entry")); // unlike missing rights, this also stops root
-            long last = member.committed();
-            Configuration moved = new Configuration(Peers.of(List.of(TestGroup.newMember("n1"))), List.of());
-            Thread.ofVirtual().start(new FutureTask<>(() -> {
-                member.change(moved);
-                return null;
-            }));
-            Eventually.isTrue(() -> member.committed() > last);
+            commitAConfiguration(member);
         });
 
         assertThat(blocked).isNotEmptyDirectory();
     }
 
+    /** Ratis handles this exception like that of a log segment that it cannot read. */
+    @Test
+    void memberClosesAlthoughItsApplyThreadFailsOutsideAWrite() throws Exception {
+        CompletableFuture<GroupStore.Applied> write =
+                closeWhileApplying("advance", FailedApplyIT::commitAConfiguration);
+
+        assertThat(write).isDone();
+        assertThat(failed).isTrue();
+    }
+
+    private static void commitAConfiguration(RatisMember<?, ?> member) throws Exception {
+        long last = member.committed();
+        Configuration moved = new Configuration(Peers.of(List.of(TestGroup.newMember("n1"))), List.of());
+        Thread.ofVirtual().start(new FutureTask<>(() -> {
+            member.change(moved);
+            return null;
+        }));
+        Eventually.isTrue(() -> member.committed() > last);
+    }
+
     /** Closes a member whose first write is still being applied, and returns that write. */
     private CompletableFuture<GroupStore.Applied> closeWhileApplying(
-            boolean fails, ThrowingConsumer<RatisMember<?, ?>> beforeClosing) throws Exception {
+            String failingMethod, ThrowingConsumer<RatisMember<?, ?>> beforeClosing) throws Exception {
         Member self = TestGroup.newMember("n1");
         GroupSetup setup = new GroupSetup(group, Peers.of(self), Peers.of(List.of(self)));
         StoreOptions options = TestCluster.options();
@@ -79,7 +94,12 @@ class FailedApplyIT {
         try (Receiver receiver =
                         Receiver.listen(Address.parse(self.getLogAddress()), Encryption.NONE, TestCluster.STABLE);
                 RatisMember<LogEntry, GroupStore.Applied> member = RatisMember.start(
-                        directory, data.directory(), setup, options, blockedUntilShutdown(data, fails), receiver)) {
+                        directory,
+                        data.directory(),
+                        setup,
+                        options,
+                        blockedUntilShutdown(data, failingMethod),
+                        receiver)) {
             Eventually.isTrue(member::leads);
             CompletableFuture<GroupStore.Applied> write = member.propose(data.nothing());
             Eventually.isTrue(applying::get);
@@ -90,9 +110,17 @@ class FailedApplyIT {
 
     /** Returns a state machine whose first entry blocks until Ratis waits for it. */
     @SuppressWarnings("unchecked")
-    private <E, R> StateMachine<E, R> blockedUntilShutdown(StateMachine<E, R> machine, boolean fails) {
+    private <E, R> StateMachine<E, R> blockedUntilShutdown(StateMachine<E, R> machine, String failingMethod) {
         return (StateMachine<E, R>) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {StateMachine.class}, (proxy, method, arguments) -> {
+                    if (failingMethod.equals("advance")
+                            && applying.get()
+                            && StackWalker.getInstance()
+                                    .walk(frames -> frames.anyMatch(
+                                            frame -> frame.getMethodName().equals("notifyTermIndexUpdated")))) {
+                        failed.set(true);
+                        throw new IllegalStateException("Input/output error");
+                    }
                     if (!method.getName().equals("apply")) {
                         return method.invoke(machine, arguments);
                     }
@@ -100,7 +128,7 @@ class FailedApplyIT {
                     Eventually.isTrue(() -> Thread.getAllStackTraces().values().stream()
                             .flatMap(Stream::of)
                             .anyMatch(frame -> frame.getMethodName().equals("stopAndJoin")));
-                    if (fails) {
+                    if (failingMethod.equals("apply")) {
                         throw new IOException("No space left on device");
                     }
                     return method.invoke(machine, arguments);

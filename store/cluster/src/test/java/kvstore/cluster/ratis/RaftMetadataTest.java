@@ -27,7 +27,7 @@ class RaftMetadataTest {
     void aVoteIsKnownAfterTheDiskWasFull() throws Exception {
         try (RaftStorage member = open(StartupOption.FORMAT)) {
             member.getMetadataFile().persist(FIRST);
-            notes().keepVote(member.getMetadataFile());
+            notes().vote().keepVote(3, "n2");
 
             Files.write(vote(), new byte[0]); // what Ratis leaves on a full disk
         }
@@ -40,9 +40,9 @@ class RaftMetadataTest {
         try (RaftStorage member = open(StartupOption.FORMAT)) {
             RaftMetadata notes = notes();
             member.getMetadataFile().persist(FIRST);
-            notes.keepVote(member.getMetadataFile());
+            notes.vote().keepVote(3, "n2");
             member.getMetadataFile().persist(RaftStorageMetadata.valueOf(5, null));
-            notes.keepTerm(5, member.getMetadataFile());
+            notes.vote().keepTerm(5);
 
             Files.write(vote(), new byte[0]);
         }
@@ -51,14 +51,29 @@ class RaftMetadataTest {
     }
 
     @Test
+    void storedTermNeverDecreasesAndItsVoteNeverChanges() throws Exception {
+        open(StartupOption.FORMAT).close();
+        notes().vote().keepVote(4, "n3");
+        RaftMetadata restarted = notes();
+        restarted.restore();
+
+        restarted.vote().keepTerm(3);
+        restarted.vote().keepTerm(4);
+
+        assertThatThrownBy(() -> restarted.vote().keepVote(3, "n2")).hasMessageContaining("has left that term");
+        assertThatThrownBy(() -> restarted.vote().keepVote(4, "n2")).hasMessageContaining("has already voted");
+        assertThat(afterARestart()).isEqualTo(SECOND);
+    }
+
+    @Test
     void stoppedMemberPersistsNoVote() throws Exception {
         try (RaftStorage member = open(StartupOption.FORMAT)) {
             RaftMetadata notes = notes();
             member.getMetadataFile().persist(FIRST);
 
-            notes.close();
+            notes.vote().close();
 
-            assertThatThrownBy(() -> notes.keepVote(member.getMetadataFile())).hasMessageContaining("has stopped");
+            assertThatThrownBy(() -> notes.vote().keepVote(3, "n2")).hasMessageContaining("has stopped");
             assertThat(vote().resolveSibling("raft-meta.forced")).doesNotExist();
         }
     }
@@ -80,7 +95,7 @@ class RaftMetadataTest {
     void latestMetadataWins() throws Exception {
         try (RaftStorage member = open(StartupOption.FORMAT)) {
             member.getMetadataFile().persist(FIRST);
-            notes().keepVote(member.getMetadataFile());
+            notes().vote().keepVote(3, "n2");
             member.getMetadataFile().persist(SECOND);
         }
 

@@ -109,6 +109,15 @@ record ScriptedPeer(TestGroup group, String from, String to) {
 
     /** Sends consecutive entries, in the term of the last one, without committing them. */
     void append(List<LogEntryProto> entries) throws IOException {
+        var _ = call(MessageKind.APPEND, appendOf(entries));
+    }
+
+    /** Like {@link #append}, but returns false if the recipient responds with an error. */
+    boolean tryAppend(List<LogEntryProto> entries) throws IOException {
+        return exchange(MessageKind.APPEND, appendOf(entries)).kind() == MessageKind.APPEND.code();
+    }
+
+    private AppendEntriesRequestProto appendOf(List<LogEntryProto> entries) {
         AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
                 .setServerRequest(header())
                 .setLeaderTerm(entries.getLast().getTerm())
@@ -118,7 +127,7 @@ record ScriptedPeer(TestGroup group, String from, String to) {
         if (first > 0) {
             request.setPreviousLog(TermIndex.valueOf(TERM, first - 1).toProto());
         }
-        var _ = call(MessageKind.APPEND, request.build());
+        return request.build();
     }
 
     /** Sends a snapshot notification with the leader's configuration. */

@@ -86,7 +86,7 @@ final class Group {
     /** Lets the members run for a time, and returns false if there is a violation. */
     boolean runFor(long millis) throws InterruptedException {
         for (Replica replica : running()) {
-            if (!replica.member.isAlive() && replica.isUp()) {
+            if (!replica.member.isAlive() && !replica.mayStop && replica.isUp()) {
                 trace.violate(replica.id + " has shut itself down");
             }
         }

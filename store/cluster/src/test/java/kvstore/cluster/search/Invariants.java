@@ -34,6 +34,7 @@ final class Invariants {
 
     private final Trace trace;
     private final ConfigurationInvariants configurations;
+    private final VoteInvariants votes;
     private final Map<String, Object> facts = new ConcurrentHashMap<>();
 
     /** For each term, the last entry known to have been committed by then. */
@@ -49,6 +50,7 @@ final class Invariants {
 
     Invariants(Trace trace) {
         this.trace = trace;
+        this.votes = new VoteInvariants(trace);
         this.configurations = new ConfigurationInvariants(trace);
     }
 
@@ -104,10 +106,11 @@ final class Invariants {
         check(sender, () -> {
             if (request.body() instanceof AppendEntriesRequestProto append) {
                 if (agree("the leader of term " + append.getLeaderTerm(), sender.id)) {
+                    votes.requireVote(sender, append.getLeaderTerm(), sender.id);
                     elected(sender, append.getLeaderTerm());
                 }
             } else if (request.isVote()) {
-                voted(sender.id, request);
+                voted(sender, request);
                 configurations.campaigns(sender, request.to());
             }
         });
@@ -128,8 +131,10 @@ final class Invariants {
         configurations.elected(leader, term);
     }
 
-    private void voted(String voter, Request request) {
+    private void voted(Replica replica, Request request) throws IOException {
+        String voter = replica.id;
         if (request.body() instanceof RequestVoteRequestProto vote && !vote.getPreVote()) {
+            votes.requireVote(replica, vote.getCandidateTerm(), request.from());
             promisedTerms.merge(voter, vote.getCandidateTerm(), Math::max);
             if (agree("the vote of " + voter + " in term " + vote.getCandidateTerm(), request.from())) {
                 trace.add(voter + " votes for " + request.from() + " in term " + vote.getCandidateTerm());
@@ -157,6 +162,11 @@ final class Invariants {
             throws IOException {
         String route = request.from() + ">" + request.to() + " ";
         String late = isLate ? "late " : "";
+        switch (request.body()) {
+            case AppendEntriesRequestProto append -> votes.requireTerm(recipient, append.getLeaderTerm(), "follows");
+            case InstallSnapshotRequestProto offer -> votes.requireTerm(recipient, offer.getLeaderTerm(), "follows");
+            default -> {}
+        }
         if (response instanceof AppendEntriesReplyProto reply
                 && reply.getResult() == AppendResult.SUCCESS
                 && !request.entries().isEmpty()) {
@@ -183,7 +193,7 @@ final class Invariants {
             configurations.requireCurrent(recipient, late + "notification");
         } else if (request.isVote()
                 && ((RequestVoteReplyProto) response).getServerReply().getSuccess()) {
-            voted(recipient.id, request);
+            voted(recipient, request);
             countIf(
                     !recipient.member.configuration().members().isVoter(request.from()),
                     Coverage.VOTE_FOR_AN_UNKNOWN_CANDIDATE);

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class Node {
 
     private static final long CLOSE_TIMEOUT_SECONDS = 60;
+    private static final int POLL_MILLIS = 10;
+    private static final int MAX_FAILED_WRITE_MILLIS = 1_000;
 
     final Member self;
     private final ReplicaDisk files;
@@ -91,6 +93,36 @@ final class Node {
             }
             stop();
             files.losePowerAt(image);
+        }
+    }
+
+    /**
+     * Fails the next write of a file with the term and the vote. Stops the replica if it gives up, which it may do only if
+     * that file is the durable one.
+     */
+    synchronized void failVoteWrite(String file) throws Exception {
+        Replica running = replica;
+        if (running == null) {
+            return;
+        }
+        long term = running.member.term();
+        running.mayStop = file.equals(ReplicaDisk.DURABLE_VOTE);
+        trace.add(id() + " cannot write " + file);
+        try (var _ = files.failWritesOf(file)) {
+            int waited = 0;
+            while (running.member.isAlive() && waited < MAX_FAILED_WRITE_MILLIS && running.member.term() == term) {
+                trace.runFor(POLL_MILLIS);
+                waited += POLL_MILLIS;
+            }
+            trace.runFor(POLL_MILLIS); // Ratis changes its term first
+        }
+        if (running.mayStop) {
+            if (!running.member.isAlive()) {
+                trace.count(Coverage.STOP_AFTER_A_FAILED_WRITE);
+            }
+            stop(); // a write that began before the fault ended may still fail
+        } else if (running.member.term() > term) {
+            trace.count(Coverage.FAILED_WRITE_OF_A_TERM);
         }
     }
 

@@ -34,6 +34,7 @@ final class Replica implements Closeable {
             ClusterTiming.DEFAULT.withElectionTimeout(ClusterTiming.MIN_ELECTION_TIMEOUT);
 
     final String id;
+    final ReplicaDisk files;
     final HostedGroup hosted;
     final GroupMember member;
     final RaftServer.Division ratis;
@@ -49,9 +50,13 @@ final class Replica implements Closeable {
     private final Server server;
     private volatile boolean up = true;
 
+    /** Set while the replica has a reason to stop by itself. */
+    volatile boolean mayStop;
+
     Replica(NodeIdentity identity, ReplicaDisk files, Network network) throws Exception {
         Member self = identity.self();
         id = self.getId();
+        this.files = files;
         resources = NodeResources.listeningAt(new Address("127.0.0.1", 0), identity.cluster(), Encryption.NONE, TIMING);
         hosted = HostedGroup.open(
                 files.directory(), identity, false, StoreOptions.defaults().withMemtableBytes(1 << 20), resources);

@@ -1,8 +1,10 @@
 package kvstore.cluster.search;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -25,8 +27,11 @@ import kvstore.waiting.Eventually;
  */
 final class ReplicaDisk {
 
+    static final String RATIS_VOTE = "raft-meta";
+    static final String DURABLE_VOTE = "raft-meta.forced";
+
     /** Ratis replaces these without an fsync. */
-    private static final Set<String> UNSYNCED_FILES = Set.of("raft-meta", "raft-meta.conf");
+    private static final Set<String> UNSYNCED_FILES = Set.of(RATIS_VOTE, "raft-meta.conf");
 
     private final Path node;
     private final UUID group;
@@ -44,10 +49,27 @@ final class ReplicaDisk {
         return node.resolve("replica");
     }
 
+    Path metadata(String name) {
+        return RatisInternals.logOf(directory(), group).resolve(name);
+    }
+
+    /** Makes the writes of a metadata file fail until the result is closed, by occupying the name of its temporary file. */
+    Closeable failWritesOf(String name) throws IOException {
+        Path obstacle = Files.createDirectories(node.resolve("obstacle").resolve("entry"))
+                .getParent();
+        Path temporary = metadata(name + ".tmp");
+        try {
+            Files.move(obstacle, temporary);
+        } catch (FileSystemException writeInProgress) {
+            return () -> FileTree.delete(obstacle);
+        }
+        return () -> FileTree.delete(Files.move(temporary, obstacle));
+    }
+
     void replicaStarted() throws IOException {
         metadataAtStart.clear();
         for (String name : UNSYNCED_FILES) {
-            Path file = RatisInternals.logOf(directory(), group).resolve(name);
+            Path file = metadata(name);
             if (Files.exists(file)) {
                 metadataAtStart.put(file, ByteBuffer.wrap(Files.readAllBytes(file)));
             }

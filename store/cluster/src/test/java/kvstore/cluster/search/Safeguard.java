@@ -40,6 +40,9 @@ enum Safeguard {
             new Edit("RatisMembership", "SingleVoterSteps.next(current, wanted)", "wanted")),
     SEND_LIMIT("no write is committed", new Edit("SendLimit", "RatisMembership.isChanging(members, log)", "false")),
     DURABLE_VOTE("has forgotten term", new Edit("RaftMetadata", "file(VOTE).write(keptVote);", "")),
+    DURABLE_TERM(
+            "follows in term",
+            new Edit("Transport", "vote().keepTerm(Math.max(leaderTerm, member.getInfo().getCurrentTerm()));", "")),
     DURABLE_ACKNOWLEDGEMENT(
             "before its fsync",
             new Edit("AppendGuard", "new Semaphore(1)", "new Semaphore(1_000)"),

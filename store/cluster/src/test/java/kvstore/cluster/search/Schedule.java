@@ -187,7 +187,7 @@ final class Schedule {
         Fault fault = any(List.of(Fault.values()));
         Set<String> side = new TreeSet<>(List.of(id, any(group.nodes).id()));
         Network network = group.network;
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(18)) {
             case 0, 1, 2 ->
                 network.set(
                         fault,
@@ -204,6 +204,7 @@ final class Schedule {
             case 10 -> node.replica().ifPresent(replica -> inject(() -> block(replica.fsync, "the fsync of " + id)));
             case 11, 12 -> inject(this::leaveFollowerBehind);
             case 13 -> inject(this::transferLeadership);
+            case 14, 15 -> inject(() -> failVoteWrite(node));
             default -> network.heal();
         }
     }
@@ -218,6 +219,17 @@ final class Schedule {
         }
         awaitEndOfFault();
         startDuringFaults(node);
+    }
+
+    /** The transfer begins a new term, so that there is a write. */
+    private void failVoteWrite(Node node) throws Exception {
+        CompletableFuture<?> transfer = group.inBackground(() -> {
+            group.trace.runFor(TICK_MILLIS / 4);
+            transferLeadership();
+        });
+        node.failVoteWrite(random.nextInt(3) == 0 ? ReplicaDisk.DURABLE_VOTE : ReplicaDisk.RATIS_VOTE);
+        startDuringFaults(node);
+        transfer.join();
     }
 
     private void startDuringFaults(Node node) throws Exception {
