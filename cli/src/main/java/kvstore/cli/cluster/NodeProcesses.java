@@ -73,6 +73,13 @@ public final class NodeProcesses {
         return new NodeProcesses(command);
     }
 
+    /** Returns a launcher with further JVM options, which may contain spaces. */
+    public NodeProcesses withJavaOptions(List<String> options) {
+        List<String> command = new ArrayList<>(program);
+        command.addAll(command.size() - 1, options);
+        return new NodeProcesses(command);
+    }
+
     StartingNodes begin() {
         return new StartingNodes(this);
     }

@@ -43,6 +43,7 @@ import kvstore.cli.terminal.ByteSize;
 import kvstore.cli.terminal.ExitStatus;
 import kvstore.cli.terminal.Style;
 import kvstore.cli.terminal.Suggestion;
+import kvstore.course.distributed.DistributedComparison;
 import kvstore.course.learn.StudentCode;
 import kvstore.course.page.ReportFile;
 import org.jspecify.annotations.Nullable;
@@ -210,6 +211,12 @@ public final class CompareCommand extends Subcommand {
     public Integer call() throws IOException, InterruptedException {
         if (beside != null) {
             return compareBeside(beside);
+        }
+        if (DistributedComparison.isNamedIn(names())) {
+            var weeks = new DistributedComparison(
+                    context, names(), spec.root().commandLine().getParseResult());
+            checkReports();
+            return weeks.run(in, json);
         }
         LoadSettings load = load();
         StoreOptions options = context.flags()

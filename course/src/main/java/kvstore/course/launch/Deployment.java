@@ -302,6 +302,23 @@ public final class Deployment {
         return killed;
     }
 
+    /** Returns the Redis port of a process. */
+    public int portOf(String name) {
+        return named(name).ports().get(0);
+    }
+
+    /** Returns the file with a process's output. Its directory has all other files of the process too. */
+    public Path logOf(String name) {
+        return named(name).log();
+    }
+
+    private LocalProcess named(String name) {
+        return processes.stream()
+                .filter(process -> process.name().equals(name))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("there is no such process: name=" + name));
+    }
+
     /** Prints the state of the Raft nodes whenever it changes, until none runs. */
     public void watch(Output out) throws IOException, InterruptedException {
         NodeTable.watch(groups, out);

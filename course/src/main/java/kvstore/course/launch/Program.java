@@ -22,9 +22,14 @@ import org.jspecify.annotations.Nullable;
  * the file {@code MINE}, so that a restart compiles that copy again.
  *
  * @param copy {@code null} for the reference code
+ * @param javaOptions further options for the JVMs of a {@link Deployment}
  */
-public record Program(@Nullable Path copy, String classPath) {
+public record Program(@Nullable Path copy, String classPath, List<String> javaOptions) {
     private static final String MINE = "MINE";
+
+    private Program(@Nullable Path copy, String classPath) {
+        this(copy, classPath, List.of());
+    }
 
     /**
      * Compiles the code for the processes in a directory.
@@ -54,6 +59,14 @@ public record Program(@Nullable Path copy, String classPath) {
         return new Program(copy.toRealPath(), classPath);
     }
 
+    /** Returns the same code with further JVM options. */
+    public Program with(List<String> options) {
+        return new Program(
+                copy,
+                classPath,
+                Stream.concat(javaOptions.stream(), options.stream()).toList());
+    }
+
     private static @Nullable Path recordedIn(Path directory) throws IOException {
         Path file = directory.resolve(MINE);
         return Files.exists(file) ? Path.of(Files.readString(file).strip()) : null;
@@ -79,6 +92,7 @@ public record Program(@Nullable Path copy, String classPath) {
         String options = "-XX:-ExitOnOutOfMemoryError -XX:OnOutOfMemoryError:= -Dslf4j.internal.verbosity=ERROR "
                 + Objects.requireNonNullElse(environment.variable("KV_JAVA_OPTS"), "");
         return NodeProcesses.of(classPath, copy == null ? System.getProperty("kv.archive", "") : "", options)
+                .withJavaOptions(javaOptions)
                 .withMainClass(Watchdog.class);
     }
 

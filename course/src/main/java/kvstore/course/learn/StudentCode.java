@@ -204,7 +204,12 @@ public final class StudentCode {
     }
 
     private boolean hasCopy(StorageEngine ours) throws IOException {
-        return WorkingCopy.exists(directory(weekOf(ours)), weekOf(ours));
+        return hasCopy(weekOf(ours));
+    }
+
+    /** Returns whether the student has started a week. */
+    public boolean hasCopy(Week week) throws IOException {
+        return WorkingCopy.exists(directory(week), week);
     }
 
     /** Returns where the copy of a week is expected. */

@@ -33,6 +33,12 @@ public final class Watchdog {
     /** Begins the report in the log of a terminated process. */
     public static final String FATAL = "FATAL: ";
 
+    /** Ends a log that has reached its limit. */
+    public static final String LOG_IS_FULL = "Further output is discarded.";
+
+    /** The system property with the ID of a process that a server must not outlive. */
+    public static final String OWNER = "kv.owner.pid";
+
     /** The system property with the seconds of CPU time that a thread may use without blocking or doing I/O. */
     private static final String LOOP_SECONDS = "kv.loop.seconds";
 
@@ -71,6 +77,13 @@ public final class Watchdog {
         Watchdog watchdog = new Watchdog(frame -> !frame.getClassName().startsWith("kvstore.course."), true);
         watchdog.start();
         Thread.setDefaultUncaughtExceptionHandler(watchdog::crashed);
+        Long owner = Long.getLong(OWNER);
+        if (owner != null) {
+            Thread.ofPlatform().daemon().name("watchdog-owner").start(() -> {
+                ProcessHandle.of(owner).ifPresent(process -> process.onExit().join());
+                Runtime.getRuntime().halt(ExitStatus.DONE);
+            });
+        }
         try {
             runMain(args);
         } catch (InvocationTargetException e) {
@@ -227,7 +240,7 @@ public final class Watchdog {
             if (remaining > 0) {
                 err.write(bytes, offset, length);
                 if (remaining <= length) {
-                    err.println("\nFurther output is discarded.");
+                    err.println("\n" + LOG_IS_FULL);
                 }
             }
         }

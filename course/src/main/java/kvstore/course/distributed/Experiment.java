@@ -1,0 +1,175 @@
+package kvstore.course.distributed;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import kvstore.course.distributed.Ledger.Loss;
+import kvstore.simple.server.Command;
+import kvstore.simple.server.Reply;
+
+/** Measures one week: first its costs, then a killed leader, and then a lost disk. */
+final class Experiment {
+    static final int STEPS = 5;
+    static final int CLIENTS = 16;
+    static final int KEYS = 32 * CLIENTS;
+    static final int ROUNDS = 5;
+    static final int FAULT_ROUNDS = 3;
+
+    /** Ten election timeouts. A store that rejects a write for this long needs an operator. */
+    static final Duration OUTAGE_TIMEOUT = Duration.ofSeconds(5);
+
+    private static final Duration ROUND = Duration.ofMillis(250);
+    private static final int WARM_UP_ROUNDS = 3;
+    private static final int COUNTED_PUTS = 300;
+    private static final int FAULT_CLIENTS = 4;
+
+    private final Servers servers;
+    private final WeekResult result;
+    private final Ledger ledger = new Ledger();
+    private final AtomicInteger nextKey = new AtomicInteger();
+
+    Experiment(Servers servers, WeekResult result) {
+        this.servers = servers;
+        this.result = result;
+    }
+
+    /** @param progress is notified before each of the {@link #STEPS} */
+    void run(Consumer<String> progress) throws IOException, InterruptedException {
+        progress.accept("starting");
+        servers.start(Recordings.JAVA_OPTIONS);
+        result.processes = servers.names().size();
+        try (Clients clients = clients(CLIENTS, servers.fronts())) {
+            ledger.write(clients, KEYS / CLIENTS);
+        }
+        result.withoutFault = check();
+        List<String> shard = largestShard();
+        try (Clients clients = clients(CLIENTS, List.of(servers.front()))) {
+            progress.accept("timing");
+            time(clients);
+            progress.accept("counting");
+            count(clients.sessions().getFirst());
+        }
+        progress.accept("killed leader");
+        result.killed = fault(shard, true);
+        progress.accept("lost disk");
+        result.diskLost = fault(shard, false);
+    }
+
+    private Clients clients(int count, List<String> processes) {
+        return Clients.of(count, () -> servers.session(processes));
+    }
+
+    /** Reads only at the front, because a standby may be stale without having lost anything. */
+    private Loss check() throws IOException, InterruptedException {
+        try (Clients clients = clients(FAULT_CLIENTS, List.of(servers.front()))) {
+            return ledger.check(clients);
+        }
+    }
+
+    /** Asks each shard for its size, bypassing the router. */
+    private List<String> largestShard() throws IOException, InterruptedException {
+        List<String> largest = servers.shards().getFirst();
+        long most = 0;
+        for (List<String> shard : servers.shards()) {
+            try (Session session = servers.session(shard)) {
+                long keys = session.call(Command.of("DBSIZE"), Reply.Int.class, OUTAGE_TIMEOUT)
+                        .value();
+                largest = keys > most ? shard : largest;
+                most = Math.max(most, keys);
+            } catch (IOException e) { // a student's shards of week 9 may have commands of their own
+                result.problems.add("the share of the keys is unknown: " + e.getMessage());
+                return largest;
+            }
+        }
+        result.largestShare = (double) most / KEYS;
+        return largest;
+    }
+
+    private void time(Clients clients) throws IOException, InterruptedException {
+        for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {
+            double together = perSecond(clients, Ledger::put, Reply.Status.class);
+            double puts = perSecond(clients.first(), Ledger::put, Reply.Status.class);
+            double gets = perSecond(clients.first(), Ledger::get, Reply.Bulk.class);
+            if (round >= 0) {
+                result.putsPerSecond.add(together);
+                result.putMicros.add(1e6 / puts);
+                result.getMicros.add(1e6 / gets);
+            }
+        }
+    }
+
+    private double perSecond(Clients clients, IntFunction<Command> command, Class<? extends Reply> reply)
+            throws IOException, InterruptedException {
+        int first = nextKey.get();
+        long start = System.nanoTime();
+        clients.run(session -> {
+            do {
+                session.call(command.apply(nextKey.getAndIncrement() % KEYS), reply);
+            } while (System.nanoTime() - start < ROUND.toNanos());
+        });
+        return (nextKey.get() - first) * 1e9 / (System.nanoTime() - start);
+    }
+
+    private void count(Session session) throws IOException, InterruptedException {
+        Instant start = Instant.now();
+        for (int key = 0; key < COUNTED_PUTS; key++) {
+            session.call(Ledger.put(key), Reply.Status.class);
+        }
+        try {
+            Recordings.Counts counts =
+                    Recordings.count(servers.temporary(), servers.names().size(), start, Instant.now());
+            result.fsyncsPerWrite = (double) counts.fsyncs() / COUNTED_PUTS;
+            result.messagesPerWrite = (double) (counts.messages() + COUNTED_PUTS) / COUNTED_PUTS; // with the requests
+        } catch (IOException e) {
+            result.problems.add("fsyncs and messages are unknown: " + e.getMessage());
+        }
+    }
+
+    /** Kills the leader of a shard, with or without its disk. Repeats that unless the store needs an operator. */
+    private WeekResult.Fault fault(List<String> shard, boolean keepsDisk) throws IOException, InterruptedException {
+        List<String> victims = new ArrayList<>();
+        List<Double> outages = new ArrayList<>();
+        Loss loss = new Loss(0, 0);
+        while (true) {
+            OptionalDouble outage = outage(() -> {
+                victims.add(servers.leaderOf(shard));
+                servers.kill(victims.getLast());
+                if (!keepsDisk) {
+                    servers.removeDisk(victims.getLast());
+                }
+            });
+            if (outage.isEmpty()) {
+                String operator = servers.repair(victims.getLast(), keepsDisk);
+                loss = loss.then(check());
+                try (Clients clients = clients(1, servers.fronts())) {
+                    ledger.write(clients, Outage.WRITES); // proves that the repair has worked
+                }
+                return new WeekResult.Fault(victims, loss, outages, operator);
+            }
+            outages.add(outage.getAsDouble());
+            loss = loss.then(check());
+            boolean isLast = outages.size() == FAULT_ROUNDS;
+            if (!keepsDisk && !isLast) {
+                servers.returnDisk(victims.getLast());
+            }
+            if (keepsDisk || !isLast) {
+                servers.restart(victims.getLast());
+            }
+            if (isLast) {
+                return new WeekResult.Fault(victims, loss, outages, null);
+            }
+        }
+    }
+
+    private OptionalDouble outage(Outage.Fault fault) throws IOException, InterruptedException {
+        try (Clients clients = clients(FAULT_CLIENTS, servers.fronts())) {
+            return Outage.measure(ledger, clients, fault, OUTAGE_TIMEOUT);
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package kvstore.course.learn;
+
+import static kvstore.course.learn.Week.WEEK4;
+import static kvstore.course.learn.Week.WEEK6;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import kvstore.cli.Main;
+import kvstore.cli.Run;
+import kvstore.cli.terminal.ExitStatus;
+import kvstore.repeat.LongTest;
+import kvstore.waiting.Eventually;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compares the processes of weeks 4 to 10, with our code and with planted bugs. */
+@LongTest
+class CompareWeeksIT {
+    private static final String NONE = "0 of [0-9,]+";
+    private static final String SOME = "[1-9][0-9,]* of [0-9,]+";
+
+    private final Student student;
+    private final Path scratch;
+    private final Run run;
+    private final List<ProcessHandle> unrelated =
+            ProcessHandle.current().children().toList();
+
+    CompareWeeksIT(@TempDir Path directory) throws IOException {
+        student = new Student(directory);
+        scratch = Files.createDirectory(directory.resolve("with space"));
+        run = new Run(directory.resolve("unused"));
+    }
+
+    @Test
+    void primaryThatDoesNotWaitForItsStandbyLosesWritesOnlyWithItsDisk() throws IOException {
+        student.solve(WEEK6);
+        student.prepend(
+                WEEK6, "simple/replication/Primary", "simple-acks", "if (true) return commands.handle(command);");
+        Student.edit(
+                student.source(WEEK6, "simple/replication/ReplicaMain"), "TICK_MILLIS = 100", "TICK_MILLIS = 2000");
+
+        assertThat(compareMine(WEEK6)).as(run::errors).isZero();
+
+        assertThat(cells("writes lost, no fault")).singleElement().asString().matches(NONE);
+        assertThat(cells("  writes lost").get(0)).as("killed").matches(NONE);
+        assertThat(cells("  writes lost").get(1)).as("disk lost").matches(SOME);
+        assertThat(cells("  repair")).containsExactly("restart", "promote b");
+    }
+
+    @Test
+    void writeThatRecoveryDropsAndMissingFsyncsShowInTheirCells() throws IOException {
+        student.solve(WEEK4);
+        Path main = student.source(WEEK4, "simple/server/ServerMain");
+        Student.edit(main, "Durability.SYNC", "Durability.NONE");
+        Student.edit(main, "Handler commands = .*;", "$0 commands.handle(Command.of(\"DEL\", \"key7\"));");
+
+        assertThat(compareMine(WEEK4)).as(run::errors).isEqualTo(ExitStatus.DAMAGED);
+
+        assertThat(cells("writes lost, no fault")).singleElement().asString().matches(NONE);
+        assertThat(cells("  writes lost").get(0)).as("killed").startsWith("1 of ");
+        assertThat(cells("fsyncs per write")).singleElement().asString().startsWith("0.");
+        assertThat(run.errors()).contains("my-week4 lost acknowledged writes with all disks intact");
+    }
+
+    @Test
+    void processThatCrashesLeavesDashesAndItsStackTrace() throws IOException {
+        student.solve(WEEK4);
+        Student.edit(student.source(WEEK4, "simple/server/ServerMain"), "args.length > 4", "true");
+
+        assertThat(compareMine(WEEK4)).as(run::errors).isEqualTo(ExitStatus.IO_ERROR);
+
+        assertThat(cells("  writes lost")).containsExactly("–", "–");
+        assertThat(run.errors())
+                .contains("ServerMain.java", "my-week4: server exited while starting; to keep the logs");
+    }
+
+    @Test
+    void shardsLoseTheirShareAndRaftLosesNothing() throws IOException {
+        Path file = student.directory().resolve("weeks.json");
+
+        assertThat(compare("week5", "week10", "--json=" + file)).as(run::errors).isZero();
+
+        List<JsonObject> weeks =
+                JsonParser.parseString(Files.readString(file))
+                        .getAsJsonObject()
+                        .getAsJsonArray("weeks")
+                        .asList()
+                        .stream()
+                        .map(week -> week.getAsJsonObject())
+                        .toList();
+        JsonObject sharded = weeks.get(0);
+        assertThat(number(sharded, "fsyncsPerWrite")).isBetween(0.9, 1.3);
+        assertThat(number(sharded, "messagesPerWrite")).isBetween(3.9, 4.1);
+        assertThat(number(sharded, "largestShare")).isBetween(0.5, 0.8);
+        assertThat(number(sharded, "killed.loss.lost")).isZero();
+        assertThat(number(sharded, "diskLost.loss.lost") / number(sharded, "diskLost.loss.acknowledged"))
+                .isBetween(0.4, 0.8);
+        JsonObject raft = weeks.get(1);
+        assertThat(number(raft, "fsyncsPerWrite")).isGreaterThanOrEqualTo(2);
+        assertThat(number(raft, "largestShare")).isEqualTo(1);
+        assertThat(number(raft, "diskLost.loss.lost")).isZero();
+        assertThat(cells("  repair"))
+                .satisfiesExactly(
+                        killed -> assertThat(killed).matches("restart +automatic"),
+                        diskLost -> assertThat(diskLost).matches("restart empty +automatic"));
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "Java cannot send a signal there")
+    void signalWhileProcessesStartLeavesNothingBehind() throws Exception {
+        Process kv = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Main.class.getName(),
+                        "compare",
+                        "week6",
+                        "--in=" + scratch)
+                .redirectErrorStream(true)
+                .start();
+        try {
+            Eventually.isTrue(() -> kv.children().count() == 2);
+            List<ProcessHandle> servers = kv.children().toList();
+
+            kv.toHandle().destroy(); // SIGTERM runs the same shutdown hooks as Ctrl-C
+
+            assertThat(kv.getInputStream()).isEmpty();
+            kv.waitFor();
+            assertThat(servers).noneMatch(ProcessHandle::isAlive);
+            assertThat(scratch).isEmptyDirectory();
+        } finally {
+            kv.destroyForcibly();
+        }
+    }
+
+    private int compareMine(Week week) {
+        run.variable("KV_WORKING_COPY", student.copy(week).toString());
+        return compare(week.toString(), "--mine");
+    }
+
+    /** Runs a comparison, which must leave no file and no process. */
+    private int compare(String... arguments) {
+        int status = run.kv(Stream.concat(Stream.of("compare", "--in=" + scratch), Stream.of(arguments))
+                .toArray(String[]::new));
+        System.out.print(run.output());
+        assertThat(scratch).isEmptyDirectory();
+        assertThat(ProcessHandle.current().children().filter(ProcessHandle::isAlive))
+                .isSubsetOf(unrelated);
+        return status;
+    }
+
+    /** Returns the rest of each row with a label. */
+    private List<String> cells(String label) {
+        return run.output()
+                .lines()
+                .filter(line -> line.startsWith(label + "  "))
+                .map(line -> line.substring(label.length()).strip())
+                .toList();
+    }
+
+    private static double number(JsonObject object, String path) {
+        String[] names = path.split("\\.", 2);
+        return names.length == 1 ? object.get(path).getAsDouble() : number(object.getAsJsonObject(names[0]), names[1]);
+    }
+}
