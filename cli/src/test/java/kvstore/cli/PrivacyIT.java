@@ -181,11 +181,14 @@ class PrivacyIT {
     }
 
     @Test
-    void userWhoCannotCheckForTheEtcdApiMustChooseToExportWithoutIt() throws Exception {
+    void readerExportsAClusterUnlessItHasTheEtcdApi() throws Exception {
         startNode("--data @/node --new" + CERTS);
         succeeds("certs user sam --dir @/certs");
         succeeds(admin + "users add sam --read-all --yes");
         String export = "export - --connect " + address + " --certs @/certs/sam";
+        succeeds(export);
+
+        succeeds(admin + "etcd enable");
 
         Run user = run();
         assertThat(user.kv(words(export))).isEqualTo(2);

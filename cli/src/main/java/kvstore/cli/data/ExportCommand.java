@@ -67,7 +67,7 @@ public final class ExportCommand extends Subcommand {
         }
         long exported;
         try (KeyValueStore store = isolation.open(context)) {
-            if (!withoutEtcd && store instanceof ShardedBatches remote && remote.isCluster()) {
+            if (!withoutEtcd && store instanceof ShardedBatches remote && remote.mayHaveEtcd()) {
                 requireNoEtcd();
             }
             exported = file.equals("-") ? write(store, context.out()) : writeFile(store, Path.of(file));
@@ -89,8 +89,8 @@ public final class ExportCommand extends Subcommand {
                 throw e;
             }
             throw new IllegalArgumentException(
-                    "an export omits the keys of the etcd API, and only an administrator can check that there are none;"
-                            + " export as one, or add --without-etcd",
+                    "this cluster may have the etcd API, whose keys an export would omit; 'kv backup' copies everything,"
+                            + " and --without-etcd exports the other keys",
                     e);
         }
     }

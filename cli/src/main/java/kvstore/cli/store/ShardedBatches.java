@@ -3,6 +3,7 @@ package kvstore.cli.store;
 import java.io.IOException;
 import kvstore.KeyValueStore;
 import kvstore.WriteBatch;
+import kvstore.cluster.requests.GroupService;
 import kvstore.explain.Trace;
 import kvstore.net.KvClient;
 import kvstore.sharded.ShardedStore;
@@ -19,7 +20,7 @@ public final class ShardedBatches extends TransparentStore {
 
     private final Writer writer;
 
-    private final boolean isCluster;
+    private final boolean mayHaveEtcd;
 
     /** @param store a set of sharded servers */
     public ShardedBatches(ShardedStore store) {
@@ -28,18 +29,18 @@ public final class ShardedBatches extends TransparentStore {
 
     /** @param store a single server, or a cluster that may be sharded */
     public ShardedBatches(KvClient store) {
-        this(store, store::writeEach, store.engine().equals("cluster"));
+        this(store, store::writeEach, store.engine().equals("cluster") && !store.hasFeature(GroupService.NO_ETCD));
     }
 
-    private ShardedBatches(KeyValueStore store, Writer writer, boolean isCluster) {
+    private ShardedBatches(KeyValueStore store, Writer writer, boolean mayHaveEtcd) {
         super(store);
         this.writer = writer;
-        this.isCluster = isCluster;
+        this.mayHaveEtcd = mayHaveEtcd;
     }
 
-    /** Returns whether the store is a replicated cluster. */
-    public boolean isCluster() {
-        return isCluster;
+    /** Returns whether the store is a cluster that has not ruled out keys of the etcd API. */
+    public boolean mayHaveEtcd() {
+        return mayHaveEtcd;
     }
 
     @Override

@@ -183,6 +183,11 @@ public final class KvClient implements ClusterStore {
         return greeting.has("ttl");
     }
 
+    /** Returns whether the server listed a feature in its last handshake; see {@code HelloReply.features}. */
+    public boolean hasFeature(String name) {
+        return greeting.has(name);
+    }
+
     public CompletableFuture<@Nullable Void> putAsync(byte[] key, byte[] value) {
         checkOpen();
         return write(Writes.put(key, value, greeting.limits()), ASYNCHRONOUS);
@@ -403,9 +408,8 @@ public final class KvClient implements ClusterStore {
     @Override
     public StoreStats stats() {
         checkOpen();
-        Request request =
-                Request.newBuilder().setStats(Stats.getDefaultInstance()).build();
-        return ReplyDecoder.awaitUnchecked(ask(request, null, true, ReplyDecoder::stats));
+        Request.Builder request = Request.newBuilder().setStats(Stats.getDefaultInstance());
+        return ReplyDecoder.awaitUnchecked(ask(request.build(), null, true, ReplyDecoder::stats));
     }
 
     /** @throws UnsupportedOperationException always, because the files are on the server */
@@ -424,9 +428,8 @@ public final class KvClient implements ClusterStore {
                 engine().equals("cluster")
                         ? "a cluster cannot be copied by its files, because a node must never come back as it was; use"
                                 + " 'kv backup': directory=" + directory
-                        : "a store on the network cannot be copied from here: its files are the server's;"
-                                + " use the directory itself on that machine, or export the entries: directory="
-                                + directory);
+                        : "a store on the network cannot be copied from here: its files are the server's; use the"
+                                + " directory itself on that machine, or export the entries: directory=" + directory);
     }
 
     /** @throws UnsupportedOperationException always, because the files are on the server */

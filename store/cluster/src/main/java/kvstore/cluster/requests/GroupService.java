@@ -24,6 +24,7 @@ import kvstore.cluster.state.GroupSnapshot;
 import kvstore.cluster.state.GroupStore;
 import kvstore.cluster.state.Outcome;
 import kvstore.cluster.state.RestoreApplier;
+import kvstore.cluster.state.Settings;
 import kvstore.cluster.v1.Member;
 import kvstore.cluster.v1.ReplicaHealth;
 import kvstore.cluster.v1.ShardCall;
@@ -59,6 +60,9 @@ import org.jspecify.annotations.Nullable;
  * <p>Thread-safe.
  */
 public final class GroupService implements Closeable {
+    /** The feature of a cluster whose keys are all in this protocol. */
+    public static final String NO_ETCD = "no-etcd";
+
     private static final List<String> FEATURES = List.of("conditions", "ttl", "watch", ReadConditions.FEATURE);
 
     private final GroupMember member;
@@ -99,32 +103,31 @@ public final class GroupService implements Closeable {
     public CompletableFuture<HelloReply> hello(HelloRequest request) {
         Optional<Member> leader = member.leader();
         if (request.getClient() != 0) {
-            return CompletableFuture.completedFuture(hello(request.getClient()));
+            return CompletableFuture.completedFuture(hello(request.getClient(), false));
         }
-        CompletableFuture<Long> client;
+        CompletableFuture<HelloReply> reply;
+        // Only the leader, which has just applied a log entry, knows that the etcd API has not been enabled.
         if (member.leads()) {
-            client = member.newClient();
+            reply = member.newClient().thenApply(id -> hello(id, !Settings.hasExtension(member.settings())));
         } else if (leader.isPresent() && !request.getForwarded()) {
-            client = forwarder.hello(leader.get().getAddress(), request).thenCompose(GroupService::client);
+            reply = forwarder.hello(leader.get().getAddress(), request).thenCompose(this::helloAfter);
         } else {
-            client = CompletableFuture.failedFuture(new NotProposedException("this node does not lead"));
+            reply = CompletableFuture.failedFuture(new NotProposedException("this node does not lead"));
         }
-        return client.handle((number, failure) -> {
-            if (failure != null) {
-                throw new CompletionException(new RefusedException(Reason.UNAVAILABLE, why()));
-            }
-            return hello(number);
+        return reply.exceptionally(failure -> {
+            throw new CompletionException(new RefusedException(Reason.UNAVAILABLE, why()));
         });
     }
 
-    private static CompletableFuture<Long> client(HelloReply reply) {
-        return reply.hasFailure()
+    private CompletableFuture<HelloReply> helloAfter(HelloReply ofLeader) {
+        return ofLeader.hasFailure()
                 ? CompletableFuture.failedFuture(
-                        new NotProposedException(reply.getFailure().getMessage()))
-                : CompletableFuture.completedFuture(reply.getClient());
+                        new NotProposedException(ofLeader.getFailure().getMessage()))
+                : CompletableFuture.completedFuture(
+                        hello(ofLeader.getClient(), ofLeader.getFeaturesList().contains(NO_ETCD)));
     }
 
-    private HelloReply hello(long client) {
+    private HelloReply hello(long client, boolean lacksEtcd) {
         return HelloReply.newBuilder()
                 .setServerSoftware(SoftwareVersion.VERSION)
                 .setEngine("cluster")
@@ -133,6 +136,7 @@ public final class GroupService implements Closeable {
                 .setMaxValueBytes(ClusterLimits.MAX_VALUE_BYTES)
                 .setMaxWriteBytes(ClusterLimits.MAX_WRITE_BYTES)
                 .addAllFeatures(FEATURES)
+                .addAllFeatures(lacksEtcd ? List.of(NO_ETCD) : List.of())
                 .addAllAddresses(
                         member.members().stream().map(Member::getAddress).toList())
                 .build();
