@@ -64,7 +64,6 @@ class EtcdMigrationIT {
 
             machines.run(OPERATOR, "etcdctl --endpoints https://10.0.0.4:2379 del /registry/lost");
             machines.follow("Recover one key");
-            machines.kill(OPERATOR);
             JsonArray recovered = keysAt(machines, "10.0.0.4");
             assertThat(recovered.get(2).getAsJsonObject().get("value"))
                     .isEqualTo(original.get(2).getAsJsonObject().get("value"));

@@ -5,9 +5,9 @@ import static kvstore.cli.command.FlagGroup.TUNING;
 
 import com.google.protobuf.ByteString;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import kvstore.KeyRange;
 import kvstore.cli.cluster.ClusterNodes;
@@ -26,6 +26,7 @@ import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.node.NodeClient;
 import kvstore.cluster.state.RestoreApplier;
 import kvstore.cluster.v1.NodeStatus;
+import kvstore.etcd.migration.MissingKeys;
 import kvstore.net.KvClient;
 import kvstore.net.RefusedException;
 import kvstore.net.v1.Failure.Reason;
@@ -51,6 +52,7 @@ import picocli.CommandLine.Parameters;
             "With --data, creates the first node of a new cluster in that directory.",
             "With neither, writes the keys that are missing from a running cluster and leaves",
             "existing and expired keys alone. For another cluster's backup, name its manifest.",
+            "Keys of the etcd API are written through a node's etcd port.",
             "",
             "Examples:",
             "  kv restore /backups/shop --into-empty --connect 10.0.0.1:7401",
@@ -77,6 +79,9 @@ public final class RestoreCommand extends Subcommand {
             description = "Restore everything into a running cluster that has never had keys. It serves no clients"
                     + " until the restore is complete.")
     boolean intoEmpty;
+
+    @Option(names = "--without-etcd", description = "Leave out the keys of the etcd API; for missing keys or --prefix.")
+    boolean withoutEtcd;
 
     @Option(names = "--no-certs", description = "Restore a backup of a cluster with TLS or users into one without TLS.")
     boolean noCerts;
@@ -110,7 +115,9 @@ public final class RestoreCommand extends Subcommand {
         if (directory.isEmpty()) {
             throw new IllegalArgumentException("restore needs the location of a backup: kv restore DIR");
         }
-        KeyRange range = prefix == null ? KeyRange.all() : KeyRange.prefix(prefix.getBytes(StandardCharsets.UTF_8));
+        KeyRange range = prefixBytes().isEmpty()
+                ? KeyRange.all()
+                : KeyRange.prefix(prefixBytes().toByteArray());
         if (intoEmpty && context.flags().data != null) {
             throw new IllegalArgumentException("--into-empty fills a running cluster, and --data creates a node;"
                     + " replace --data with --connect and the address of a node");
@@ -141,7 +148,7 @@ public final class RestoreCommand extends Subcommand {
     }
 
     private int abandon() throws IOException, InterruptedException {
-        if (!directory.isEmpty() || intoEmpty || prefix != null || acceptsLoss || noCerts) {
+        if (!directory.isEmpty() || intoEmpty || prefix != null || acceptsLoss || noCerts || withoutEtcd) {
             throw new IllegalArgumentException(
                     "--abandon takes no backup; use: kv restore --abandon --connect ADDRESS");
         }
@@ -173,15 +180,10 @@ public final class RestoreCommand extends Subcommand {
         ClusterNodes nodes = ClusterCommand.nodes(context);
         requireProtection(backup, nodes, scratch);
         String addresses = BackupCommand.addresses(nodes.ask(NodeClient::address), nodes);
+        requireAllOrNoEtcd(backup, scratch);
         context.note("kv: restoring " + backup.name());
-        if (prefix != null) {
-            warnOfEtcd(backup);
-        }
         ClusterRestore.Result done = new ClusterRestore(
-                        backup,
-                        ByteString.copyFromUtf8(prefix == null ? "" : prefix),
-                        scratch,
-                        context.flags().storeOptions())
+                        backup, prefixBytes(), scratch, context.flags().storeOptions())
                 .into(addresses, nodes.login(), this::show);
         if (!done.keptSettings().isEmpty()) {
             context.note("kv: warning: the cluster has kept its own " + String.join(", ", done.keptSettings())
@@ -202,10 +204,8 @@ public final class RestoreCommand extends Subcommand {
     }
 
     private String intoNew(StoredBackup backup, KeyRange range, Path scratch) throws IOException {
+        requireAllOrNoEtcd(backup, scratch);
         context.note("kv: restoring " + backup.name());
-        if (prefix != null) {
-            warnOfEtcd(backup);
-        }
         Path data = context.flags().directoryPath();
         try (ContinuedCluster next =
                 ContinuedCluster.begin(data, node.member(), context.flags().storeOptions())) {
@@ -228,11 +228,42 @@ public final class RestoreCommand extends Subcommand {
         }
     }
 
-    private void warnOfEtcd(StoredBackup backup) {
-        if (backup.hasEtcd()) {
-            context.note("kv: the keys of the etcd API are left out; restore them into a new cluster without --prefix,"
-                    + " and copy single keys from that cluster with etcdctl");
+    private ByteString prefixBytes() {
+        return ByteString.copyFromUtf8(prefix == null ? "" : prefix);
+    }
+
+    /** Returns the keys of the etcd API that this command must restore, if there are any. */
+    private Optional<MissingKeys> etcdKeys(StoredBackup backup, Path scratch) throws IOException {
+        MissingKeys keys =
+                new MissingKeys(backup, prefixBytes(), scratch, context.flags().storeOptions());
+        return !withoutEtcd && keys.areInBackup() ? Optional.of(keys) : Optional.empty();
+    }
+
+    /** A new cluster gets the keys of the etcd API from a complete restore, and none with a prefix. */
+    private void requireAllOrNoEtcd(StoredBackup backup, Path scratch) throws IOException {
+        if (prefixBytes().isEmpty() && withoutEtcd) {
+            throw new IllegalArgumentException("a new cluster always gets the keys of the etcd API from a complete"
+                    + " restore; omit --without-etcd, or add --prefix");
         }
+        if (!prefixBytes().isEmpty() && etcdKeys(backup, scratch).isPresent()) {
+            throw new IllegalArgumentException("nothing was restored, because keys of the etcd API have this prefix,"
+                    + " and a new cluster gets all of those or none; omit --prefix, or add --without-etcd and"
+                    + " restore them once the cluster runs");
+        }
+    }
+
+    /** Prefers the node that the user has named, whose machine this one can reach. */
+    private static String etcdUrl(NodeStatus reached, ClusterNodes nodes) throws IOException, InterruptedException {
+        if (!reached.getEtcdUrl().isEmpty()) {
+            return reached.getEtcdUrl();
+        }
+        return nodes.ask(NodeClient::statuses).stream()
+                .map(NodeStatus::getEtcdUrl)
+                .filter(url -> !url.isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("nothing was restored, because the backup has keys of"
+                        + " the etcd API, which no running node serves; start one with --etcd-port, or add"
+                        + " --without-etcd"));
     }
 
     private int intoRunning(BackupSelector backups, KeyRange range, Path scratch)
@@ -248,28 +279,35 @@ public final class RestoreCommand extends Subcommand {
         }
         UUID id = UUID.fromString(reached.getCluster());
         StoredBackup backup = accepted(backups.forCluster(id));
-        if (prefix == null && !backup.cluster().equals(id) && isEmpty(reached, nodes)) {
+        if (prefixBytes().isEmpty() && !backup.cluster().equals(id) && isEmpty(reached, nodes)) {
             throw new IllegalArgumentException("nothing was restored, because this cluster is new; add --into-empty,"
                     + " which also restores users and etcd keys, and keeps versions and lock tokens from going back");
         }
         requireProtection(backup, nodes, scratch);
         context.note("kv: restoring " + backup.name()
                 + (backup.cluster().equals(id) ? "" : ", a backup of another cluster (" + backup.cluster() + ")"));
-        warnOfEtcd(backup);
-        if (prefix == null
+        Optional<MissingKeys> etcd = etcdKeys(backup, scratch);
+        String etcdUrl = etcd.isPresent() ? etcdUrl(reached, nodes) : "";
+        if (prefixBytes().isEmpty()
                 && !confirmation.isGiven(
-                        context, "Without --prefix, every key that was deleted since the backup returns")) {
+                        context,
+                        "Without --prefix, every key that was deleted since the backup returns"
+                                + (etcd.isPresent() ? ", also in the etcd API" : ""))) {
             return ExitStatus.USAGE;
         }
+        String ofEtcd =
+                etcd.isPresent() ? ". In the etcd API: " + describe(etcd.get().restore(etcdUrl, nodes.login())) : "";
         try (KvClient cluster = KvClient.connect(reached.getAddress(), nodes.login())) {
-            MissingEntries.Result done =
-                    backup.restore(cluster, range, scratch, context.flags().storeOptions());
-            context.printDone(EntryCount.format(done.put()) + " restored; " + EntryCount.format(done.there())
-                    + " already present and left unchanged"
-                    + (done.expired() == 0
-                            ? ""
-                            : "; " + EntryCount.format(done.expired()) + " expired since the backup"));
+            context.printDone(describe(backup.restore(
+                            cluster, range, scratch, context.flags().storeOptions()))
+                    + ofEtcd);
         }
         return ExitStatus.DONE;
+    }
+
+    private static String describe(MissingEntries.Result done) {
+        return EntryCount.format(done.put()) + " restored; " + EntryCount.format(done.there())
+                + " already present and left unchanged"
+                + (done.expired() == 0 ? "" : "; " + EntryCount.format(done.expired()) + " expired since the backup");
     }
 }

@@ -42,6 +42,24 @@ public final class BulkReader {
         });
     }
 
+    /** Reads the latest version of each key that exists in a span, in key order. */
+    public static void liveKeys(MvccKeys keys, KeySpan span, VersionConsumer consumer) throws IOException {
+        keys.forEach(span, MvccKeys.LATEST, (key, version) -> {
+            consumer.accept(keys.keyValue(key, version, keys.value(version)));
+            return true;
+        });
+    }
+
+    /** Returns whether any key exists in a span. */
+    public static boolean hasAny(MvccKeys keys, KeySpan span) throws IOException {
+        boolean[] found = {false};
+        keys.forEach(span, MvccKeys.LATEST, (key, version) -> {
+            found[0] = true;
+            return false;
+        });
+        return found[0];
+    }
+
     /** Reads the leases, in the unsigned order of their IDs. */
     public static void leases(MvccKeys keys, LeaseConsumer consumer) throws IOException {
         keys.records().scan(StoredKeys.first(StoredKeys.LEASE), StoredKeys.end(StoredKeys.LEASE), (key, lease) -> {

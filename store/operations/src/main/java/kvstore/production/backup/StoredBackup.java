@@ -15,6 +15,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import kvstore.CorruptionException;
 import kvstore.KeyRange;
+import kvstore.Reader;
+import kvstore.Snapshot;
 import kvstore.StoreOptions;
 import kvstore.cluster.node.ContinuedCluster;
 import kvstore.cluster.state.GroupStore;
@@ -109,9 +111,22 @@ public final class StoredBackup {
         return backup.started().or(() -> BackupTarget.timeIn(name));
     }
 
-    /** Returns whether the backup has keys of the etcd API, which only a complete restore into a new cluster restores. */
-    public boolean hasEtcd() {
-        return backup.hasEtcd();
+    /** A read of the stored records of the etcd API. */
+    @FunctionalInterface
+    public interface EtcdRead {
+        void from(Reader store) throws IOException;
+    }
+
+    /** Runs a read on the store with the keys of the etcd API, unless the cluster did not have that API. */
+    public void readEtcd(Path scratch, StoreOptions options, EtcdRead read) throws IOException {
+        if (backup.hasEtcd()) {
+            verifyFiles(file -> !file.isTable());
+            use(backup.groups().get(0), scratch, options, first -> {
+                try (Snapshot records = first.store().everything()) {
+                    read.from(records);
+                }
+            });
+        }
     }
 
     /** Returns whether the cluster had TLS or users. A backup by 0.7.0 or earlier records only the users. */
